@@ -4,7 +4,9 @@ using Microsoft.Extensions.Logging.Console;
 
 namespace Mainstay.Manager;
 
-/// <summary>Where log lines go: the journal gets their priorities (sd-daemon(3)), everyone else the time.</summary>
+/// <summary>
+/// Configures logging. Lines for the journal carry a priority (sd-daemon(3)), and other lines carry a timestamp.
+/// </summary>
 internal static class ConsoleLog
 {
     /// <summary>Device and inode of the journal's socket, set by systemd. A program started otherwise may have inherited it.</summary>

@@ -6,8 +6,9 @@ using Mainstay.Manager.Core;
 namespace Mainstay.Manager;
 
 /// <summary>
-/// A manager is replaced while its resources run. Transient attributes end with a manager, and without its promotion scores the node's
-/// databases would be demoted: so they are noted through the API, which every release has, and the successor joins with them.
+/// Passes transient attributes to the next manager when a manager is replaced while its resources run. These attributes
+/// end with the manager, and without its promotion scores the node's databases would be demoted. They are read through
+/// the API, which every release has, and the successor joins with them.
 /// </summary>
 internal static class HandOver
 {
@@ -16,8 +17,8 @@ internal static class HandOver
     /// <summary>The others wait this long for the successor. An older score could promote a copy that has fallen behind.</summary>
     private static readonly TimeSpan AgeMax = TimeSpan.FromSeconds(30);
 
-    /// <summary>Notes the attributes of the running manager's node.</summary>
-    /// <returns>The exit code: 0 where that manager may be replaced now.</returns>
+    /// <summary>Saves the attributes of the running manager's node to a file.</summary>
+    /// <returns>The exit code: 0 if that manager may be replaced now.</returns>
     public static async Task<int> PrepareAsync(ManagerArguments arguments)
     {
         var client = new ManagerClient(arguments.SocketPath);
@@ -51,7 +52,9 @@ internal static class HandOver
         return ExitCodes.Failed;
     }
 
-    /// <summary>What the predecessor has left a moment ago, once; null where there is nothing.</summary>
+    /// <summary>
+    /// Reads and deletes the predecessor's file. Returns null if the file is missing, too old or damaged.
+    /// </summary>
     public static InheritedInput? Take(string runDirectory, DateTime utcNow)
     {
         var file = new FileInfo(FileIn(runDirectory));
@@ -68,7 +71,7 @@ internal static class HandOver
         }
         catch (JsonException)
         {
-            // Half written: then no manager was replaced on purpose.
+            // An incomplete file means that no planned hand-over took place.
             return null;
         }
         finally

@@ -41,12 +41,14 @@ internal sealed record ManagerArguments
 
     public string StateDirectory { get; init; } = DefaultStateDirectory;
 
-    /// <summary>The host's CIB secrets; a manager with a state of its own has secrets of its own.</summary>
+    /// <summary>The folder of CIB secrets. A manager with its own state directory has its own secrets.</summary>
     public string SecretsDirectory => SecretFiles.DirectoryFor(StateDirectory);
 
     public string RunDirectory { get; init; } = DefaultRunDirectory;
 
-    /// <summary>Whether this is the host's own manager. One of a demo or a test must never reset the machine.</summary>
+    /// <summary>
+    /// Whether this is the host's real manager. A manager in a demo or a test must never reset the machine.
+    /// </summary>
     public bool IsHostsOwn => Path.TrimEndingDirectorySeparator(RunDirectory) == DefaultRunDirectory;
 
     /// <summary>Whether the ring is that of a Corosync on this host.</summary>
@@ -56,10 +58,10 @@ internal sealed record ManagerArguments
 
     public string? ImportFile { get; init; }
 
-    /// <summary>Megabytes that the flight recorder may use; 0: it is off.</summary>
+    /// <summary>The megabytes that the flight recorder may use. With 0 it is off.</summary>
     public int RecordingMegabytes { get; init; } = 64;
 
-    /// <summary>The watchdog; null: as the host is configured.</summary>
+    /// <summary>The watchdog device, or null to use the host's configuration.</summary>
     public string? WatchdogDevice { get; init; }
 
     /// <summary>What to do with the watchdog instead of running a manager, or null.</summary>

@@ -21,12 +21,15 @@ using Stopwatch = System.Diagnostics.Stopwatch;
 namespace Mainstay.Manager;
 
 /// <summary>
-/// One node's manager: composes loop, ring, agents, disk and API, and carries out what the core wants. Essential tasks: if one of them
-/// fails the process ends with its reason, and the next manager takes over.
+/// A node's manager. It connects the loop, the ring, the agents, the storage and the API, and executes the core's
+/// outputs. If an essential task fails, the process logs the reason and exits, and the next manager takes over.
 /// </summary>
 internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
 {
-    /// <summary>How long a starting node waits for the others' secrets: a resource that lacks its own fails for good.</summary>
+    /// <summary>
+    /// How long a starting node waits for the other nodes' secrets. A resource whose secrets are missing fails
+    /// permanently.
+    /// </summary>
     private static readonly TimeSpan SecretsWait = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan RingWait = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan MembershipWait = TimeSpan.FromSeconds(10);
@@ -113,7 +116,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     /// <summary>This node's CIB secrets.</summary>
     public SecretFiles SecretFiles { get; }
 
-    /// <summary>Those of all nodes.</summary>
+    /// <summary>Synchronises the CIB secrets of all nodes.</summary>
     public SecretExchange Secrets { get; }
 
     public ConfigurationStore Store => _store;
@@ -131,7 +134,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         _watchdog?.Report(facts => Loop.Post(new WatchdogInput(facts)));
         var startState = PacemakerVariables.Read(Environment.GetEnvironmentVariable, _logger);
 
-        // An upgrade is no start of the node.
+        // An upgrade does not count as a start of the node, so a hand-over overrides the start state.
         if ((HandOver.Take(Arguments.RunDirectory, DateTime.UtcNow) ?? startState) is { } inherited) Loop.Post(inherited);
         using var trimmer = new IdleTrimmer(TimeProvider.System);
         var servicesNote = ServicesNote.Begin(Arguments.RunDirectory);
@@ -186,8 +189,8 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     }
 
     /// <summary>
-    /// Only a member of the cluster can move its resources away. A manager that has just restarted, or whose ring daemon has,
-    /// is about to be one, so a shutdown waits a while for that.
+    /// Waits a limited time for this manager to join, because only a member can move its resources away in a shutdown.
+    /// A manager is briefly not a member after it or its ring daemon has restarted.
     /// </summary>
     public async Task AwaitMembershipAsync(CancellationToken cancellationToken)
     {
@@ -265,7 +268,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         },
     };
 
-    /// <summary>Root runs alert agents as the user that owns the cluster's files, where there is one.</summary>
+    /// <summary>Root runs alert agents as the user that owns the cluster's files, if there is one.</summary>
     private static AlertUser? FindAlertUser() =>
         Environment.IsPrivilegedProcess && new SystemUserDirectory().FindUser(PeerAccess.DaemonName) is { } user
             ? new AlertUser(user.Name, user.Id, user.Group)
@@ -275,7 +278,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     {
         try
         {
-            // As long as the ring forms, this group cannot be joined either.
+            // While the ring is forming, the managers' group cannot be joined either.
             await Secrets.Joined.WaitAsync(RingWait, _stopping.Token).ConfigureAwait(false);
             await Secrets.Ready.WaitAsync(SecretsWait, _stopping.Token).ConfigureAwait(false);
         }

@@ -14,11 +14,11 @@ internal interface IOutputSink
 }
 
 /// <summary>
-/// The one owner of the core: inputs are queued from anywhere and handled one after another; after each batch the core settles and its
-/// outputs are carried out in order.
+/// Owns the core. Any thread may queue inputs, and the loop handles them in sequence. After each batch the core
+/// settles, and its outputs are executed in order.
 /// </summary>
 /// <param name="core">The core.</param>
-/// <param name="recorder">Is told every step; null: nothing is recorded.</param>
+/// <param name="recorder">Records every step. It is null if recording is off.</param>
 /// <param name="incidents">Observes every step for incidents; null if none are stored.</param>
 internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = null, IncidentRecorder? incidents = null)
 {
@@ -35,7 +35,7 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
     private Task<bool>? _arriving;
     private long _lastRequest;
 
-    /// <summary>The monotonic time as the core is told it.</summary>
+    /// <summary>The current time on the core's monotonic clock.</summary>
     public long NowMs => Read(_origin).MonotonicMs;
 
     /// <summary>Ends when this manager has first become a member, and so takes requests.</summary>
@@ -94,7 +94,7 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
                 isNew |= posted.Input is not null;
             }
 
-            // Reading changes nothing: there is nothing to settle after it.
+            // Queries change nothing, so the core need not settle after them.
             if (isNew) Handle(Read(_origin), Settled);
             foreach (var output in _outbox.Items) sink.CarryOut(output);
             _outbox.Clear();
@@ -119,7 +119,7 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
         }
         catch (Exception exception)
         {
-            // What ends the manager is the most interesting step of all.
+            // Record the exception, because the step that ends the manager matters most in a replay.
             failure = exception.ToString();
             throw;
         }
@@ -142,7 +142,7 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
         var wait = core.NextDeadlineMs == long.MaxValue ? Timeout.Infinite : Math.Max(0, core.NextDeadlineMs - Read(_origin).MonotonicMs);
         if (wait == 0) return;
 
-        // One wait for input at a time: what a deadline interrupts goes on waiting in the next round.
+        // Only one wait for input is pending at a time. If a deadline interrupts it, the next round reuses it.
         _arriving ??= _posted.Reader.WaitToReadAsync(stopping).AsTask();
         var limit = wait == Timeout.Infinite ? Timeout.InfiniteTimeSpan : TimeSpan.FromMilliseconds(Math.Min(wait, int.MaxValue - 1));
         try

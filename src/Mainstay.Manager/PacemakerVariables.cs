@@ -3,7 +3,10 @@ using Microsoft.Extensions.Logging;
 
 namespace Mainstay.Manager;
 
-/// <summary>The settings of <c>/etc/default/pacemaker</c> that concern what a node does: each is heeded or named.</summary>
+/// <summary>
+/// Reads the settings of <c>/etc/default/pacemaker</c> that affect a node's behaviour. Each setting is applied or
+/// causes a warning.
+/// </summary>
 internal static class PacemakerVariables
 {
     private const string StartStateVariable = "PCMK_node_start_state";
@@ -16,7 +19,9 @@ internal static class PacemakerVariables
         ("PCMK_logfile", "see journalctl -u mainstay-manager"),
     ];
 
-    /// <summary>Warns of those without effect; returns how the node is to join, or null: as it was.</summary>
+    /// <summary>
+    /// Warns about settings without effect. Returns the node's start state, or null to keep its previous state.
+    /// </summary>
     public static InheritedInput? Read(Func<string, string?> environment, ILogger logger)
     {
         foreach (var (name, advice) in s_ineffective)

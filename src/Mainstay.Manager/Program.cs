@@ -36,7 +36,7 @@ if (FirstProcess.GiveWayToShell(args) is { } obstacle)
 DescriptorLimit.Raise();
 ThreadReserve.Fill();
 
-// From an administrator's shell it would turn the tools that agents call to another cluster.
+// If inherited from an administrator's shell, this variable would direct the agents' tools to another cluster.
 Environment.SetEnvironmentVariable("MAINSTAY_API", null);
 
 using var factory = LoggerFactory.Create(ConsoleLog.Configure);
@@ -48,7 +48,7 @@ if (arguments.IsHostsOwn && HostPrivileges.Host.LockMemory() is { } refusal)
     logger.Degraded("start", $"Memory cannot be locked ({refusal}), so paging may get this node fenced. Give the daemon CAP_IPC_LOCK.");
 }
 
-// systemd counts from the start of the process, and the ring may keep this manager waiting for any time.
+// systemd's watchdog runs from the start of the process, and the wait for the ring has no limit.
 using var waiting = new CancellationTokenSource();
 _ = ServiceWatchdog.Find(Environment.GetEnvironmentVariable)?.RunAsync(() => Task.CompletedTask, waiting.Token);
 
@@ -84,7 +84,7 @@ try
         return ExitCodes.AlreadyRunning;
     }
 
-    // Before all that may take time: the device may be counting since the last manager has ended.
+    // This must precede all slow steps, because the watchdog may have been counting down since the last manager exited.
     var watchdogFiles = new WatchdogFiles(arguments.RunDirectory, arguments.StateDirectory);
     using var watchdog = new WatchdogKeeper(
         new LinuxWatchdogHost(watchdogFiles),
@@ -153,7 +153,7 @@ try
     daemon = running;
     readiness.Expect(running.Loop.Joined);
 
-    // From here on only a core that works gives signs of life.
+    // From here on, systemd's watchdog is notified only while the core responds.
     await waiting.CancelAsync();
     return await running.RunAsync(ring);
 }

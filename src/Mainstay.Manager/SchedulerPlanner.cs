@@ -9,8 +9,8 @@ namespace Mainstay.Manager;
 /// <summary>Runs the scheduler on a thread with a large stack. The thread exists beforehand, so no plan waits for one.</summary>
 internal sealed class SchedulerPlanner : ITransitionPlanner
 {
-    // Colocations are followed from resource to resource: a chain of thousands needs more than a thread's usual stack. The pages are
-    // taken only where they are used.
+    // The scheduler follows colocations recursively, so a chain of thousands needs more than the default stack. Only
+    // the pages that are used take memory.
     private const int StackBytes = 256 << 20;
 
     private static readonly BlockingCollection<Action> s_plans = StartThread();

@@ -1,8 +1,9 @@
 namespace Mainstay.Manager;
 
 /// <summary>
-/// Tells systemd when the start is over, so that the command after <c>systemctl start</c> is served. That needs no quorum.
-/// A manager that waits for its ring or its disk counts as started after a while, because systemd would end it otherwise.
+/// Notifies systemd when the manager is ready, so that a command right after <c>systemctl start</c> works. Readiness
+/// needs no quorum. A manager that waits for its ring or its disk reports readiness after a while anyway, because
+/// systemd would otherwise kill it.
 /// </summary>
 internal sealed class ServiceReadiness(TimeProvider clock)
 {

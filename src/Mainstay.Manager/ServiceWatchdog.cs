@@ -3,8 +3,8 @@ using System.Globalization;
 namespace Mainstay.Manager;
 
 /// <summary>
-/// Tells the service manager that the core still takes inputs (sd_notify(3), <c>WatchdogSec=</c>): a manager that stands still is
-/// killed and started anew. Its agents live on, and the next manager takes them over.
+/// Notifies systemd that the core still handles inputs (sd_notify(3), <c>WatchdogSec=</c>). systemd kills and restarts
+/// a manager that hangs. Its agents keep running, and the next manager adopts them.
 /// </summary>
 internal sealed class ServiceWatchdog
 {
@@ -17,7 +17,7 @@ internal sealed class ServiceWatchdog
         _period = limit / 3;
     }
 
-    /// <summary>The watchdog that the environment names; null where there is none for this process.</summary>
+    /// <summary>The watchdog that the environment names, or null if there is none for this process.</summary>
     public static ServiceWatchdog? Find(Func<string, string?> environment)
     {
         if (NotifySocket.FindAddress(environment) is not { } socket) return null;
@@ -27,9 +27,9 @@ internal sealed class ServiceWatchdog
         return isMeant ? new ServiceWatchdog(socket, TimeSpan.FromMicroseconds(limit)) : null;
     }
 
-    /// <summary>Gives a sign of life after every turn of the core, three times within the limit.</summary>
+    /// <summary>Sends a keep-alive three times per watchdog timeout, each time after the core has responded.</summary>
     /// <param name="turn">Ends when the core has handled everything that came before.</param>
-    /// <param name="stopping">Ends it.</param>
+    /// <param name="stopping">Stops the notifications.</param>
     public async Task RunAsync(Func<Task> turn, CancellationToken stopping)
     {
         using var socket = new NotifySocket(_address);

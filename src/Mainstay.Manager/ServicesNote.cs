@@ -16,7 +16,10 @@ internal sealed class ServicesNote(string runDirectory, LeftServices? inherited)
         return new ServicesNote(runDirectory, inherited);
     }
 
-    /// <summary>Notes what the ending manager leaves. If its core does not answer any more, the stop stays unfinished.</summary>
+    /// <summary>
+    /// Records the services that the exiting manager leaves running. If the core does not respond, the stop stays
+    /// marked as unfinished.
+    /// </summary>
     public async Task EndAsync(ManagerLoop loop, int exitCode)
     {
         if (exitCode == ExitCodes.Failed) return;
@@ -26,7 +29,7 @@ internal sealed class ServicesNote(string runDirectory, LeftServices? inherited)
         LeftServices.Write(runDirectory, Judge(await progress.ConfigureAwait(false), exitCode));
     }
 
-    /// <summary>The note after an end; null if nothing runs.</summary>
+    /// <summary>The record to write at the exit, or null if no service runs.</summary>
     public LeftServices? Judge(ShutdownProgress progress, int exitCode)
     {
         // The cluster lets a node leave only after its probes. Before that, services of an earlier manager may be unknown.

@@ -4,14 +4,14 @@ using Mainstay.Manager.Core;
 
 namespace Mainstay.Manager.Alerts;
 
-/// <summary>An agent that is to hear of an event, for one recipient.</summary>
+/// <summary>An alert agent to call for an event and one recipient.</summary>
 internal sealed record AlertTarget
 {
     public required string Id { get; init; }
 
     public required string Path { get; init; }
 
-    /// <summary>Empty where the alert has none.</summary>
+    /// <summary>The recipient. It is empty if the alert has no recipients.</summary>
     public required string Recipient { get; init; }
 
     public required TimeSpan Timeout { get; init; }
@@ -22,7 +22,7 @@ internal sealed record AlertTarget
     public required IReadOnlyDictionary<string, string> Parameters { get; init; }
 }
 
-/// <summary>The configuration's alerts: who hears of what (spec/manager.md section 19).</summary>
+/// <summary>Finds the configured alerts and recipients for an event (spec/manager.md section 19).</summary>
 internal sealed class AlertBook
 {
     private const string DefaultTimestampFormat = "%H:%M:%S.%06N";
@@ -38,11 +38,11 @@ internal sealed class AlertBook
         _alerts = [.. configuration?.Elements("alerts").Elements("alert") ?? []];
     }
 
-    /// <summary>Reads a configuration; null: there are no alerts.</summary>
+    /// <summary>Reads the alerts of a configuration. A null configuration has no alerts.</summary>
     public static AlertBook Read(string? configuration) =>
         new(configuration is null ? null : CibDocument.Parse(configuration).Document?.Configuration);
 
-    /// <summary>Everyone who is to hear of an event, in the configuration's order.</summary>
+    /// <summary>The targets to notify of an event, in the configuration's order.</summary>
     public List<AlertTarget> For(Alert alert, long epochSeconds)
     {
         var targets = new List<AlertTarget>();
@@ -62,7 +62,9 @@ internal sealed class AlertBook
         return targets;
     }
 
-    /// <summary>Without a choice an agent hears of everything but attributes.</summary>
+    /// <summary>
+    /// Whether an alert selects the event. By default it selects all events except attribute changes.
+    /// </summary>
     private static bool IsSelected(XElement element, Alert alert)
     {
         var kinds = element.Elements("select").Elements().ToList();

@@ -7,8 +7,8 @@ using Microsoft.Extensions.Logging;
 namespace Mainstay.Manager.Alerts;
 
 /// <summary>
-/// Tells alert agents what happens: one process for each event, alert and recipient, in the order of the events. Nothing waits for an agent
-/// but later calls for the same recipient.
+/// Runs one alert agent for each event, alert and recipient, in the order of the events. An agent delays only later
+/// calls for the same recipient.
 /// </summary>
 internal sealed class AlertDispatcher(Func<AlertCall, Task<string?>> run, TimeProvider time, ILogger logger)
 {

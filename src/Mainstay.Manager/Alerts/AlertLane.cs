@@ -6,17 +6,17 @@ using Microsoft.Extensions.Logging;
 namespace Mainstay.Manager.Alerts;
 
 /// <summary>
-/// The calls of one alert for one recipient, one after another: what is written or mailed keeps the order of the events. One that takes
-/// long is not waited for any more; then they run side by side, up to a bound. So an agent that hangs while a resource fails again and
-/// again holds up no later news for long, and costs so many processes and a queue, not the host.
+/// Runs the calls of one alert for one recipient in sequence, so that notifications keep the order of the events. If a
+/// call is slow, later calls run in parallel with it, up to a limit. A hanging agent therefore delays later alerts only
+/// briefly, and cannot exhaust the host while a resource fails repeatedly.
 /// </summary>
 [SuppressMessage("Design", "CA1001", Justification = "a semaphore without a wait handle holds nothing")]
 internal sealed class AlertLane
 {
-    /// <summary>Calls that run at once.</summary>
+    /// <summary>The maximum number of concurrent calls.</summary>
     public const int RunningMax = 32;
 
-    /// <summary>Calls that wait; a further one takes the place of the oldest.</summary>
+    /// <summary>The maximum number of queued calls. A further call displaces the oldest.</summary>
     public const int WaitingMax = 1000;
 
     /// <summary>How long a call waits for the one before.</summary>
@@ -61,7 +61,7 @@ internal sealed class AlertLane
             }
             catch (TimeoutException)
             {
-                // It goes on; its own time limit ends it.
+                // The call continues in the background until its own timeout.
             }
         }
     }

@@ -5,7 +5,8 @@ using Mainstay.Scheduler;
 namespace Mainstay.Manager.Alerts;
 
 /// <summary>
-/// What an alert agent is told of an event: every variable as <c>CRM_alert_NAME</c>, and as <c>CRM_notify_NAME</c> for older agents.
+/// Builds the environment that describes an event to an alert agent. Each variable is set as <c>CRM_alert_NAME</c>, and
+/// as <c>CRM_notify_NAME</c> for older agents.
 /// </summary>
 internal static class AlertVariables
 {
@@ -14,7 +15,7 @@ internal static class AlertVariables
 
     /// <summary>The variables for one recipient.</summary>
     /// <param name="alert">The event.</param>
-    /// <param name="target">Who is told.</param>
+    /// <param name="target">The alert and the recipient to notify.</param>
     /// <param name="time">When it happened.</param>
     /// <param name="sequence">Number of the call on this node.</param>
     public static Dictionary<string, string> For(Alert alert, AlertTarget target, DateTimeOffset time, long sequence)
@@ -85,7 +86,9 @@ internal static class AlertVariables
             + $"{outcome} (ref={entry.Id})";
     }
 
-    /// <summary>As the reference reports failures: no such device where none was tried, else no data.</summary>
+    /// <summary>
+    /// Uses Pacemaker's codes for a failure: "no such device" if no device was tried, and otherwise "no data".
+    /// </summary>
     private static int ReturnCode(FencingEntry entry) => entry.State == "success" ? 0 : entry.Delegate is null ? -19 : -61;
 
     private static string Text(long value) => value.ToString(CultureInfo.InvariantCulture);

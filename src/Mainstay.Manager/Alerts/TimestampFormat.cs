@@ -4,8 +4,8 @@ using System.Text;
 namespace Mainstay.Manager.Alerts;
 
 /// <summary>
-/// A point in time in an alert's own words: the conversions of strftime(3), and <c>%N</c> for the fraction of the second with as many
-/// digits as the number before it says (<c>%06N</c>, <c>%3N</c>; six are there).
+/// Formats an alert's timestamp with the conversions of strftime(3). In addition, <c>%N</c> gives the fraction of the
+/// second, with an optional width of up to six digits (<c>%06N</c>, <c>%3N</c>).
 /// </summary>
 internal static unsafe partial class TimestampFormat
 {
@@ -32,7 +32,7 @@ internal static unsafe partial class TimestampFormat
                 continue;
             }
 
-            // A conversion of two characters is not looked into: in %%N there is no %N. A last % stands for itself.
+            // Copy both characters of a conversion, so that %%N is not read as %N. A trailing % is literal.
             native.Append(i + 1 < format.Length ? format.AsSpan(i, 2) : "%%");
             i++;
         }

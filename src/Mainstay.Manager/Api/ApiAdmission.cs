@@ -11,8 +11,8 @@ using Microsoft.Extensions.Logging;
 namespace Mainstay.Manager.Api;
 
 /// <summary>
-/// Lets connections in or turns them away. The socket's mode lets everyone connect; the kernel's word on who it is decides. Who is turned
-/// away is told why, in the form of an answer, but can neither fill the log nor keep many connections.
+/// Accepts or refuses API connections. Any user can open the socket, so the peer credentials from the kernel decide. A
+/// refused client gets an HTTP response with the reason, but can neither flood the log nor hold many connections.
 /// </summary>
 internal sealed class ApiAdmission(PeerAccess access, ILogger logger) : IDisposable
 {
@@ -75,7 +75,9 @@ internal sealed class ApiAdmission(PeerAccess access, ILogger logger) : IDisposa
         logger.ConnectionRefused(reason, Interlocked.Exchange(ref _untold, 0));
     }
 
-    /// <summary>A client reads the answer once it has sent its request, so that is waited for a moment.</summary>
+    /// <summary>
+    /// Sends the refusal. It first waits briefly for the request, because a client reads only after sending.
+    /// </summary>
     private async Task AnswerAsync(ConnectionContext context, Message reason)
     {
         try

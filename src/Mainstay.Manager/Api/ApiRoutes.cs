@@ -47,7 +47,7 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
         }
     }
 
-    /// <summary>Who the request is made for: the caller, or the user that a privileged caller names.</summary>
+    /// <summary>Determines the request's user. A privileged caller may name another user to act as.</summary>
     private async Task IdentifyAsync(HttpContext context)
     {
         var named = context.Request.Headers[ManagerClient.UserHeader].ToString();
@@ -321,7 +321,7 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
 
     private async Task GetHistoryAsync(HttpContext context)
     {
-        // Who made each revision is written at the root of the document.
+        // The root element names a revision's author, so the caller must be allowed to read that element.
         var view = await ViewAsync(context).ConfigureAwait(false);
         var root = Readable(view.Cib, context).Root;
         if (root.Value("epoch") is null) throw Denied(context);
@@ -373,7 +373,9 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
         }
     }
 
-    /// <summary>A view to judge by. A caller without limits may see everything, so its view needs only the nodes.</summary>
+    /// <summary>
+    /// Gets a view for permission checks. An unrestricted caller may see everything, so its view needs only the nodes.
+    /// </summary>
     private Task<CallerView> ViewAsync(HttpContext context, bool withPrivate = false) =>
         CallerView.OfAsync(daemon.Loop, Caller(context), static core => core.GetCibExcerpt(resource: null), withPrivate);
 

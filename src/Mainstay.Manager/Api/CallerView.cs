@@ -7,8 +7,8 @@ using Mainstay.Reports;
 namespace Mainstay.Manager.Api;
 
 /// <summary>
-/// What a caller may see of the cluster now. The permissions speak of the CIB; what the API shows in other forms is shown to those who may
-/// read its place there. Made anew for each answer, as rules and state change.
+/// Filters the cluster's state for a caller. ACLs refer to the CIB, so other API data is shown only if the caller may
+/// read the matching part of the CIB. Each response needs a new view, because ACLs and state change.
 /// </summary>
 internal sealed class CallerView
 {
@@ -26,13 +26,13 @@ internal sealed class CallerView
         Cib = _limited is null ? whole : CibAcl.Filter(whole, _limited);
     }
 
-    /// <summary>What the caller may read of the CIB; null: nothing.</summary>
+    /// <summary>The part of the CIB that the caller may read, or null if it may read nothing.</summary>
     public CibDocument? Cib { get; }
 
     /// <summary>Whether access control limits the caller.</summary>
     public bool IsLimited => _limited is not null;
 
-    /// <summary>Asks the core, between inputs.</summary>
+    /// <summary>Creates a view from a query of the core.</summary>
     /// <param name="loop">The core's owner.</param>
     /// <param name="caller">The caller.</param>
     /// <param name="read">Reads as much of the CIB as the answer needs.</param>
@@ -52,7 +52,9 @@ internal sealed class CallerView
         }
     }
 
-    /// <summary>A stored revision: what the caller may read now and, if access control was on then, might have read then.</summary>
+    /// <summary>
+    /// Filters a stored revision by the current ACLs, and also by the revision's own ACLs if they were enabled.
+    /// </summary>
     public CibDocument? Read(CibDocument revision)
     {
         if (_limited is null) return revision;
@@ -90,7 +92,7 @@ internal sealed class CallerView
         PlanningTrouble = Shows(status.PlanningTrouble?.Node) ? status.PlanningTrouble : null,
     };
 
-    /// <summary>An entry of the fencing history; null where the caller may not know of the target.</summary>
+    /// <summary>An entry of the fencing history, or null if the caller may not know of the target.</summary>
     public FencingEntry? Filter(FencingEntry entry)
     {
         if (_limited is null) return entry;
@@ -98,7 +100,7 @@ internal sealed class CallerView
         return ShowsResource(entry.Device) ? entry : entry with { Device = null, Reason = null, ReasonDetail = null };
     }
 
-    /// <summary>An event; null where it is about something that the caller may not read.</summary>
+    /// <summary>An event, or null if it is about something that the caller may not read.</summary>
     public ManagerEvent? Filter(ManagerEvent item)
     {
         if (_limited is null) return item;
@@ -118,7 +120,9 @@ internal sealed class CallerView
         };
     }
 
-    /// <summary>The arguments of a message hold what its text says, so both are replaced together.</summary>
+    /// <summary>
+    /// Replaces both the text and the structured message, because the message's arguments reveal the same data.
+    /// </summary>
     private static ManagerEvent Reworded(ManagerEvent item, Message text) =>
         item with { Text = text.Text, Detail = text };
 

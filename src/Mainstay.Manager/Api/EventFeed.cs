@@ -4,7 +4,7 @@ using Mainstay.Client;
 
 namespace Mainstay.Manager.Api;
 
-/// <summary>Events to whoever listens; a listener that does not keep up loses the oldest.</summary>
+/// <summary>Publishes events to all listeners. A slow listener loses its oldest events.</summary>
 internal sealed class EventFeed
 {
     private const int QueueMax = 1000;

@@ -6,8 +6,8 @@ using System.Runtime.InteropServices;
 namespace Mainstay.Manager.Api;
 
 /// <summary>
-/// Who may use the API: root, hacluster, the manager's own user, members of group haclient (spec/manager.md section 6). The kernel says
-/// which user is at the other end of a connection, the host's directory who that is.
+/// Admits root, hacluster, the manager's own user and members of the group haclient to the API (spec/manager.md section
+/// 6). The kernel supplies the peer's user id, and the host's user directory supplies its name and groups.
 /// </summary>
 /// <param name="directory">The host's users and groups.</param>
 /// <param name="ownUser">The user this process runs as.</param>
@@ -22,13 +22,13 @@ internal sealed partial class PeerAccess(IUserDirectory directory, uint ownUser)
     private const string RootName = "root";
     private const string GroupName = "haclient";
 
-    // A directory service that does not answer holds these threads, and no others: root and the daemons go on.
+    // A hanging directory service blocks only this many threads. Root and the manager's own user need no lookup.
     private readonly SemaphoreSlim _lookups = new(LookupsMax);
 
-    /// <summary>The access of this host.</summary>
+    /// <summary>Creates an instance that uses this host's user directory.</summary>
     public static PeerAccess OfHost() => new(new SystemUserDirectory(), EffectiveUser());
 
-    /// <summary>The user and effective group at the other end of a connection; false where the kernel does not say.</summary>
+    /// <summary>Reads the peer's user and effective group. Returns false if the kernel does not supply them.</summary>
     public static bool TryReadPeer(Socket socket, out uint user, out uint group)
     {
         var credentials = new byte[12];
@@ -38,7 +38,7 @@ internal sealed partial class PeerAccess(IUserDirectory directory, uint ownUser)
         return isKnown;
     }
 
-    /// <summary>Who the user is; null: may not use the API.</summary>
+    /// <summary>Identifies a user. Returns null if the user may not use the API.</summary>
     /// <exception cref="IOException">The directory fails.</exception>
     public async Task<ApiCaller?> IdentifyAsync(uint user, uint group, CancellationToken cancellationToken)
     {
@@ -47,7 +47,9 @@ internal sealed partial class PeerAccess(IUserDirectory directory, uint ownUser)
         return await LookUpAsync(() => Identify(user, group), cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>The user that a privileged caller acts for: with the rights that this user has here. One who is unknown has none.</summary>
+    /// <summary>
+    /// Looks up the user that a privileged caller acts as. A user that this host does not know gets no groups.
+    /// </summary>
     /// <exception cref="IOException">The directory fails.</exception>
     public async Task<ApiCaller> ActAsAsync(string name, CancellationToken cancellationToken)
     {
@@ -64,7 +66,7 @@ internal sealed partial class PeerAccess(IUserDirectory directory, uint ownUser)
 
     private ApiCaller? Identify(uint id, uint group)
     {
-        // A name that means another user when it is looked up is not taken: a directory service may know a second "hacluster".
+        // Ignore a name that resolves to another user id. A directory service may have a second "hacluster".
         var user = directory.FindUser(id);
         if (user is not null && directory.FindUser(user.Name)?.Id != id) user = null;
         if (user?.Name == DaemonName) return new ApiCaller(DaemonName, [], IsPrivileged: true);

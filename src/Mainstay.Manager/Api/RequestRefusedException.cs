@@ -3,7 +3,7 @@ using Mainstay.Reports;
 
 namespace Mainstay.Manager.Api;
 
-/// <summary>A request is refused; caught at the edge of every request.</summary>
+/// <summary>Refuses a request. The top-level request handler turns it into an error response.</summary>
 internal sealed class RequestRefusedException(int status, ManagerError error) : Exception(error.Message)
 {
     public RequestRefusedException(int status, int code, Message reason)

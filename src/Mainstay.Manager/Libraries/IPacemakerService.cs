@@ -2,7 +2,7 @@ using Mainstay.Platform.Libqb;
 
 namespace Mainstay.Manager.Libraries;
 
-/// <summary>The little of one of Pacemaker's daemons that another program cannot do without.</summary>
+/// <summary>The minimal part of a Pacemaker daemon's interface that another program needs.</summary>
 internal interface IPacemakerService
 {
     /// <summary>The name of its socket.</summary>

@@ -28,7 +28,8 @@ internal sealed class LockRecoveryFencing(
     {
         if (await look(target).ConfigureAwait(false) is not { } facts) return [];
 
-        // A fencing of an earlier life can have a later date: its device may be slow, or the coordinator's clock ahead.
+        // A fencing from before the node's last restart can have a later date, if its device was slow or the
+        // coordinator's clock is ahead.
         var now = clock.GetUtcNow().ToUnixTimeSeconds();
         return [.. facts.History.Where(entry => !IsSuccess(entry) || (!facts.IsUnclean && entry.Completed <= now))];
     }
@@ -57,7 +58,7 @@ internal sealed class LockRecoveryFencing(
             await Task.Delay(PollPeriod, clock, cancellationToken).ConfigureAwait(false);
             facts = await look(target).ConfigureAwait(false);
 
-            // A manager that joins anew gets a history in which it would take old entries for new ones.
+            // A manager that rejoins gets a new history, in which old entries would be mistaken for new entries.
             if (facts is null) return NotJoined;
         }
 

@@ -48,7 +48,7 @@ internal sealed class PacemakerListener(IPacemakerService service, ILogger logge
         {
             var socket = await listener.AcceptAsync(stopping).ConfigureAwait(false);
 
-            // Any user can connect to an abstract socket, and must not be able to hold anything of the manager's.
+            // Any user can connect to an abstract socket, but only root may tie up resources of the manager.
             if (Peer.Of((int)socket.Handle) is { UserId: 0 } peer) _ = Task.Run(() => ServeAsync(socket, peer, stopping), stopping);
             else socket.Dispose();
         }

@@ -21,7 +21,7 @@ internal sealed class SbdPingService(ManagerLoop loop, TimeProvider clock) : IPa
         {
             if (request.Xml.Value("crm_task") != "ping") throw new IOException("it has sent something else than a ping");
 
-            // The answer passes through the loop, so a core that stands still gives no sign of life.
+            // The query passes through the loop, so the ping gets no answer if the core hangs.
             var aliveAt = await loop.QueryAsync(_ => clock.GetUtcNow()).WaitAsync(cancellationToken).ConfigureAwait(false);
             if (request.AwaitsResponse) client.Respond(request, new XElement("ack", new XAttribute("status", 0)));
             client.Notify(Pong(request.Xml, aliveAt));

@@ -40,7 +40,7 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
     /// <summary>Brings results to the loop until the executor is disposed.</summary>
     public async Task PumpResultsAsync(CancellationToken stopping)
     {
-        // A stop's digests need the meta-data too, though nobody asks the agent for them then.
+        // The digests of a stop need the meta-data too, but the executor does not fetch it for a stop.
         var known = new Dictionary<AgentId, AgentMetadata>();
         while (await ArrivesAsync(stopping).ConfigureAwait(false))
         {

@@ -3,13 +3,16 @@ using Mainstay.Ring.Client;
 
 namespace Mainstay.Manager.Local;
 
-/// <summary>Follows the ring's list of nodes through reloads, on connections of its own: each tells the list when it is made.</summary>
+/// <summary>
+/// Tracks the ring's node list across reloads. It opens its own connections, because a connection receives the list
+/// when it is opened.
+/// </summary>
 internal static class NodeListWatch
 {
-    // Corosync's libraries are asked from time to time.
+    // With Corosync, the list is polled at this interval.
     private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(10);
 
-    /// <summary>Tells each list that is not the one before.</summary>
+    /// <summary>Reports the node list whenever it changes.</summary>
     public static async Task RunAsync(
         RingSession session,
         IReadOnlyList<ListedNode> known,

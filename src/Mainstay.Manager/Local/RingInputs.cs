@@ -3,7 +3,7 @@ using Mainstay.Ring.Client;
 
 namespace Mainstay.Manager.Local;
 
-/// <summary>What the ring says, as inputs of the core.</summary>
+/// <summary>Converts ring events into inputs of the core.</summary>
 internal sealed class RingInputs(ManagerLoop loop) : IRingListener
 {
     /// <summary>Name of the managers' process group.</summary>

@@ -4,19 +4,19 @@ using Microsoft.Extensions.Logging;
 
 namespace Mainstay.Manager.Local;
 
-/// <summary>Hears of a group; must not block.</summary>
+/// <summary>Receives the events of a process group. It must not block.</summary>
 internal interface IRingListener
 {
     /// <summary>The next event of the agreed order.</summary>
     void Deliver(RingEvent item);
 
-    /// <summary>The connection is lost; another one is made.</summary>
+    /// <summary>Reports that the connection was lost. The session then reconnects.</summary>
     void Disconnected(string reason);
 }
 
 /// <summary>
-/// Keeps a connection to the ring and the membership in a group: events in their order to the listener, multicasts in their order to the
-/// ring; connects again.
+/// Maintains a connection to the ring and the membership of a group, and reconnects after a loss. It passes events to
+/// the listener and multicasts to the ring, both in order.
 /// </summary>
 internal sealed class RingSession(
     Func<CancellationToken, Task<IRing>> connect, string place, string group, IRingListener listener, ILogger logger)
@@ -128,7 +128,7 @@ internal sealed class RingSession(
         return batch;
     }
 
-    /// <summary>Sends until the session ends. Null, or the problem that has ended it.</summary>
+    /// <summary>Sends until the session ends. Returns the error that ended the session, or null.</summary>
     private async Task<string?> SendAsync(IRing ring, ChannelReader<ReadOnlyMemory<byte>> outgoing, CancellationToken ending)
     {
         try
@@ -143,10 +143,10 @@ internal sealed class RingSession(
         catch (Exception exception) when (
             exception is OperationCanceledException or RingException or IOException or ObjectDisposedException or ArgumentException)
         {
-            // What is still to be said after leaving concerns nobody.
+            // Unsent messages no longer matter after this node has left the group.
             if (ending.IsCancellationRequested || _isLeaving) return null;
 
-            // The listener counts on what it has sent: a message left out would keep it waiting for ever.
+            // Close the connection, because the listener would wait forever for a message that was skipped.
             logger.RingUnreachable(exception.Message);
             await ring.DisposeAsync().ConfigureAwait(false);
             return exception.Message;

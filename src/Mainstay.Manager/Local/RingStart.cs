@@ -4,12 +4,14 @@ using Microsoft.Extensions.Logging;
 
 namespace Mainstay.Manager;
 
-/// <summary>The first connection to the ring: it tells who this node is.</summary>
+/// <summary>Makes the first connection to the ring, which supplies this node's identity.</summary>
 internal static class RingStart
 {
     private static readonly TimeSpan RetryPeriod = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>Asks the ring daemon, for a connection or a group, until it is granted; the log gets each new reason once.</summary>
+    /// <summary>
+    /// Retries a request for a connection or a group until it succeeds. Each new failure reason is logged once.
+    /// </summary>
     public static async Task<T> InsistAsync<T>(Func<CancellationToken, Task<T>> ask, ILogger logger, CancellationToken cancellationToken)
     {
         var last = "";
@@ -29,11 +31,13 @@ internal static class RingStart
         }
     }
 
-    /// <summary>Whether <c>cluster setup</c> has found watchdogs: a new cluster uses them.</summary>
+    /// <summary>Whether <c>cluster setup</c> found watchdogs. If so, a new cluster uses them.</summary>
     public static async Task<bool> UsesWatchdogAsync(IRing ring, CancellationToken cancellationToken) =>
         await ring.GetSettingAsync("mainstay.watchdog", cancellationToken).ConfigureAwait(false) == "yes";
 
-    /// <summary>This node's identity by the ring; null with the reason where <c>--node</c> says something else.</summary>
+    /// <summary>
+    /// Gets this node's identity from the ring. Returns null and a reason if <c>--node</c> names another node.
+    /// </summary>
     public static ManagerIdentity? Identify(RingIdentity identity, string? expectedName, out string problem)
     {
         var local = identity.Nodes.FirstOrDefault(node => node.NodeId == identity.LocalNodeId);

@@ -8,8 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace Mainstay.Manager.Local;
 
 /// <summary>
-/// Has the command line roll back a change on trial that is overdue. Every member of a quorate partition watches,
-/// because the coordinator may lack the revisions, and the node agent may be switched off.
+/// Runs the command line to roll back a commit-confirm change (a trial) that was not confirmed in time. Every member of
+/// a quorate partition checks, because the coordinator may lack the revisions, and the node agent may be disabled.
 /// </summary>
 internal sealed class TrialWatch(ManagerLoop loop, string socketPath, ILogger logger)
 {

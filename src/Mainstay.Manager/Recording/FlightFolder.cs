@@ -2,7 +2,10 @@ using System.Globalization;
 
 namespace Mainstay.Manager.Recording;
 
-/// <summary>The segments in <c>STATE/flight</c>: numbered files, of which the oldest go when all together are too large.</summary>
+/// <summary>
+/// Manages the numbered segment files in <c>STATE/flight</c>. The oldest files are deleted when the total size exceeds
+/// the limit.
+/// </summary>
 internal sealed class FlightFolder(string path, long sizeMax)
 {
     private const string Suffix = ".flight";
@@ -12,13 +15,15 @@ internal sealed class FlightFolder(string path, long sizeMax)
     private long _lastNumber;
     private string? _present;
 
-    /// <summary>Where they are.</summary>
+    /// <summary>The folder of the segments.</summary>
     public string Path => path;
 
     /// <summary>
-    /// Begins a file after all others. Only the manager's own user can read it: configurations hold passwords of devices.
+    /// Creates the next file. Only the manager's user can read it, because configurations contain device passwords.
     /// </summary>
-    /// <exception cref="IOException">The disk refuses it; so does <see cref="UnauthorizedAccessException"/>.</exception>
+    /// <exception cref="IOException">
+    /// The file cannot be created. <see cref="UnauthorizedAccessException"/> is possible too.
+    /// </exception>
     public FileStream Create()
     {
         if (!Directory.Exists(path))
@@ -40,7 +45,7 @@ internal sealed class FlightFolder(string path, long sizeMax)
         return file;
     }
 
-    /// <summary>The present file is complete.</summary>
+    /// <summary>Marks the current file as complete.</summary>
     public void Complete(long size)
     {
         if (_present is not { } present) return;
@@ -49,14 +54,14 @@ internal sealed class FlightFolder(string path, long sizeMax)
         _present = null;
     }
 
-    /// <summary>Nothing has come into the present file.</summary>
+    /// <summary>Deletes the current file, which holds no steps.</summary>
     public void Discard()
     {
         if (_present is { } present) File.Delete(present);
         _present = null;
     }
 
-    /// <summary>Makes room: the present file has this size.</summary>
+    /// <summary>Deletes the oldest files until the rest and the current file fit within the size limit.</summary>
     public void Prune(long presentSize)
     {
         while (_completeSize + presentSize > sizeMax && _complete.TryDequeue(out var oldest))

@@ -5,15 +5,16 @@ using Microsoft.Extensions.Logging;
 namespace Mainstay.Manager.Recording;
 
 /// <summary>
-/// Keeps the last inputs of the core on disk. The loop hands steps over and goes on; a task of its own writes them. Whatever the disk does
-/// costs the recording at most: steps that find the queue full, or no file, are counted, and recording goes on with a new segment.
+/// Records the core's most recent inputs on disk. The loop queues steps without waiting, and a separate task writes
+/// them. A disk problem affects only the recording. If the queue is full or no file is open, steps are dropped and
+/// counted, and recording resumes with a new segment.
 /// </summary>
 internal sealed class FlightRecorder : IAsyncDisposable
 {
     private const int QueueMax = 16 * 1024;
     private const long QueueBytesMax = 64L << 20;
 
-    // The space is for so many segments: what goes at once when it is full.
+    // The space is divided into this many segments. When it is full, a whole segment is deleted.
     private const int SegmentsMax = 8;
 
     private static readonly TimeSpan GatherPeriod = TimeSpan.FromMilliseconds(200);
@@ -31,11 +32,11 @@ internal sealed class FlightRecorder : IAsyncDisposable
     private readonly TimeProvider _clock;
     private readonly Task _writing;
 
-    // Of the loop.
+    // Only the loop uses these fields.
     private bool _isOpen;
     private long _lost;
 
-    // Of the writing task.
+    // Only the writing task uses these fields.
     private FileStream? _file;
     private FlightWriter? _writer;
     private Task<bool>? _arriving;
@@ -44,17 +45,17 @@ internal sealed class FlightRecorder : IAsyncDisposable
     private bool _isFlushed = true;
     private bool _isReported;
 
-    // Of both.
+    // The loop and the writing task share these fields.
     private long _queuedBytes;
     private long _dropped;
     private long _retryAt;
     private volatile bool _isSegmentFull;
     private volatile bool _hasFailed;
 
-    /// <summary>Nothing is touched before the first segment begins.</summary>
+    /// <summary>Creates a recorder. It does not access the disk until the first segment begins.</summary>
     /// <param name="directory">Where the segments go.</param>
     /// <param name="sizeMax">Bytes on disk at most.</param>
-    /// <param name="logger">Is told once when recording is not possible, and when it is again.</param>
+    /// <param name="logger">Logs once when recording fails, and once when it resumes.</param>
     /// <param name="clock">Paces writing.</param>
     public FlightRecorder(string directory, long sizeMax, ILogger logger, TimeProvider clock)
     {
@@ -65,7 +66,9 @@ internal sealed class FlightRecorder : IAsyncDisposable
         _writing = Task.Run(WriteAsync);
     }
 
-    /// <summary>A segment should begin as soon as the core can say where it stands. Asked by the loop.</summary>
+    /// <summary>
+    /// Whether a new segment should begin as soon as the core can describe its state. The loop reads this.
+    /// </summary>
     public bool WantsStart => _isOpen && !_hasFailed
         ? _isSegmentFull
         : _clock.GetTimestamp() >= Interlocked.Read(ref _retryAt) && _queue.Reader.Count < QueueMax / 2;
@@ -78,14 +81,15 @@ internal sealed class FlightRecorder : IAsyncDisposable
     {
         var lost = _lost + Interlocked.Exchange(ref _dropped, 0);
 
-        // Before the writing task can see the start: it may fail at it at once, and that must not be wiped out.
+        // Clear the flags before queueing the start. The writing task may fail at once, and that failure must not be
+        // overwritten.
         _isSegmentFull = false;
         _hasFailed = false;
         _isOpen = _queue.Writer.TryWrite(new Item(start with { Lost = lost }, default, Input: null, [], Failure: null, Size: 0));
         _lost = _isOpen ? 0 : lost;
     }
 
-    /// <summary>Records a step. Called by the loop; takes no time to speak of.</summary>
+    /// <summary>Queues a step for recording. The loop calls this, and it returns at once.</summary>
     /// <param name="now">The time of the input.</param>
     /// <param name="input">The input.</param>
     /// <param name="outputs">What the core answered to it.</param>
@@ -104,7 +108,7 @@ internal sealed class FlightRecorder : IAsyncDisposable
         if (!_isOpen) _lost++;
     }
 
-    /// <summary>Writes what is queued, if the disk takes it soon.</summary>
+    /// <summary>Writes the queued steps, but waits only briefly for the disk.</summary>
     public async ValueTask DisposeAsync()
     {
         _queue.Writer.TryComplete();
@@ -116,7 +120,7 @@ internal sealed class FlightRecorder : IAsyncDisposable
         }
         catch (TimeoutException)
         {
-            // The disk hangs: what it has not taken is lost, and the process ends nevertheless.
+            // The disk hangs. The unwritten steps are lost, and the process exits anyway.
         }
     }
 
@@ -147,18 +151,20 @@ internal sealed class FlightRecorder : IAsyncDisposable
             }
             catch (Exception exception) when (exception is not OutOfMemoryException)
             {
-                // Mostly the disk; but no defect of the recorder either may cost more than the recording.
+                // This is usually a disk error. A bug in the recorder must not affect more than the recording either.
                 Fail(exception.Message);
             }
 
-            // What comes meanwhile makes one block.
+            // The steps that arrive during this delay are written as one block.
             await Task.Delay(GatherPeriod, _clock, _ending.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
         Close();
     }
 
-    /// <summary>Waits for steps, and sees to it that what was written is soon safe from a loss of power.</summary>
+    /// <summary>
+    /// Waits for steps. Meanwhile it flushes written data to disk, so that the data survives a power loss.
+    /// </summary>
     private async Task<bool> ArrivesAsync()
     {
         _arriving ??= _queue.Reader.WaitToReadAsync().AsTask();
@@ -186,7 +192,7 @@ internal sealed class FlightRecorder : IAsyncDisposable
         Interlocked.Add(ref _queuedBytes, -item.Size);
         if (item.Start is { } start)
         {
-            // What was lost before counts for the segment that can say so.
+            // If the file cannot be created, the count of lost steps carries over to the next segment.
             Close();
             Interlocked.Add(ref _dropped, start.Lost);
             BeginFile(start);
@@ -228,11 +234,12 @@ internal sealed class FlightRecorder : IAsyncDisposable
         _isFlushed = false;
         _folder.Prune(writer.Size);
 
-        // Asked for once, and not before the steps outweigh the state that the next segment would begin with.
+        // Request a new segment only once, and only when the steps are larger than the state that begins a segment.
         if (writer.Size >= _fullAt) (_isSegmentFull, _fullAt) = (true, long.MaxValue);
         if (writer.Size <= _sizeMax) return;
 
-        // The core has not been at rest for so long that there was no place to begin a segment: go on at the next one.
+        // The segment has exceeded the total limit, because the core was never at rest to begin another. Recording
+        // resumes when a segment can begin.
         Close();
         _hasFailed = true;
     }

@@ -80,7 +80,7 @@ internal sealed partial class IncidentRecorder : IAsyncDisposable
         }
     }
 
-    /// <summary>Writes what is left, if the disk takes it soon.</summary>
+    /// <summary>Writes the remaining entries, but waits only briefly for the disk.</summary>
     public async ValueTask DisposeAsync()
     {
         _queue.Writer.TryWrite(null);

@@ -9,7 +9,7 @@ internal sealed class IncidentWriter(string stateDirectory, string incarnation)
 
     private readonly string _path = IncidentFile.PathIn(stateDirectory);
 
-    // If somebody deletes the file, the next one still has to know what runs.
+    // The current entries are kept in memory, so that they can be written again if the file is deleted.
     private readonly Dictionary<string, IncidentEntry> _current = new(StringComparer.Ordinal);
     private IncidentBook? _unwritten;
     private long? _earlierRunsMs;

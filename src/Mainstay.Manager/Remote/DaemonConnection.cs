@@ -7,8 +7,8 @@ using Mainstay.RemoteProtocol;
 namespace Mainstay.Manager.Remote;
 
 /// <summary>
-/// One connection to the daemon of a remote node (spec/remote.md section 4). It decides nothing: what happens goes to the core. Whatever
-/// the daemon sends can end this connection, and nothing else.
+/// A connection to the daemon of a remote node (spec/remote.md section 4). It passes events to the core, which makes
+/// the decisions. Bad input from the daemon can end only this connection.
 /// </summary>
 internal sealed class DaemonConnection(OpenRemote order, RemoteServices services)
 {
@@ -20,7 +20,9 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
     private static readonly TimeSpan s_dialLimit = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_greetingLimit = TimeSpan.FromSeconds(15);
 
-    /// <summary>What a daemon reports unasked goes to all members. A pause after each report keeps it from flooding the ring.</summary>
+    /// <summary>
+    /// Unsolicited reports of a daemon go to all members. A pause after each report keeps them from flooding the ring.
+    /// </summary>
     private static readonly TimeSpan s_unaskedPause = TimeSpan.FromMilliseconds(10);
 
     /// <summary>What the daemon has sent before the core knew of the connection.</summary>
@@ -34,7 +36,7 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
 
     private RemoteSession Session => order.Session;
 
-    /// <summary>Makes a TCP connection, which alone does not concern the daemon's other clients.</summary>
+    /// <summary>Opens a TCP connection. That alone does not affect the daemon's other clients.</summary>
     public static async Task<Socket> DialAsync(string server, int port, CancellationToken closed)
     {
         try
@@ -141,7 +143,10 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
         throw new IOException("the daemon has closed the connection after the handshake; its log says why");
     }
 
-    /// <summary>A daemon that cannot keep the promise ends instead of answering. So the answer to a later poke is the evidence.</summary>
+    /// <summary>
+    /// Checks the remote host's watchdog. A daemon that cannot meet the timeout exits without a reply, so the reply to
+    /// a later poke proves success.
+    /// </summary>
     private async Task CheckWatchdogAsync(int watchdogMs, CancellationToken limit)
     {
         Send(ExecutorMessages.Check(watchdogMs));

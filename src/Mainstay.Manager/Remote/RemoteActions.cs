@@ -29,10 +29,13 @@ internal sealed class RemoteActions(RemoteSession session, RemoteServices servic
     /// <summary>The actions of this member that can still have a result, by their transition keys.</summary>
     private readonly Dictionary<string, ResourceAction> _ordered = new(StringComparer.Ordinal);
 
-    /// <summary>The keys of those that have had no result yet.</summary>
+    /// <summary>The transition keys of the actions that have no result yet.</summary>
     private readonly HashSet<string> _unanswered = new(StringComparer.Ordinal);
 
-    /// <summary>The agents whose description has been late. The reader waits only once for each, because it also reads the pokes.</summary>
+    /// <summary>
+    /// The agents whose meta-data has timed out. The reader waits in full only once for each, because it must also read
+    /// the pokes.
+    /// </summary>
     private readonly HashSet<AgentId> _slowAgents = [];
 
     /// <summary>Passes on an order of the core.</summary>
@@ -50,7 +53,9 @@ internal sealed class RemoteActions(RemoteSession session, RemoteServices servic
         }
     }
 
-    /// <summary>An action that the daemon has refused gets no result from it, so it gets one here.</summary>
+    /// <summary>
+    /// Handles a reply. The daemon sends no result for a refused action, so this method reports the failure.
+    /// </summary>
     public void TakeReply(XElement reply)
     {
         lock (_gate)
@@ -66,7 +71,7 @@ internal sealed class RemoteActions(RemoteSession session, RemoteServices servic
     {
         var result = ExecutorMessages.ReadResult(notification, s_unknownAgent);
 
-        // Pacemaker says so while systemd is still starting a unit. The real result follows.
+        // Pacemaker reports "pending" while systemd is still starting a unit. The real result follows.
         if (result.Status == ExecutionStatus.Pending) return true;
         ResourceAction? action;
         bool isFirst;

@@ -3,14 +3,17 @@ using Mainstay.Agents;
 namespace Mainstay.Manager.Secrets;
 
 /// <summary>
-/// This node's secrets and when each was set. The time is that of the file, so what Pacemaker has left, or an administrator has copied by
-/// hand, counts as what it is. Deleted ones are remembered: a node that was away must not bring them back.
+/// Stores this node's secrets with the time of their last change. That is the file's modification time, so it also
+/// works for files that Pacemaker left or an administrator copied. Deletions are recorded, so that a returning node
+/// cannot restore a deleted secret.
 /// </summary>
 /// <param name="files">The secrets.</param>
-/// <param name="deleted">Empty ones for those that were deleted.</param>
+/// <param name="deleted">Empty files that mark deleted secrets.</param>
 internal sealed class SecretBook(SecretFiles files, SecretFiles deleted)
 {
-    /// <summary>Everything known, without values. Damaged copies are left out: they are replaced by another node's.</summary>
+    /// <summary>
+    /// Lists the versions of all known secrets. Damaged copies are omitted, so that another node's copy replaces them.
+    /// </summary>
     public List<SecretVersion> List() =>
     [
         .. files.List().Select(secret => new SecretName(secret.Resource, secret.Parameter))
@@ -20,14 +23,14 @@ internal sealed class SecretBook(SecretFiles files, SecretFiles deleted)
             .OfType<SecretVersion>(),
     ];
 
-    /// <summary>A secret to give to others; null: nothing is known of it.</summary>
+    /// <summary>Reads a secret for sending to other nodes. Returns null if the secret is unknown.</summary>
     public SecretChange? Give(SecretName name) => Find(name) is not { } version ? null
         : new SecretChange(name, version.Time, version.Hash is null ? null : files.Find(name.Resource, name.Parameter)?.Value);
 
-    /// <summary>A change that is later than everything known here.</summary>
+    /// <summary>Creates a change with a later time than this node's version of the secret.</summary>
     public SecretChange Change(SecretName name, string? value, long now) => new(name, Math.Max(now, (Find(name)?.Time ?? 0) + 1), value);
 
-    /// <summary>Takes a secret unless a later one is here.</summary>
+    /// <summary>Applies a change if it is newer than this node's version.</summary>
     /// <returns>Whether anything changed.</returns>
     public bool Take(SecretChange put)
     {
@@ -48,7 +51,10 @@ internal sealed class SecretBook(SecretFiles files, SecretFiles deleted)
         return true;
     }
 
-    /// <summary>Learns from what another node has. True: it has a newer value, which has to be asked for.</summary>
+    /// <summary>
+    /// Returns true if another node has a newer value, which must be requested. A newer deletion, or a newer time for
+    /// the same value, is applied at once.
+    /// </summary>
     public bool Lacks(SecretVersion other)
     {
         var own = Find(other.Name);

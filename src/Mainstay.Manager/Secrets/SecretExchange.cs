@@ -7,15 +7,15 @@ using Microsoft.Extensions.Logging;
 namespace Mainstay.Manager.Secrets;
 
 /// <summary>
-/// Keeps the CIB secrets of all nodes equal: changes go to everyone in the ring's order, and whoever joins gets what it lacks. One task
-/// owns the state; requests are queued among the ring's events.
+/// Synchronises the CIB secrets of all nodes. Changes are multicast in the ring's order, and a joining node fetches the
+/// secrets that it lacks. One task owns the state, and handles requests and ring events from one queue.
 /// </summary>
 internal sealed class SecretExchange : IRingListener
 {
     /// <summary>Name of the process group.</summary>
     public const string Group = "mainstay-secrets";
 
-    /// <summary>Larger ones are refused.</summary>
+    /// <summary>The maximum length of a secret's value.</summary>
     public const int ValueSizeMax = 1 << 20;
 
     private readonly SecretBook _book;
@@ -38,7 +38,7 @@ internal sealed class SecretExchange : IRingListener
         _session = new RingSession(connect, place, Group, this, logger);
     }
 
-    /// <summary>Completes when this node is in the group, for the first time: the ring has formed.</summary>
+    /// <summary>Completes when this node first joins the group, which shows that the ring has formed.</summary>
     public Task Joined => _joined.Task;
 
     /// <summary>Completes when this node has the secrets of the others, for the first time.</summary>
@@ -54,12 +54,12 @@ internal sealed class SecretExchange : IRingListener
     }
 
     /// <summary>Sets (or with null deletes) a secret on all nodes of the partition.</summary>
-    /// <returns>The nodes that have it, and why others do not.</returns>
+    /// <returns>The outcome on each node.</returns>
     /// <exception cref="IOException">The ring or this node's own secrets cannot be reached.</exception>
     public Task<SecretSpread> ChangeAsync(SecretName name, string? value, CancellationToken cancellationToken) =>
         SendAsync(() => [_book.Change(name, value, Now())], cancellationToken);
 
-    /// <summary>Gives all secrets of this node to the others, whatever those have.</summary>
+    /// <summary>Sends all secrets of this node to the other nodes, with new timestamps.</summary>
     /// <inheritdoc cref="ChangeAsync"/>
     public Task<SecretSpread> SpreadAsync(CancellationToken cancellationToken) => SendAsync(
         () => [.. Give(_book.List().Select(version => version.Name)).Select(secret => _book.Change(secret.Name, secret.Value, Now()))],
@@ -139,7 +139,7 @@ internal sealed class SecretExchange : IRingListener
         _silent.IntersectWith(_members);
         foreach (var waiting in _waiting.Values) waiting.Forget(_members);
 
-        // Whom this node has asked may be gone; everyone says again what there is to be had.
+        // A node that was asked for secrets may have left, so every node announces its secrets again.
         _wanted.Clear();
         Send(new HaveSecrets(_book.List()));
         CheckReady();
@@ -198,7 +198,9 @@ internal sealed class SecretExchange : IRingListener
         if (_members.Count > 0 && _silent.Count == 0 && _wanted.Count == 0) _ready.TrySetResult();
     }
 
-    /// <summary>One after the other: all together may be more than a message can hold.</summary>
+    /// <summary>
+    /// Sends each secret in its own message, because all of them together may exceed the message size.
+    /// </summary>
     private void Put(IEnumerable<SecretChange> secrets, string? request)
     {
         foreach (var secret in secrets) Send(new PutSecrets([secret], request));
@@ -229,7 +231,7 @@ internal sealed class SecretExchange : IRingListener
             Check();
         }
 
-        /// <summary>Who leaves is not waited for: it gets everything when it comes back.</summary>
+        /// <summary>Stops waiting for nodes that have left. They get the secrets when they rejoin.</summary>
         public void Forget(HashSet<uint> members)
         {
             foreach (var gone in _missing.Keys.Where(node => !members.Contains(node)).ToList()) _missing.Remove(gone);
@@ -243,5 +245,7 @@ internal sealed class SecretExchange : IRingListener
     }
 }
 
-/// <summary>What became of a change on each node: null, or why the node does not have it.</summary>
+/// <summary>
+/// The outcome of a change on each node, which is null for success or else the reason for the failure.
+/// </summary>
 internal sealed record SecretSpread(IReadOnlyDictionary<uint, string?> Nodes);

@@ -3,8 +3,8 @@ using System.Text.Json.Serialization;
 namespace Mainstay.Manager.Secrets;
 
 /// <summary>
-/// What managers tell each other about CIB secrets, in a process group of its own: nothing of it comes to the core, so neither the
-/// replicated state nor a flight recording ever holds a secret.
+/// A message between managers about CIB secrets. These messages use a separate process group and never reach the core,
+/// so neither the replicated state nor a flight recording contains a secret.
 /// </summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "t")]
 [JsonDerivedType(typeof(HaveSecrets), "have")]
@@ -13,15 +13,15 @@ namespace Mainstay.Manager.Secrets;
 [JsonDerivedType(typeof(TookSecrets), "took")]
 internal abstract record SecretMessage;
 
-/// <summary>What the sender holds; said whenever the group changes.</summary>
+/// <summary>Lists the sender's secrets. It is sent whenever the group changes.</summary>
 internal sealed record HaveSecrets(List<SecretVersion> Secrets) : SecretMessage;
 
-/// <summary>The sender lacks these secrets that a node has.</summary>
+/// <summary>Requests secrets from a node.</summary>
 internal sealed record WantSecrets(uint From, List<SecretName> Names) : SecretMessage;
 
-/// <summary>Secrets for everyone who has older ones or none.</summary>
-/// <param name="Secrets">With their values.</param>
-/// <param name="Request">Everyone answers it; null: nobody waits.</param>
+/// <summary>Carries secrets. Each node stores them if its own copy is older or missing.</summary>
+/// <param name="Secrets">The secrets with their values.</param>
+/// <param name="Request">The request id that every node acknowledges, or null if no acknowledgement is needed.</param>
 internal sealed record PutSecrets(List<SecretChange> Secrets, string? Request = null) : SecretMessage;
 
 /// <summary>The sender has carried out a request, or says why it cannot.</summary>
@@ -34,17 +34,17 @@ internal readonly record struct SecretName(string Resource, string Parameter)
     public override string ToString() => $"{Resource}/{Parameter}";
 }
 
-/// <summary>A secret as it was set; without a value: it was deleted.</summary>
+/// <summary>A change of a secret. A null value means deletion.</summary>
 internal sealed record SecretChange(SecretName Name, long Time, string? Value)
 {
-    /// <summary>Without the value.</summary>
+    /// <summary>Describes the change without revealing the value.</summary>
     public override string ToString() => $"{Name} of {Time}";
 }
 
-/// <summary>A secret without its value. The later one counts, on all nodes alike.</summary>
-/// <param name="Name">Whose.</param>
+/// <summary>The version of a secret, without its value. The newest version wins on all nodes.</summary>
+/// <param name="Name">The resource and the parameter.</param>
 /// <param name="Time">When it was set or deleted (seconds since 1970).</param>
-/// <param name="Hash">The value's hash; null: it was deleted.</param>
+/// <param name="Hash">The value's hash, or null if the secret was deleted.</param>
 internal sealed record SecretVersion(SecretName Name, long Time, string? Hash)
 {
     public bool IsNewerThan(SecretVersion? other) => other is null

@@ -74,7 +74,9 @@ internal sealed class ConfigurationStore
         };
     }
 
-    /// <summary>Reads a configuration in the reference's form; refuses a file that does not match the signature beside it.</summary>
+    /// <summary>
+    /// Reads a configuration in Pacemaker's format. It refuses a file that does not match its signature file.
+    /// </summary>
     /// <exception cref="InvalidDataException">The file cannot be used; the message says why.</exception>
     public static StoredConfiguration Import(string path)
     {
@@ -96,7 +98,7 @@ internal sealed class ConfigurationStore
         return new StoredConfiguration(0, document.ToXml(CibPrintStyle.Compact));
     }
 
-    /// <summary>Makes a revision durable. Null, or why it could not be done.</summary>
+    /// <summary>Writes a revision durably. Returns null on success, or the reason for the failure.</summary>
     public string? Write(StoreRevision store)
     {
         var revision = new RevisionFile(store.Term, store.Promised, store.Version, store.Xml)
@@ -199,7 +201,7 @@ internal sealed class ConfigurationStore
         return revisions;
     }
 
-    /// <summary>One revision as a document, pretty-printed; null where there is none.</summary>
+    /// <summary>One revision as a document, pretty-printed, or null if there is none.</summary>
     public string? Read(long number) =>
         TryRead(number, out _) is { } revision ? CibDocument.Parse(revision.Xml).Document?.ToXml() : null;
 

@@ -2,7 +2,9 @@ using Mainstay.Cib;
 
 namespace Mainstay.Manager.Storage;
 
-/// <summary>What a manager that has stored nothing begins with, unless it is told.</summary>
+/// <summary>
+/// Finds the initial configuration for a manager that has none stored and was given no file to import.
+/// </summary>
 internal static class FirstConfiguration
 {
     private const string Pacemakers = "/var/lib/pacemaker/cib/cib.xml";
@@ -14,8 +16,8 @@ internal static class FirstConfiguration
         var restored = Path.Combine(arguments.StateDirectory, "cib", "restored.xml");
         if (File.Exists(restored)) return restored;
 
-        // Automation sets options there before the first start (spec/automation.md section 1.1). What a Pacemaker has left is not taken:
-        // its nodes would be fenced, and its resources may be those of long ago.
+        // Automation sets options in this file before the first start (spec/automation.md section 1.1). A CIB left by
+        // Pacemaker is not imported, because its nodes would be fenced and its resources may be outdated.
         var isPrepared = arguments.StateDirectory == ManagerArguments.DefaultStateDirectory && File.Exists(Pacemakers)
             && !File.Exists(Pacemakers + ".sig") && CibDocument.Parse(File.ReadAllBytes(Pacemakers), Pacemakers).Document is { } document
             && !document.Root.Descendants().Any(element => element.Name.LocalName is "node" or "primitive");

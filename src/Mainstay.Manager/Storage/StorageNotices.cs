@@ -5,15 +5,15 @@ using Mainstay.Manager.Core;
 namespace Mainstay.Manager.Storage;
 
 /// <summary>
-/// The private node attributes by which a member tells the others of its forks and damaged files. Every release replicates them, and
-/// they need neither quorum nor a node agent.
+/// The private node attributes in which a member reports its forks and damaged files. Every release replicates them,
+/// and they need neither quorum nor a node agent.
 /// </summary>
 internal static class StorageNotices
 {
     public const string Prefix = "#storage-";
     public const string Damage = Prefix + "damaged";
 
-    /// <summary>The value by which any member tells the keeper of a fork to settle it.</summary>
+    /// <summary>The value that any member sets to make the node that stores a fork mark it as settled.</summary>
     public const string Settled = "settled";
 
     private const string EmptyRevision = "0.0";

@@ -64,8 +64,9 @@ internal sealed class StorageWatch(ManagerLoop loop, ConfigurationStore store, s
     }
 
     /// <summary>
-    /// The other nodes never had a minority's changes. If they have merely started first and changed nothing, there is nothing to
-    /// decide. A majority's changes are missing only if disks went back in time, which the administrator may have intended.
+    /// Restores a minority's changes if the other nodes, which never had them, merely started first and changed
+    /// nothing. A majority's changes are not restored. They are missing only if disks were rolled back, which the
+    /// administrator may have intended.
     /// </summary>
     private async Task<bool> TryBringBackAsync(StoredFork fork, CancellationToken stopping)
     {

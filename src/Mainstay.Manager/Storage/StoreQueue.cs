@@ -3,7 +3,9 @@ using Mainstay.Manager.Core;
 
 namespace Mainstay.Manager.Storage;
 
-/// <summary>Writes revisions one after another, off the loop; of several that wait only the newest is written.</summary>
+/// <summary>
+/// Writes revisions in sequence, outside the loop. If several are queued, only the newest is written.
+/// </summary>
 internal sealed class StoreQueue(ConfigurationStore store, Action<StoredInput> report, TimeProvider clock)
 {
     /// <summary>The export takes longer than the revision itself, so the changes of this period share one.</summary>

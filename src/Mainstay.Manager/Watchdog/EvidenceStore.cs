@@ -14,7 +14,8 @@ internal sealed class EvidenceStore(WatchdogFiles files)
     private const int EarlySlackMs = 1500;
 
     /// <summary>
-    /// Judges a device by what is stored. An unreadable file may hide a failed test, so nothing counts then.
+    /// Assesses a device from the stored evidence. An unreadable file may hide a failed test, so the device is then
+    /// unusable.
     /// </summary>
     public WatchdogReport Judge(WatchdogDescription device, int timeoutMs, Message? problem)
     {
@@ -57,7 +58,7 @@ internal sealed class EvidenceStore(WatchdogFiles files)
             files.Evidence, JsonSerializer.SerializeToUtf8Bytes(content, EvidenceJson.Default.EvidenceFile));
     }
 
-    /// <summary>Removes all tests and the administrator's word.</summary>
+    /// <summary>Removes all test results and the administrator's declarations of trust.</summary>
     public void Forget() => DurableFile.Delete(files.Evidence);
 
     private static WatchdogTestRun ConcludeAfterBoot(WatchdogTestRun test)

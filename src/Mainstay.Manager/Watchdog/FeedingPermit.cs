@@ -5,16 +5,16 @@ using Microsoft.Win32.SafeHandles;
 namespace Mainstay.Manager.Watchdog;
 
 /// <summary>
-/// Until when the watchdog may be fed, in a file that outlives the manager: whoever takes the device over must not feed it for longer.
-/// Times are those of the host's monotonic clock, which all its processes share.
+/// The deadline for feeding the watchdog. It is kept in a file that outlives the manager, because a process that takes
+/// over the device must respect it. Times refer to the host's monotonic clock, which all processes share.
 /// </summary>
-/// <param name="UntilMs">The last moment.</param>
-/// <param name="IsIdle">Nothing ran.</param>
+/// <param name="UntilMs">The latest time at which the watchdog may be fed.</param>
+/// <param name="IsIdle">Whether nothing was running on this node.</param>
 internal readonly record struct FeedingPermit(long UntilMs, bool IsIdle)
 {
     private const int Size = 32;
 
-    /// <summary>What the file says; null where it does not exist or says nothing.</summary>
+    /// <summary>Reads the permit. Returns null if the file is missing or cannot be parsed.</summary>
     public static FeedingPermit? Read(string path)
     {
         if (!File.Exists(path)) return null;

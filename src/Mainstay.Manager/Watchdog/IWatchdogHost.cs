@@ -26,6 +26,6 @@ internal interface IWatchdogHost
     /// <exception cref="IOException">The process cannot be started.</exception>
     void StartFeeder(string device);
 
-    /// <summary>Lets time pass.</summary>
+    /// <summary>Blocks the calling thread.</summary>
     void Sleep(int milliseconds);
 }

@@ -2,7 +2,10 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Mainstay.Manager.Watchdog;
 
-/// <summary>Tells the next manager that a device counts, and tells a feeder to give the device back.</summary>
+/// <summary>
+/// The file of the feeding permit. It shows the next manager that a watchdog is counting down, and makes a feeder
+/// release the device.
+/// </summary>
 internal sealed class PermitFile(WatchdogFiles files) : IDisposable
 {
     private SafeFileHandle? _handle;

@@ -3,7 +3,7 @@ using Mainstay.Platform.Watchdog;
 
 namespace Mainstay.Manager.Watchdog;
 
-/// <summary>An sbd that runs on this host: the watchdog is its to feed.</summary>
+/// <summary>Detects sbd on this host. If sbd runs, it feeds the watchdog.</summary>
 internal static class SbdDaemon
 {
     private const string PidFile = "/run/sbd.pid";
@@ -14,7 +14,7 @@ internal static class SbdDaemon
 
     public static bool IsRunning => ProcessId is not null;
 
-    /// <summary>It starts with the cluster: the device has to be left to it.</summary>
+    /// <summary>Whether sbd starts with the cluster. The watchdog must then be left to it.</summary>
     public static bool IsEnabled => Directory.Exists(Units)
         && Directory.EnumerateDirectories(Units).Any(folder => LeadsToFile(Path.Combine(folder, "sbd.service")));
 

@@ -6,8 +6,8 @@ using Microsoft.Extensions.Logging;
 namespace Mainstay.Manager.Watchdog;
 
 /// <summary>
-/// Refuses starts and promotions while sbd should run and does not. Nobody would read a poison pill, so a fencing of this node
-/// would succeed while its services go on. What runs already is left alone.
+/// Refuses starts and promotions while sbd should run but does not. No process would read a poison pill, so fencing
+/// this node would succeed while its services keep running. Running resources are left alone.
 /// </summary>
 internal sealed class SbdGuard
 {
@@ -20,7 +20,10 @@ internal sealed class SbdGuard
     private readonly Lock _gate = new();
     private readonly SortedSet<string> _refused = new(StringComparer.Ordinal);
 
-    /// <summary>An sbd that is enabled later is not due before the next start, unless the cluster already fences through it.</summary>
+    /// <summary>
+    /// Whether sbd was already missing when the manager started. If sbd is enabled later, it is required only from the
+    /// next start, unless the cluster already fences through it.
+    /// </summary>
     private readonly bool _hasMissedStart;
 
     private SbdAbsence _absence;

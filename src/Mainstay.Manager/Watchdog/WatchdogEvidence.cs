@@ -4,7 +4,7 @@ using Mainstay.Reports;
 
 namespace Mainstay.Manager.Watchdog;
 
-/// <summary>What tests and the administrator have said about one device with one driver.</summary>
+/// <summary>The test results and the administrator's declaration of trust for one device with one driver.</summary>
 /// <param name="Device">The path of the device.</param>
 /// <param name="Identity">The driver's identity.</param>
 /// <param name="TrustedAt">When the administrator vouched for the device.</param>
@@ -20,14 +20,14 @@ internal sealed record WatchdogEvidence(
     /// <summary>A reset takes a moment. The wait of the other nodes allows for this much.</summary>
     public const int ResetSlackMs = 500;
 
-    /// <summary>Records a test. One that shows nothing leaves the earlier verdict in force.</summary>
+    /// <summary>Records a test. An inconclusive test leaves the earlier verdict in force.</summary>
     public WatchdogEvidence With(WatchdogTestRun test)
     {
         var isConclusive = test.Outcome is WatchdogTestOutcome.Passed or WatchdogTestOutcome.Failed;
         return this with { LastTest = test, Verdict = isConclusive ? test : Verdict };
     }
 
-    /// <summary>Decides whether the device counts.</summary>
+    /// <summary>Decides whether the device can be relied on to reset the host.</summary>
     /// <param name="device">The device as it is now.</param>
     /// <param name="timeoutMs">The timeout that it has or will get.</param>
     /// <param name="problem">A reason against the device that its description does not hold.</param>

@@ -12,7 +12,9 @@ internal sealed record WatchdogFiles(string RunDirectory, string StateDirectory)
     /// </summary>
     public string Permit => Path.Combine(RunDirectory, "watchdog.permit");
 
-    /// <summary>Names the device that the permit is for, because the settings may change while it counts.</summary>
+    /// <summary>
+    /// Names the device of the permit, because the settings may change while the device is counting down.
+    /// </summary>
     public string PermitDevice => Path.Combine(RunDirectory, "watchdog.device");
 
     /// <summary>The feeder of a device locks this file.</summary>
@@ -28,7 +30,8 @@ internal sealed record WatchdogFiles(string RunDirectory, string StateDirectory)
     public string TestMarker => Path.Combine(RunDirectory, "watchdog.test");
 
     /// <summary>
-    /// Tests and the administrator's word. They describe the host, so <c>cluster destroy</c> keeps them.
+    /// The test results and the administrator's declarations of trust. They describe the host, so <c>cluster
+    /// destroy</c> keeps them.
     /// </summary>
     public string Evidence => Path.Combine(StateDirectory, "watchdog", "evidence.json");
 }

@@ -4,7 +4,7 @@ using Mainstay.Reports;
 
 namespace Mainstay.Manager.Watchdog;
 
-/// <content>What the keeper knows about the device, and what it tells the core.</content>
+/// <content>Tracks the state of the device and reports it to the core.</content>
 internal sealed partial class WatchdogKeeper
 {
     private readonly EvidenceStore _evidence = new(files);
@@ -18,7 +18,7 @@ internal sealed partial class WatchdogKeeper
 
     private bool IsRejected => _rejected == _view.Description;
 
-    /// <summary>Tells the facts now and after each change.</summary>
+    /// <summary>Reports the watchdog's state now and after each change.</summary>
     public void Report(Action<WatchdogFacts> report)
     {
         lock (_gate)
@@ -50,7 +50,7 @@ internal sealed partial class WatchdogKeeper
         var view = new View(settings, description, _evidence.Judge(description, timeoutMs, problem), host.HasSbd);
         lock (_gate)
         {
-            // The device that counts has changed during the look, so the next look must describe it.
+            // Another device was armed during this inspection, so the next inspection must describe that device.
             if (_countingDevice is not null && _countingDevice != description.Device) return;
             if (view.Description != _view.Description) _failure = null;
             _view = view;
@@ -60,7 +60,7 @@ internal sealed partial class WatchdogKeeper
     }
 
     /// <summary>
-    /// A device that had a feeder in this boot still counts, so it needs a new one if that was killed.
+    /// Replaces a feeder that was killed. A device that had a feeder in this boot is still counting down.
     /// </summary>
     private void ReplaceLostFeeder()
     {

@@ -57,7 +57,9 @@ internal sealed partial class WatchdogKeeper(
     private bool MayFeed =>
         _permit is { } permit && (permit.UntilMs > host.NowMs || (permit.IsIdle && _isPermitInherited));
 
-    /// <summary>Takes over a device that already counts. The process calls this as soon as it runs.</summary>
+    /// <summary>
+    /// Takes over a device that is already counting down. The process calls this right after its start.
+    /// </summary>
     public void Start()
     {
         lock (_gate)
@@ -97,7 +99,7 @@ internal sealed partial class WatchdogKeeper(
     }
 
     /// <summary>
-    /// Carries out the core's order to release the device: nobody counts on this node's reset any more.
+    /// Releases the device on the core's order, because no node relies on this node's reset any more.
     /// </summary>
     public void Release()
     {
@@ -153,7 +155,7 @@ internal sealed partial class WatchdogKeeper(
     {
         lock (_gate)
         {
-            // This manager ends before it has joined, and nothing runs here. A reset would serve nobody.
+            // This manager exits before it has joined, and nothing runs here, so a reset is not needed.
             if (_isPermitInherited && _permit is { IsIdle: true } && _report is null) BeginRelease();
 
             var limitMs = host.NowMs + ExitWaitMs;
@@ -203,7 +205,7 @@ internal sealed partial class WatchdogKeeper(
         var description = _view.Description;
         if (description.Problem is not null)
         {
-            // Version 0.2.0 wrote permits for /dev/null too. Nothing counts there.
+            // Version 0.2.0 also wrote permits for /dev/null, which has no countdown.
             if (_isPermitInherited) _permit = null;
             _isPermitInherited = false;
             if (_countingDevice is not null) Forget();
@@ -229,7 +231,8 @@ internal sealed partial class WatchdogKeeper(
         {
             Fail(WatchdogErrors.ReasonOf(exception));
 
-            // A device that counts cannot wait five seconds. One that another process keeps is no longer ours.
+            // A device that is counting down cannot wait five seconds for a retry. If another process keeps it open
+            // that long, this manager gives it up.
             var isUrgent = _countingDevice is not null && host.NowMs - _failedSinceMs < RetryMs;
             if (isUrgent) return;
             _openAtMs = host.NowMs + RetryMs;
@@ -288,7 +291,7 @@ internal sealed partial class WatchdogKeeper(
         _timeoutMs = (device.TimeoutSeconds ?? seconds) * 1000;
     }
 
-    /// <summary>Stops the device, or feeds it until a feeder is there to go on with that.</summary>
+    /// <summary>Stops the device. If that is impossible, this process feeds it until a feeder takes over.</summary>
     private void GiveUp(IWatchdogDevice device)
     {
         var path = _view.Description.Device;

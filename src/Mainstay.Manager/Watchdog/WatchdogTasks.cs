@@ -11,19 +11,19 @@ internal enum WatchdogTask
     /// <summary>Prints the report.</summary>
     Status,
 
-    /// <summary>Stores the administrator's word.</summary>
+    /// <summary>Records that the administrator trusts the device.</summary>
     Trust,
 
-    /// <summary>Removes tests and the administrator's word.</summary>
+    /// <summary>Removes the test results and the administrator's declarations of trust.</summary>
     Forget,
 
     /// <summary>Starts a tester in the background, which resets the host.</summary>
     Test,
 
-    /// <summary>Is that tester.</summary>
+    /// <summary>Runs as the background tester, which opens the device and stops feeding it.</summary>
     Starve,
 
-    /// <summary>Is the feeder of a device that cannot be stopped.</summary>
+    /// <summary>Runs as the feeder of a device that cannot be stopped.</summary>
     Feed,
 }
 

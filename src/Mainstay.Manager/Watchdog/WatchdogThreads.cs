@@ -58,7 +58,8 @@ internal sealed class WatchdogThreads : IDisposable
             }
             catch (IOException)
             {
-                // A lack of descriptors or a read error must not end the manager. The last look holds until the next one.
+                // A lack of descriptors or a read error must not end the manager. The last result stays valid until the
+                // next inspection.
             }
         }
     }

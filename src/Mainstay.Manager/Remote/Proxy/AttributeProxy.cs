@@ -95,7 +95,7 @@ internal sealed class AttributeProxy(ProxyContext context) : IToolService
             if (!context.IsOwnName(change.Node)) change = change with { IsPrivate = false, IsUtilization = false };
         }
 
-        // All nodes share the dampening of a name, and no access control list speaks of it.
+        // All nodes share an attribute's dampening, and ACLs do not cover it.
         if (dampeningMs is not null && (isLimited || (await context.ViewNodesAsync().ConfigureAwait(false)).IsLimited)) dampeningMs = null;
 
         return await context.AskAsync(id => new SetAttribute(id, change, dampeningMs), ended).ConfigureAwait(false) as Refused;

@@ -47,7 +47,9 @@ internal static class LimitedAccess
         return existing.Count < AttributesMax || existing.Exists(attribute => attribute.Name == change.Name);
     }
 
-    /// <summary>Whether a node gets an answer to a change. An XPath or a patch could test for hidden values.</summary>
+    /// <summary>
+    /// Whether a node may attempt this kind of change. An XPath or a patch could probe for hidden values.
+    /// </summary>
     public static bool MayTry(CibRequest request) => request is
     {
         XPath: null,

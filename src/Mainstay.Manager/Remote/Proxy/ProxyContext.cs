@@ -6,8 +6,8 @@ using Mainstay.Reports;
 namespace Mainstay.Manager.Remote.Proxy;
 
 /// <summary>
-/// On whose behalf the proxy acts. Every request counts as one from a user with the node's name, whoever runs the tool
-/// (spec/remote.md section 9). That user is never privileged.
+/// The remote node on whose behalf the proxy acts. Every request runs as an unprivileged user with the node's name,
+/// regardless of which user runs the tool (spec/remote.md section 9).
 /// </summary>
 /// <param name="Node">The remote node.</param>
 /// <param name="IsGuest">Whether it is a guest or a bundle's replica.</param>
@@ -36,7 +36,7 @@ internal sealed record ProxyContext(string Node, bool IsGuest, ToolGeneration To
     public Task<CallerView> ViewAsync(Func<IManagerViews, CibDocument> read, bool withPrivate = false) =>
         CallerView.OfAsync(Loop, new ApiCaller(Node, [], IsPrivileged: false), read, withPrivate);
 
-    /// <summary>The same for a question that needs only the nodes.</summary>
+    /// <summary>The node's view for a query that needs only the nodes of the CIB.</summary>
     public Task<CallerView> ViewNodesAsync(bool withPrivate = false) =>
         ViewAsync(static core => core.GetCibExcerpt(resource: null), withPrivate);
 

@@ -4,8 +4,8 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Remote.Proxy;
 
 /// <summary>
-/// What the tools of a remote host understand. They interpret the CIB with their own code, and those of Pacemaker 2.1.5 take a newer
-/// form for a cluster in which all is down, without any error (spec/remote.md section 11).
+/// Describes the CIB format that a remote host's tools support. The tools interpret the CIB themselves. With a newer
+/// format, those of Pacemaker 2.1.5 report no error but show everything as down (spec/remote.md section 11).
 /// </summary>
 /// <param name="IsMainstay">The tools are Mainstay's, and get the CIB as it is.</param>
 /// <param name="IsOld">The daemon speaks protocol 1.1, as Pacemaker does before 2.1.8.</param>
