@@ -12,7 +12,7 @@ public abstract record ObjectDefinition
     public string? Id { get; init; }
 
     /// <summary>The version of the object.</summary>
-    [Description("The ETag without its quotes. This member makes no PUT fail: send the version as If-Match for that.")]
+    [Description("The ETag without its quotes. A PUT ignores this member: send the version as If-Match.")]
     [ReadOnly(true)]
     [JsonPropertyOrder(-1)]
     public string? Version { get; init; }

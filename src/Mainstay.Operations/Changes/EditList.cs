@@ -19,7 +19,7 @@ internal static class EditList
         foreach (var edit in edits)
         {
             var objects = new ObjectDraft(edited) { KeepsMembers = edit.KeepMembers };
-            ObjectRequest.For(edit.Kind, edit.Node ?? "").Apply(objects, edit, before);
+            ObjectRequest.For(edit.Kind, edit.Node ?? "").Apply(objects, edit);
             if (edit.Group is { } group) JoinGroup(objects, edit, group);
             MaskedValues.Restore(edited, objects.Cib);
             warnings.AddRange(objects.Warnings);

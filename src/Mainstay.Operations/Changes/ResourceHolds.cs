@@ -17,12 +17,6 @@ internal sealed class ResourceHolds(XDocument before, XDocument after)
     private readonly IdPool _ids = new(after);
     private readonly List<string> _kept = [];
 
-    /// <summary>Selects the attributes that are put back. By default, all are.</summary>
-    public Func<XElement, bool> Keeps { get; init; } = IsSwitch;
-
-    /// <summary>Whether a pair takes a resource out of the cluster's care.</summary>
-    public static bool IsMaintenance(XElement pair) => IsHold(pair) && PairSets.NameOf(pair) != "target-role";
-
     /// <summary>Whether a pair is one of these attributes, with any value.</summary>
     public static bool IsSwitch(XElement pair) => PairSets.NameOf(pair) is "maintenance" or "is-managed" or "target-role";
 
@@ -58,15 +52,23 @@ internal sealed class ResourceHolds(XDocument before, XDocument after)
         }
     }
 
+    /// <summary>Warns of each maintenance in a written object that has ended because the new definition leaves it out.</summary>
+    public static IEnumerable<Report> FindEndedMaintenance(XDocument earlier, XElement written) =>
+        from resource in written.DescendantsAndSelf().Where(CibTree.IsResource)
+        let old = CibTree.FindResource(earlier, CibTree.Id(resource))
+        where old is not null
+        from pair in Switches(old)
+        where IsHold(pair) && PairSets.NameOf(pair) != "target-role" && !Names(resource, pair)
+        select Report.Warning(
+            "write-ends-maintenance",
+            $"This change removes {PairSets.NameOf(pair):name}={PairSets.ValueOf(pair):value} from '{CibTree.Id(resource):id}', "
+            + $"so the cluster may stop or start it again: to keep the setting, name it in the definition");
+
     /// <summary>Puts back the attributes that the file does not name.</summary>
     /// <returns>What the user has to know.</returns>
-    public List<Report> Restore() => Restore(Owners(after));
-
-    /// <summary>Puts back the attributes of some resources only.</summary>
-    /// <returns>What the user has to know.</returns>
-    public List<Report> Restore(IEnumerable<XElement> resources)
+    public List<Report> Restore()
     {
-        foreach (var resource in resources.ToList())
+        foreach (var resource in Owners(after).ToList())
         {
             if (_old[CibTree.Id(resource)].FirstOrDefault() is not { } old) continue;
             RestoreOwn(old, resource);
@@ -97,7 +99,7 @@ internal sealed class ResourceHolds(XDocument before, XDocument after)
 
     private void RestoreOwn(XElement old, XElement resource)
     {
-        foreach (var pair in Switches(old).Where(pair => Keeps(pair) && !Names(resource, pair)))
+        foreach (var pair in Switches(old).Where(pair => !Names(resource, pair)))
         {
             // An old "Started" must not defeat a file that disables the group.
             if (IsHold(pair) || !AddsHold(old, resource, PairSets.NameOf(pair))) Keep(pair, resource, SetFor(pair.Parent!, resource));
@@ -116,7 +118,7 @@ internal sealed class ResourceHolds(XDocument before, XDocument after)
     {
         var containers = resource.Ancestors().Where(CibTree.IsResource).Select(CibTree.Id).ToHashSet(StringComparer.Ordinal);
         var left = old.Ancestors().TakeWhile(container => CibTree.IsResource(container) && !containers.Contains(CibTree.Id(container)));
-        foreach (var pair in left.SelectMany(Switches).Where(IsHold).Where(Keeps))
+        foreach (var pair in left.SelectMany(Switches).Where(IsHold))
         {
             if (resource.AncestorsAndSelf().Any(owner => Names(owner, pair))) continue;
             var set = new XElement(PairSyntax.Meta, new XAttribute("id", _ids.Take($"{CibTree.Id(resource)}-{PairSyntax.Meta}")));

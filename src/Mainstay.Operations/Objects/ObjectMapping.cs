@@ -30,24 +30,14 @@ internal abstract class ObjectMapping<T>
     /// <summary>Gives an element a definition.</summary>
     public abstract void Update(ObjectDraft draft, XElement element, T definition);
 
-    /// <summary>Creates an object, or gives it another definition. That ends no maintenance of which the caller does not know.</summary>
-    /// <param name="draft">The draft.</param>
-    /// <param name="name">The object's name.</param>
-    /// <param name="definition">Its definition.</param>
-    /// <param name="knowsPresent">Whether the caller has named the object's present version, and so omits settings on purpose.</param>
-    public void Put(ObjectDraft draft, string name, T definition, bool knowsPresent)
+    /// <summary>Creates an object, or replaces its whole definition.</summary>
+    public void Put(ObjectDraft draft, string name, T definition)
     {
         var element = Find(draft.Cib, name) ?? Create(draft, name);
-        List<string> known = knowsPresent ? [.. ResourcesIn(element).Select(CibTree.Id)] : [];
         Update(draft, element, definition);
-        var unknown = ResourcesIn(element).ExceptBy(known, CibTree.Id, StringComparer.Ordinal).ToList();
-        if (unknown.Count == 0) return;
-        var holds = new ResourceHolds(draft.Before, draft.Cib) { Keeps = ResourceHolds.IsMaintenance };
-        draft.Warnings.AddRange(holds.Restore(unknown));
+        draft.Warnings.AddRange(ResourceHolds.FindEndedMaintenance(draft.Before, element));
     }
 
     /// <summary>Removes an object with the references to it.</summary>
     public virtual void Delete(ObjectDraft draft, XElement element) => draft.Remove(element);
-
-    private static IEnumerable<XElement> ResourcesIn(XElement element) => element.DescendantsAndSelf().Where(CibTree.IsResource);
 }

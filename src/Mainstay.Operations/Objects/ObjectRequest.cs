@@ -1,4 +1,3 @@
-using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Operations.Sessions;
 using Mainstay.Operations.Views;
@@ -41,8 +40,8 @@ public abstract class ObjectRequest
     /// <summary>Carries an order out and sends its answer.</summary>
     public abstract void Serve(ApiSession session, ApiOperation operation, WorkOrder order, IAnswerSink sink);
 
-    /// <summary>Makes an edit on a draft. A version in the edit refers to the stored configuration, without earlier edits.</summary>
-    internal abstract void Apply(ObjectDraft draft, ObjectEdit edit, XDocument stored);
+    /// <summary>Makes an edit on a draft.</summary>
+    internal abstract void Apply(ObjectDraft draft, ObjectEdit edit);
 
     private static Typed<T> Using<T>(ObjectMapping<T> mapping)
         where T : ObjectDefinition => new(mapping);
@@ -73,7 +72,7 @@ public abstract class ObjectRequest
             }
         }
 
-        internal override void Apply(ObjectDraft draft, ObjectEdit edit, XDocument stored)
+        internal override void Apply(ObjectDraft draft, ObjectEdit edit)
         {
             var element = mapping.Find(draft.Cib, edit.Name);
             if (edit.Definition is null)
@@ -90,8 +89,7 @@ public abstract class ObjectRequest
 
             var definition = ContractJson.ReadDefinition<T>(edit.Definition.ToJsonString());
             DefinitionShape.RequireName(definition, edit.Name);
-            var knowsPresent = ObjectVersion.IsPresent(definition.Version, mapping.Find(stored, edit.Name));
-            mapping.Put(draft, edit.Name, definition, knowsPresent);
+            mapping.Put(draft, edit.Name, definition);
         }
 
         private List<T> Read(ApiSession session, string? name)

@@ -29,10 +29,6 @@ internal static class ObjectVersion
         return tags.Intersect(["*", Of(element), OfMasked(element)], StringComparer.Ordinal).Any();
     }
 
-    /// <summary>Whether a version or a header names exactly the present version of an object, which <c>*</c> does not.</summary>
-    public static bool IsPresent(string? version, XElement? element) =>
-        version is not null && !version.Contains('*', StringComparison.Ordinal) && Matches(version, element);
-
     private static XElement Canonical(XElement element) => new(
         element.Name,
         element.Attributes().OrderBy(attribute => attribute.Name.ToString(), StringComparer.Ordinal),

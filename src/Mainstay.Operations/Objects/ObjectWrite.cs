@@ -25,11 +25,7 @@ internal sealed class ObjectWrite<T>(
     public WriteResult Put(T definition)
     {
         DefinitionShape.RequireName(definition, _name);
-        return Run((draft, element) =>
-        {
-            var knowsPresent = ObjectVersion.IsPresent(_ifMatch, element) || ObjectVersion.IsPresent(definition.Version, element);
-            mapping.Put(draft, _name, definition, knowsPresent);
-        });
+        return Run((draft, _) => mapping.Put(draft, _name, definition));
     }
 
     /// <summary>Deletes the object.</summary>
@@ -142,8 +138,7 @@ internal sealed class ObjectWrite<T>(
         MaskedValues.Restore(before, after);
         if (XNode.DeepEquals(CibTree.Configuration(before), CibTree.Configuration(after)))
         {
-            var remarks = StrictChecks.Accept(draft.Warnings);
-            return new(before, after, new WriteResult(WriteOutcome.Unchanged, _isDryRun, VersionIn(before), "", [], [], remarks));
+            return new(before, after, new WriteResult(WriteOutcome.Unchanged, _isDryRun, VersionIn(before), "", [], [], []));
         }
 
         var reports = StrictChecks.Check(session, before, after, _isForced);

@@ -23,8 +23,7 @@ public abstract class FormKit(Words words, ClusterView state)
     protected static ObjectEdit Put<T>(DefinitionKind kind, string? presentId, FormValues values, T definition)
         where T : ObjectDefinition
     {
-        // By the version, the node can tell a maintenance that the visitor has removed from one that began after the form was opened.
-        var bare = (T)(definition with { Id = null, Version = presentId is null ? null : definition.Version });
+        var bare = (T)(definition with { Id = null, Version = null });
         return ObjectEdit.Put(kind, presentId ?? values.Word("id"), bare) with { IsNew = presentId is null };
     }
 

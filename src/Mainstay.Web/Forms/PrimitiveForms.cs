@@ -71,7 +71,7 @@ public sealed class PrimitiveForms(Words words, ClusterView state, IReadOnlyList
             var read = Read(resource, values);
             var edited = new FenceDeviceDefinition(
                 device.Agent, read.Parameters, read.Meta, read.Operations, device.Template, read.Description);
-            return ChangeForm.Edits(Put(DefinitionKind.FenceDevice, device.Id, values, edited with { Version = device.Version }));
+            return ChangeForm.Edits(Put(DefinitionKind.FenceDevice, device.Id, values, edited));
         })
         {
             Initial = ValuesOf(resource),
