@@ -15,6 +15,8 @@ namespace Mainstay.Cli.Api;
 /// <param name="sendProgress">Receives what a command says while it works on the cluster.</param>
 internal sealed class ChangeCommands(Toolbox toolbox, Action<TaskView>? sendProgress = null) : IChangeCommands
 {
+    private static readonly string[] s_overrides = ["force", "yes", "skip-offline"];
+
     /// <inheritdoc/>
     public IReadOnlyList<CommandView> All => CommandCatalog.All;
 
@@ -55,8 +57,20 @@ internal sealed class ChangeCommands(Toolbox toolbox, Action<TaskView>? sendProg
     }
 
     /// <inheritdoc/>
-    public ToolResult ReadRequest(OperationContext context, CheckedStep step, bool asksCluster) =>
-        CallForRequest(context, step, asksCluster ? RequestUse.Rehearse : RequestUse.Read);
+    public ToolResult ReadRequest(OperationContext context, CheckedStep step, bool asksCluster)
+    {
+        var use = asksCluster ? RequestUse.Rehearse : RequestUse.Read;
+        var result = CallForRequest(context, step, use);
+        var objections = result.Reports.Where(report => report.CanForce || report.OverrideHint.Length > 0).ToList();
+        if (result.ExitCode == 0 || objections.Count == 0) return result;
+
+        // People ask for a forecast in order to decide whether to override a guard, so the guard must not withhold it.
+        foreach (var option in s_overrides) step = WithFlag(step, option, isGiven: true);
+        var overridden = CallForRequest(context, step, use);
+        if (overridden.ExitCode != 0) return result;
+        var further = overridden.Reports.Where(report => !objections.Exists(objection => objection.Code == report.Code));
+        return overridden with { Reports = [.. objections.Select(WarnOfRefusal), .. further] };
+    }
 
     /// <inheritdoc/>
     public string? SetupFile(IEnumerable<CheckedStep> steps) => SetupLine.Of(steps);
@@ -88,6 +102,12 @@ internal sealed class ChangeCommands(Toolbox toolbox, Action<TaskView>? sendProg
         var known = step.Options.Where(option => other.Command.Options.Contains(option.Key, StringComparer.Ordinal));
         return other with { Options = known.ToDictionary(StringComparer.Ordinal) };
     }
+
+    private static Report WarnOfRefusal(Report error) => error with
+    {
+        Severity = ReportSeverity.Warning,
+        Message = Message.Of("preview-needs-override", $"The task will refuse this step: {error.Message:reason}"),
+    };
 
     private static CheckedStep WithFlag(CheckedStep step, string option, bool isGiven)
     {

@@ -76,7 +76,7 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
             IsPredicted: false,
             CanTakeBack: false,
             Moves: [],
-            Reports: [],
+            _script.Reports,
             Output: "",
             Difference: "",
             pcs,

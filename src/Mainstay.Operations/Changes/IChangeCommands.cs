@@ -27,7 +27,10 @@ public interface IChangeCommands
     /// <summary>Runs a step on the CIB of a context, which is a draft or the cluster's.</summary>
     ToolResult Run(OperationContext context, CheckedStep step);
 
-    /// <summary>Has a command parse a step into its request, and changes nothing. A refusal is the same as that of its run.</summary>
+    /// <summary>
+    /// Has a command parse a step into its request, and changes nothing. A refusal is the same as that of its run, but one that
+    /// an option overrides is only a warning.
+    /// </summary>
     /// <param name="context">The context with the draft.</param>
     /// <param name="step">A step that has a request.</param>
     /// <param name="asksCluster">Whether the guards run too, which ask the manager and the hosts about their present state.</param>

@@ -71,6 +71,7 @@ public sealed class ClusterDaemons(HostSession session)
     public void RehearseStop(IReadOnlyList<string> nodes, bool keepsQuorum)
     {
         if (keepsQuorum) GuardStop(nodes);
+        else session.RefuseDuringRoutine();
         RequireAnyLogin(nodes);
     }
 

@@ -1,10 +1,13 @@
 using Mainstay.Api;
 using Mainstay.Cli.Api;
 using Mainstay.Cli.Tests.ClusterTools;
+using Mainstay.Cli.Tests.HostWork;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Cli.Tests.Api;
 
-/// <summary>A preview understands a step as its run does. No other host is known here, so none is called.</summary>
+/// <summary>A preview understands a step as its run does.</summary>
 public sealed class SharedRequestTests : IDisposable
 {
     private const string Status = """
@@ -46,7 +49,7 @@ public sealed class SharedRequestTests : IDisposable
     [InlineData("resource restart", "a n1||nope|a n9|a n2 n3")]
     [InlineData("resource move", "g n9||nope|g n1 n2")]
     [InlineData("stonith fence", "n1 n2|")]
-    [InlineData("stonith confirm", "n1 n2||n3")]
+    [InlineData("stonith confirm", "n1 n2||n2")]
     [InlineData("cluster start", "n3|n9")]
     [InlineData("cluster stop", "n3|n9")]
     [InlineData("cluster node add", "n4||n3|n4 bogus=1|n4 addr=192.0.2.4 addr=192.0.2.5")]
@@ -80,6 +83,41 @@ public sealed class SharedRequestTests : IDisposable
         GoLive();
 
         Assert.Equal(code, Refusal(Step(command, words).With("yes")).Reports[^1].Detail?.Code);
+    }
+
+    [Fact]
+    public void A_confirmation_needs_no_yes_for_its_preview_but_for_its_task()
+    {
+        GoLive();
+        var change = Change(Step("stonith confirm", "n3"));
+
+        var preview = _api.Preview(change);
+
+        Assert.True(preview.IsPredicted);
+        Assert.Contains("--yes", Assert.Single(preview.Reports, report => report.Detail?.Code == "preview-needs-override").Message);
+        Assert.Contains("--yes", Errors(_api.Start(change).Reports));
+        Assert.All(_manager.Requests, request => Assert.StartsWith("GET ", request));
+    }
+
+    [Theory]
+    [InlineData("Nodes: 2\nQuorate: Yes\nTotal votes: 2\nQuorum: 2\n1 1 NR n1\n2 1 NR n2 (local)\n", "Stopping the node")]
+    [InlineData("rubbish", "Unable to determine")]
+    public void A_stop_that_needs_force_is_forecast_with_a_warning(string votes, string reason)
+    {
+        GoLive();
+        using var agent = new RecordingAgent();
+        agent.Answers["mainstay_get_ring"] = null;
+        agent.Answers["get_quorum_info"] = votes;
+        new KnownHosts(HostPaths.Of(_api.Variable).AgentDir).Change([agent.As("n2")]);
+        var change = Change(Step("cluster stop", "n2"));
+
+        var preview = _api.Preview(change);
+
+        Assert.Contains(preview.Moves, move => move.Subject == "a");
+        Assert.Contains(reason, Assert.Single(preview.Reports, report => report is { Severity: "warning", CanForce: true }).Message);
+        Assert.DoesNotContain("--force", preview.Pcs);
+        Assert.Contains(reason, Errors(_api.Start(change).Reports));
+        Assert.DoesNotContain(agent.Calls, call => call.Contains("cluster_stop", StringComparison.Ordinal));
     }
 
     [Fact]
