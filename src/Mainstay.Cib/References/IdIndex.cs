@@ -74,8 +74,11 @@ public sealed class IdIndex
         get
         {
             if (_waiting is not { } waiting) return _tables!;
-            _tables = new Tables();
-            foreach (var root in waiting) _tables.Add(root);
+
+            // The tables are stored only when they are complete, because a tool may read one document on several threads.
+            var tables = new Tables();
+            foreach (var root in waiting) tables.Add(root);
+            _tables = tables;
             _waiting = null;
             return _tables;
         }

@@ -88,19 +88,18 @@ public static class Templates
         return derived ?? s_none;
     }
 
+    /// <summary>The operations of a template that the resource's own list does not replace. A reference replaces them all.</summary>
+    internal static List<XElement> InheritedOperations(XElement inherited, XElement own)
+    {
+        if (own.Value("id-ref") is not null) return [];
+        var keys = own.Elements("op").Select(OperationKey).ToHashSet();
+        return [.. inherited.Elements("op").Where(operation => !keys.Contains(OperationKey(operation)))];
+    }
+
     /// <summary>The resource's own operations stay; each of the template's that has no counterpart is added after them.</summary>
     private static void MergeOperations(XElement inherited, XElement own)
     {
-        // The resource's operations element may itself be a reference; then it stands as it is.
-        if (own.Value("id-ref") is null)
-        {
-            var keys = own.Elements("op").Select(OperationKey).ToHashSet();
-            foreach (var operation in inherited.Elements("op").Where(operation => !keys.Contains(OperationKey(operation))).ToList())
-            {
-                own.Add(operation.Copy());
-            }
-        }
-
+        foreach (var operation in InheritedOperations(inherited, own)) own.Add(operation.Copy());
         inherited.Remove();
     }
 

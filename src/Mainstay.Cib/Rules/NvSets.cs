@@ -51,8 +51,15 @@ public sealed class NvSets
     /// <param name="alwaysFirst">The id of the block that comes first regardless of its score.</param>
     public void EvaluateInto(
         NvTable table, XElement parent, string setName, RuleInput input, RecheckTime? recheck = null, string? alwaysFirst = null)
+        => EvaluateInto(table, InOrder(parent, setName, alwaysFirst), input, recheck);
+
+    /// <summary>Whether a value withdraws the one that its name has so far.</summary>
+    internal static bool IsReset(string? value) => string.Equals(value, "#default", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Evaluates blocks that are resolved and in order of precedence.</summary>
+    internal void EvaluateInto(NvTable table, IReadOnlyList<XElement> sets, RuleInput input, RecheckTime? recheck = null)
     {
-        foreach (var set in InOrder(parent, setName, alwaysFirst))
+        foreach (var set in sets)
         {
             if (_rules.TryGetRule(set, out var rule) && (rule is null || !_rules.Passes(rule, input, recheck)))
             {
@@ -78,14 +85,14 @@ public sealed class NvSets
         if (first is null) return [];
         for (var node = first.NextNode; node is not null; node = node.NextNode)
         {
-            if (node is XElement other && other.Name == name) return Sorted(parent, setName, alwaysFirst);
+            if (node is XElement other && other.Name == name) return Sorted(parent.Elements(name), alwaysFirst);
         }
 
         return _ids.Resolve(first) is { } only ? [only] : [];
     }
 
-    private IReadOnlyList<XElement> Sorted(XElement parent, string setName, string? alwaysFirst)
-        => [.. parent.Elements(setName)
+    internal IReadOnlyList<XElement> Sorted(IEnumerable<XElement> sets, string? alwaysFirst = null)
+        => [.. sets
             .Select(_ids.Resolve)
             .OfType<XElement>()
             .Reverse() // among equal scores the later block comes first; the sort is stable
@@ -121,7 +128,7 @@ public sealed class NvSets
             return;
         }
 
-        if (value.Value.Equals("#default", StringComparison.OrdinalIgnoreCase))
+        if (IsReset(value.Value))
         {
             _ = table.Remove(value.Name);
         }

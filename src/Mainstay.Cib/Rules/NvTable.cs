@@ -65,6 +65,10 @@ public sealed class NvTable
         return true;
     }
 
+    /// <summary>The values by their names.</summary>
+    public Dictionary<string, string> ToDictionary() =>
+        _values.ToDictionary(pair => pair.Name, pair => pair.Value, StringComparer.Ordinal);
+
     /// <summary>Removes all names.</summary>
     public void Clear()
     {

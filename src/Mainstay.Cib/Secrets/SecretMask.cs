@@ -29,9 +29,9 @@ public sealed partial class SecretMask
     {
         var copy = new XDocument(cib);
         var owners = copy.Descendants("nodes").Concat(copy.Descendants("transient_attributes"));
-        foreach (var pair in owners.Descendants("nvpair"))
+        var ids = IdIndex.OnDemand(copy.Root!);
+        foreach (var (pair, name) in owners.SelectMany(owner => NamedValues(owner, ids)))
         {
-            var name = pair.Value("name") ?? "";
             if (Array.Exists(s_ownAttributes, prefix => name.StartsWith(prefix, StringComparison.Ordinal))) continue;
             if (pair.Value("value") is { } value) pair.SetAttributeValue("value", Hide(name, value));
         }
@@ -46,9 +46,13 @@ public sealed partial class SecretMask
     /// <summary>Masks a CIB, and notes what it had.</summary>
     public XDocument Apply(XDocument cib)
     {
-        foreach (var pair in cib.Descendants("nvpair"))
+        var ids = IdIndex.OnDemand(cib.Root!);
+        foreach (var entry in cib.Descendants("nvpair"))
         {
-            var (name, value) = (pair.Value("name") ?? "", pair.Value("value") ?? "");
+            // A reference can make a password of a value that has a harmless name.
+            if (ids.Resolve(entry) is not { } pair) continue;
+            var name = entry.Value("name") ?? "";
+            var value = pair.Value("value") ?? "";
             if (name.StartsWith("#digests", StringComparison.Ordinal)) pair.SetAttributeValue("value", Mask);
             if (!IsSecret(name, value)) continue;
             pair.SetAttributeValue("value", Mask);
@@ -70,6 +74,13 @@ public sealed partial class SecretMask
     /// <summary>A text without the values that were noted, and without the passwords of URLs.</summary>
     public string Apply(string text) => _values.OrderByDescending(value => value.Length)
         .Aggregate(Login().Replace(text, "${user}" + Mask + "@"), (masked, value) => masked.Replace(value, Mask, StringComparison.Ordinal));
+
+    // A value that is reached by a reference is returned under both of its names.
+    private static IEnumerable<(XElement Pair, string Name)> NamedValues(XElement owner, IdIndex ids) =>
+        from entry in owner.Descendants().Where(part => !part.Is("nvpair")).Select(ids.Resolve).Elements("nvpair")
+        let pair = ids.Resolve(entry) ?? entry
+        from named in new[] { entry, pair }.Distinct()
+        select (pair, named.Value("name") ?? "");
 
     private void Note(string value)
     {

@@ -6,7 +6,7 @@ namespace Mainstay.Cib;
 /// <summary>Orderings and colocations that the cluster cannot follow.</summary>
 internal static class DoubtfulConstraints
 {
-    public static List<CibProblem> Find(XElement configuration)
+    public static List<CibProblem> Find(XElement configuration, IdIndex ids)
     {
         var constraints = configuration.Elements("constraints").Elements()
             .Where(constraint => constraint.Is("rsc_order") || constraint.Is("rsc_colocation")).ToList();
@@ -20,11 +20,11 @@ internal static class DoubtfulConstraints
         {
             if (IsWithItself(constraint)) problems.Add(WithItself(constraint));
             var unfit = PromotedIds(constraint).OfType<string>().Distinct(StringComparer.Ordinal)
-                .Where(id => resources[id].Any(resource => !MayBePromoted(resource)));
+                .Where(id => resources[id].Any(resource => !MayBePromoted(resource, ids)));
             problems.AddRange(unfit.Select(id => NotPromotable(constraint, id)));
         }
 
-        problems.AddRange(new OrderingGraph(configuration).FindLoops().Select(Loop));
+        problems.AddRange(new OrderingGraph(configuration, ids).FindLoops().Select(Loop));
         return problems;
     }
 
@@ -70,12 +70,6 @@ internal static class DoubtfulConstraints
 
     private static bool IsPromotion(string? word) => word is "Promoted" or "Master" or "promote";
 
-    // A clone that refers to meta attributes elsewhere may be promotable.
-    private static bool MayBePromoted(XElement resource) => resource.AncestorsAndSelf().Any(owner =>
-        owner.Is("master") || owner.Is("bundle")
-            || (owner.Is("clone") && owner.Elements("meta_attributes").DescendantsAndSelf().Any(MayAllowPromotion)));
-
-    private static bool MayAllowPromotion(XElement part) =>
-        part.Value("id-ref") is not null
-            || (part.Value("name") == "promotable" && CibBoolean.IsTrue(part.Value("value")));
+    private static bool MayBePromoted(XElement resource, IdIndex ids) =>
+        resource.AncestorsAndSelf().Any(owner => owner.Is("bundle") || new EffectiveResource(owner, ids).IsPromotable);
 }

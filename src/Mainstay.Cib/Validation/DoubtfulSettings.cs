@@ -14,21 +14,22 @@ public static class DoubtfulSettings
     {
         if (cib?.Element("configuration") is not { } configuration) return [];
         var nodes = new KnownNodes(configuration);
+        var ids = IdIndex.OnDemand(configuration);
         var problems = new List<CibProblem>();
         foreach (var element in configuration.Descendants())
         {
             if (element.Is("op")) problems.AddRange(PartlyReadValues.OfOperation(element));
-            else if (Of(element, nodes) is { } problem) problems.Add(problem);
+            else if (Of(element, nodes, ids) is { } problem) problems.Add(problem);
         }
 
-        problems.AddRange(DoubtfulConstraints.Find(configuration));
+        problems.AddRange(DoubtfulConstraints.Find(configuration, ids));
         return problems;
     }
 
-    private static CibProblem? Of(XElement element, KnownNodes nodes) => element.Name.LocalName switch
+    private static CibProblem? Of(XElement element, KnownNodes nodes, IdIndex ids) => element.Name.LocalName switch
     {
         "nvpair" => OfPair(element, nodes),
-        "clone" or "master" => DoubtfulValues.OfClone(element),
+        "clone" or "master" => DoubtfulValues.OfClone(element, ids),
         "expression" => DoubtfulExpressions.OfNodeTest(element, nodes),
         "date_spec" => DoubtfulExpressions.OfDateSpec(element),
         "rsc_location" => DoubtfulExpressions.OfResourcePattern(element),

@@ -64,7 +64,7 @@ internal static class DoubtfulValues
         };
     }
 
-    public static CibProblem? OfClone(XElement clone)
+    public static CibProblem? OfClone(XElement clone, IdIndex ids)
     {
         if (Number("clone-max") is not { } copies) return null;
         if ((Number("promoted-max") ?? Number("master-max")) is not { } promoted) return null;
@@ -80,9 +80,9 @@ internal static class DoubtfulValues
 
         long? Number(string name)
         {
-            var pair = clone.Elements("meta_attributes").Where(set => set.Element("rule") is null).Elements("nvpair")
-                .FirstOrDefault(candidate => candidate.Value("name") == name);
-            return IntegerText.TryReadWhole(pair?.Value("value"), out var number) ? number : null;
+            var setting = new EffectiveResource(clone, ids).Settings(EffectiveResource.MetaSet)
+                .FirstOrDefault(candidate => candidate.Name == name && !candidate.IsConditional);
+            return IntegerText.TryReadWhole(setting?.Value, out var number) ? number : null;
         }
     }
 

@@ -19,19 +19,19 @@ public static class IneffectiveSettings
 
     /// <summary>Finds them, in document order.</summary>
     /// <param name="cib">The root of a CIB.</param>
-    public static IReadOnlyList<CibProblem> Find(XElement? cib) =>
-        [.. Elements(cib).SelectMany(element => Of(element, withSlips: false))];
+    public static IReadOnlyList<CibProblem> Find(XElement? cib) => [.. OfAll(cib, withSlips: false)];
 
     /// <summary>Finds them, the <see cref="MistypedSettings"/> and the <see cref="DoubtfulSettings"/>.</summary>
     /// <param name="cib">The root of a CIB.</param>
     public static IReadOnlyList<CibProblem> FindWithSlips(XElement? cib) =>
-        [.. Elements(cib).SelectMany(Of), .. DoubtfulSettings.Find(cib)];
+        [.. OfAll(cib, withSlips: true), .. DoubtfulSettings.Find(cib)];
 
     /// <summary>
     /// Those of one element, without those of its children, and with the <see cref="MistypedSettings"/>.
     /// </summary>
     /// <param name="element">An element of a configuration.</param>
-    public static IEnumerable<CibProblem> Of(XElement element) => Of(element, withSlips: true);
+    /// <param name="ids">The index of its configuration.</param>
+    public static IEnumerable<CibProblem> Of(XElement element, IdIndex ids) => Of(element, ids, withSlips: true);
 
     /// <summary>Those that a change brings, without lines: the changed document is in no file.</summary>
     /// <param name="before">The root of the CIB as it was.</param>
@@ -44,14 +44,19 @@ public static class IneffectiveSettings
         return [.. found.Where(problem => !known.Contains((problem.Id, problem.Message))).Select(problem => problem with { Line = 0 })];
     }
 
-    private static IEnumerable<XElement> Elements(XElement? cib) => cib?.Element("configuration")?.Descendants() ?? [];
+    private static IEnumerable<CibProblem> OfAll(XElement? cib, bool withSlips)
+    {
+        if (cib?.Element("configuration") is not { } configuration) return [];
+        var ids = IdIndex.OnDemand(configuration);
+        return configuration.Descendants().SelectMany(element => Of(element, ids, withSlips));
+    }
 
-    private static IEnumerable<CibProblem> Of(XElement element, bool withSlips)
+    private static IEnumerable<CibProblem> Of(XElement element, IdIndex ids, bool withSlips)
     {
         switch (element.Name.LocalName)
         {
             case "nvpair":
-                var problem = OfPair(element);
+                var problem = OfPair(element, ids);
                 if (withSlips) problem ??= MistypedSettings.Of(element);
                 return problem is null ? [] : [problem];
             case "operations": return OfTwins(element);
@@ -61,26 +66,28 @@ public static class IneffectiveSettings
         }
     }
 
-    private static CibProblem? OfPair(XElement pair)
+    private static CibProblem? OfPair(XElement pair, IdIndex ids)
     {
         if (pair.Parent!.Name.LocalName is not ("meta_attributes" or "instance_attributes")) return null;
-        if (pair.Value("name") is not { } name || pair.Value("value") is not { } value || value == "#default") return null;
+        if (pair.Value("name") is not { } name || ids.Resolve(pair)?.Value("value") is not { } value) return null;
+        if (value == "#default") return null;
         return (pair.Parent!.Parent!.Name.LocalName, pair.Parent.Is("meta_attributes")) switch
         {
             ("op" or "op_defaults", true) => OfOperationValue(pair, name, value),
-            ("primitive" or "template" or "group" or "clone" or "master" or "bundle" or "rsc_defaults", true) => OfMeta(pair, name, value),
-            ("primitive" or "template" or "group" or "clone" or "master", false) => OfParameter(pair, name, value),
+            ("primitive" or "template" or "group" or "clone" or "master" or "bundle" or "rsc_defaults", true) =>
+                OfMeta(pair, name, value, ids),
+            ("primitive" or "template" or "group" or "clone" or "master", false) => OfParameter(pair, name, value, ids),
             _ => null,
         };
     }
 
-    private static CibProblem? OfMeta(XElement pair, string name, string value)
+    private static CibProblem? OfMeta(XElement pair, string name, string value, IdIndex ids)
     {
         var word = value.ToLowerInvariant();
         if (word == "default") return null;
         var isOfPromotion = name == "target-role" && word is "promoted" or "unpromoted" or "master" or "slave";
         if (!isOfPromotion) return OfValue(pair, Meta, name, value);
-        if (MayBePromoted(pair)) return null;
+        if (MayBePromoted(pair, ids)) return null;
         return CibProblem.Error(
             pair,
             Message.Of(
@@ -89,7 +96,7 @@ public static class IneffectiveSettings
             Message.Of("advice-started-or-stopped", "use Started or Stopped"));
     }
 
-    private static CibProblem? OfParameter(XElement pair, string name, string value)
+    private static CibProblem? OfParameter(XElement pair, string name, string value, IdIndex ids)
     {
         if (value.Length == 0 && name is "password" or "passwd")
         {
@@ -99,7 +106,7 @@ public static class IneffectiveSettings
                 Message.Of("advice-give-value", "was a variable not set? Give a value, or remove the parameter"));
         }
 
-        if (pair.Parent!.Parent!.Value("class") == "stonith") return OfValue(pair, Fencing, name, value);
+        if (new EffectiveResource(pair.Parent!.Parent!, ids).Class == "stonith") return OfValue(pair, Fencing, name, value);
         var size = Encoding.UTF8.GetByteCount(value);
         return size + name.Length + "OCF_RESKEY_=".Length < VariableSizeMax ? null : CibProblem.Error(
             pair,
@@ -189,11 +196,10 @@ public static class IneffectiveSettings
     }
 
     /// <summary>Of defaults, templates and sets that stand elsewhere that cannot be told here.</summary>
-    private static bool MayBePromoted(XElement element) => element.Ancestors().Any(owner => owner.Name.LocalName switch
+    private static bool MayBePromoted(XElement element, IdIndex ids) => element.Ancestors().Any(owner => owner.Name.LocalName switch
     {
         "master" or "bundle" or "template" or "rsc_defaults" => true,
-        "clone" => owner.Elements("meta_attributes").DescendantsAndSelf().Any(
-            pair => pair.Value("id-ref") is not null || (pair.Value("name") == "promotable" && CibBoolean.IsTrue(pair.Value("value")))),
+        "clone" => new EffectiveResource(owner, ids).IsPromotable,
         _ => false,
     });
 

@@ -16,7 +16,7 @@ public sealed class KnownNodes(XElement configuration)
         Nodes.Attributes("uname").Select(name => name.Value).Concat(RemoteNames), StringComparer.OrdinalIgnoreCase);
 
     private SortedSet<string> RemoteNames => field ??= new SortedSet<string>(
-        configuration.Elements("resources").Descendants().Select(RemoteName).OfType<string>(), StringComparer.Ordinal);
+        RemoteNodeNames(configuration.Element("resources")), StringComparer.Ordinal);
 
     private ILookup<string, string> NamesByNumber => field ??= Names.ToLookup(Digits, StringComparer.Ordinal);
 
@@ -53,9 +53,10 @@ public sealed class KnownNodes(XElement configuration)
 
     private static string Digits(string name) => string.Concat(name.Split('.')[0].Where(char.IsAsciiDigit));
 
-    private static string? RemoteName(XElement element)
+    private static IEnumerable<string> RemoteNodeNames(XElement? resources)
     {
-        if (element.Is("primitive") && element.Value("type") == "remote") return element.Id();
-        return element.Is("nvpair") && element.Value("name") == "remote-node" ? element.Value("value") : null;
+        var connections = EffectiveResource.Primitives(resources).Where(primitive => primitive.Type == "remote");
+        var guests = (resources?.Descendants("nvpair") ?? []).Where(pair => pair.Value("name") == "remote-node");
+        return connections.Select(connection => connection.Id).Concat(guests.Attributes("value").Select(name => name.Value));
     }
 }

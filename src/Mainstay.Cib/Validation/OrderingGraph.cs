@@ -15,10 +15,12 @@ internal sealed class OrderingGraph
     private readonly SortedSet<string> _actions = new(StringComparer.Ordinal);
     private readonly List<Edge> _edges = [];
     private readonly List<XElement> _orders;
+    private readonly IdIndex _ids;
     private int _vertexCount;
 
-    public OrderingGraph(XElement configuration)
+    public OrderingGraph(XElement configuration, IdIndex ids)
     {
+        _ids = ids;
         _orders = [.. configuration.Elements("constraints").Elements("rsc_order")];
         for (var index = 0; index < _orders.Count; index++)
         {
@@ -133,9 +135,8 @@ internal sealed class OrderingGraph
 
     private void AddSequence(XElement group, string action)
     {
-        var isUnordered = group.Elements("meta_attributes").Elements("nvpair")
-            .Any(pair => pair.Value("name") == "ordered" && !IsNotFalse(pair, "value"));
-        if (isUnordered) return;
+        var meta = new EffectiveResource(group, _ids).OwnValues(EffectiveResource.MetaSet);
+        if (CibBoolean.Parse(meta["ordered"]) == false) return;
         var members = group.Elements("primitive").Select(member => member.Id() ?? "").ToList();
         if (action is "stop" or "demote") members.Reverse();
         foreach (var (first, then) in members.Zip(members.Skip(1))) Link(End(first, action), Beginning(then, action));

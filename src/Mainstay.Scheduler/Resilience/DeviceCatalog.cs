@@ -16,33 +16,32 @@ public static class DeviceCatalog
     public static List<EnabledFenceDevice> For(CibDocument configuration, string? node, long epochSeconds)
     {
         if (configuration.Configuration is not { } root || root.Element("resources") is not { } resources) return [];
-        var ids = IdIndex.OnDemand(root);
-        var rules = new RuleEvaluator(ids);
-        var sets = new NvSets(ids, rules);
+        var rules = new RuleEvaluator(IdIndex.OnDemand(root));
         var now = new CibDateTime(epochSeconds);
-        var templates = resources.Elements("template").ToLookup(template => template.Id(), StringComparer.Ordinal);
         var devices = new List<EnabledFenceDevice>();
-        foreach (var primitive in resources.Descendants("primitive"))
+        foreach (var device in EffectiveResource.Primitives(resources))
         {
-            if (primitive.Value("template") is null && primitive.Value("class") != "stonith") continue;
-            // The primitive's own values come before those of its template.
-            List<XElement> definitions = [primitive, .. templates[primitive.Value("template") ?? ""].Take(1)];
-            if (definitions[^1].Value("class") != "stonith") continue;
-            if (primitive.Id() is not { Length: > 0 } id || definitions[^1].Value("type") is not { } agent) continue;
-
-            var input = new RuleInput { Now = now, ResourceClass = "stonith", ResourceType = agent };
-            var containers = primitive.Ancestors().TakeWhile(element => element != resources);
-            var role = Values(sets, definitions.Concat(containers), "meta_attributes", input).GetValueOrDefault("target-role");
-            if (string.Equals(role, "Stopped", StringComparison.OrdinalIgnoreCase)) continue;
-            if (node is not null && !IsAllowed(configuration, primitive, node, rules, now)) continue;
-
-            var parameters = Values(sets, definitions, "instance_attributes", new RuleInput { Now = now });
-            var meta = Values(sets, definitions, "meta_attributes", input);
-            if (meta.TryGetValue("provides", out var provides)) parameters["provides"] = provides;
-            devices.Add(new EnabledFenceDevice(id, agent, parameters));
+            if (device is not { IsFenceDevice: true, Id.Length: > 0, Type: not null }) continue;
+            if (ConfigReader.ParseRole(MetaOf(device, now)["target-role"]) == Role.Stopped) continue;
+            if (node is not null && !IsAllowed(configuration, device.Element, node, rules, now)) continue;
+            devices.Add(Read(device, epochSeconds));
         }
 
         return devices;
+    }
+
+    /// <summary>The agent and the parameters with which a device fences, or would fence if it were enabled.</summary>
+    public static EnabledFenceDevice Read(EffectiveResource device, long epochSeconds)
+    {
+        var now = new CibDateTime(epochSeconds);
+        var parameters = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        foreach (var pair in device.Values(EffectiveResource.ParameterSet, new RuleInput { Now = now }).Values)
+        {
+            parameters.Add(pair.Name, pair.Value);
+        }
+
+        if (MetaOf(device, now)["provides"] is { } provides) parameters["provides"] = provides;
+        return new EnabledFenceDevice(device.Id, device.Type ?? "", parameters);
     }
 
     /// <summary>The nodes that may not use a device, for those devices that have a location rule.</summary>
@@ -79,17 +78,8 @@ public static class DeviceCatalog
         .Select(element => element.Id())
         .Concat(primitive.Attributes("template").Select(template => template.Value));
 
-    private static SortedDictionary<string, string> Values(
-        NvSets sets, IEnumerable<XElement> owners, string setName, RuleInput input)
-    {
-        var values = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var owner in owners)
-        {
-            foreach (var value in sets.Evaluate(owner, setName, input).Values) values.TryAdd(value.Name, value.Value);
-        }
-
-        return values;
-    }
+    private static NvTable MetaOf(EffectiveResource device, CibDateTime now) =>
+        device.Values(EffectiveResource.MetaSet, new RuleInput { Now = now, ResourceClass = "stonith", ResourceType = device.Type });
 
     /// <summary>
     /// Whether the location scores of the device, its parents and its template add up to at least 0 on the node.

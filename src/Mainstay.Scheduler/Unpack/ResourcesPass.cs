@@ -150,7 +150,7 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
         return false;
     }
 
-    private string? ClassOf(XElement primitive) => Templates.Expand(primitive, config.Ids, out _)?.Value("class");
+    private string? ClassOf(XElement primitive) => new EffectiveResource(primitive, config.Ids).Class;
 
     private static IEnumerable<XElement> AllPrimitives(XElement element) =>
         element.Name.LocalName == "primitive" ? [element] : element.Elements("primitive");
@@ -162,7 +162,7 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
     private bool IsSaidToBeAnonymous(XElement primitive, XElement cloned)
     {
         var meta = new NvTable();
-        config.Collect(meta, primitive, "meta_attributes", config.PlainInput);
+        config.Collect(meta, Templates.Expand(primitive, config.Ids, out _) ?? primitive, "meta_attributes", config.PlainInput);
         config.Collect(meta, cloned, "meta_attributes", config.PlainInput);
         return CibBoolean.Parse(meta["globally-unique"]) == false;
     }
