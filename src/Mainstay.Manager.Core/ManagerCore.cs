@@ -167,7 +167,13 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         _storageError = error;
         if (error is not null) _timers.Set(CoreTimer.StoreRetry, now.MonotonicMs + StoreRetryMs);
         if (_storeGoal != durability.Goal || _storing.Promised != durability.Term) return;
-        Send(new StoredCommand(_identity.NodeId, _storeGoal, durability.Term, error) { Time = now.WallMs }, outbox);
+        var mayRepairFencing = durability.Prepared is not null && _state?.Data.FencingTroubles.Count > 0;
+        var stored = new StoredCommand(_identity.NodeId, _storeGoal, durability.Term, error)
+        {
+            Time = now.WallMs,
+            FollowsReferences = mayRepairFencing && _rollCall.AllSpeak(HelloCommand.Release4Protocol) ? true : null,
+        };
+        Send(stored, outbox);
     }
 
     /// <summary>An action run by this node ended, or a recurring one has a new result.</summary>

@@ -209,7 +209,14 @@ internal sealed record ConfigureCommand(string Request, string Origin, List<CibC
 }
 
 /// <summary>Reports that a member has stored the requested revision, or has failed to store it.</summary>
-internal sealed record StoredCommand(uint NodeId, long Goal, long Term, string? Error) : Command;
+internal sealed record StoredCommand(uint NodeId, long Goal, long Term, string? Error) : Command
+{
+    /// <summary>
+    /// A change of a fence device's template or shared settings also ends the pause after a failed fencing. Null if no
+    /// fencing has failed, or while a member of an earlier release takes part.
+    /// </summary>
+    public bool? FollowsReferences { get; init; }
+}
 
 /// <summary>The coordinator has planned (from the state at position Base), or finished.</summary>
 internal sealed record TransitionCommand(

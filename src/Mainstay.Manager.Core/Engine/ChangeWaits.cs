@@ -65,9 +65,9 @@ internal sealed class ChangeWaits
 
         // Without the earlier configuration, only a resource that was never probed is known to be new.
         var exempt = ResourcesWith(state, history => before is null || !LocalRest.IsStopped(history));
-        var old = (before?.Section("resources")?.Elements() ?? []).ToLookup(top => top.Id(), StringComparer.Ordinal);
+        var old = Resolved(before?.Section("resources")).ToLookup(top => top.Id(), StringComparer.Ordinal);
         var successors = new List<string>();
-        foreach (var top in resources?.Elements() ?? [])
+        foreach (var top in Resolved(resources))
         {
             var isChanged = !XNode.DeepEquals(top, old[top.Id()].FirstOrDefault());
             var mayNeedRoom = ofDeleted.Count > 0 && top.Descendants("utilization").Any();
@@ -75,6 +75,15 @@ internal sealed class ChangeWaits
         }
 
         if (successors.Count > 0) _waits.Add(new Wait(leaving, successors));
+    }
+
+    private static IEnumerable<XElement> Resolved(XElement? resources)
+    {
+        if (resources is null) return [];
+        var ids = IdIndex.OnDemand(EffectiveResource.ScopeOf(resources));
+        return resources.Elements()
+            .Select(top => new EffectiveResource(top, ids))
+            .Select(top => top.HasReferences ? top.ToXml() : top.Element);
     }
 
     private sealed record Wait(List<InFlightAction> Actions, List<string> Resources);

@@ -7,14 +7,19 @@ namespace Mainstay.Manager.Core;
 internal static class FencingSetup
 {
     /// <summary>Whether fencing that failed with one configuration may succeed with the other.</summary>
-    public static bool HasChanged(CibDocument before, CibDocument after) =>
-        !Parts(before).SequenceEqual(Parts(after), StringComparer.Ordinal);
+    /// <remarks>A member of release 0.3.0 does not follow references here, and all members must come to the same result.</remarks>
+    public static bool HasChanged(CibDocument before, CibDocument after, bool followsReferences) =>
+        !Parts(before, followsReferences).SequenceEqual(Parts(after, followsReferences), StringComparer.Ordinal);
 
-    private static List<string> Parts(CibDocument document)
+    private static List<string> Parts(CibDocument document, bool followsReferences)
     {
-        var devices = document.Section("resources")?.Descendants("primitive").Where(primitive => primitive.Value("class") == "stonith")
-            .ToList() ?? [];
+        var devices = EffectiveResource.Primitives(document.Section("resources"))
+            .Where(primitive => primitive.IsFenceDevice)
+            .Select(device => followsReferences ? device.ToXml() : device.Element)
+            .Where(device => device.Value("class") == "stonith")
+            .ToList();
         var names = devices.Select(device => device.Id()).ToHashSet(StringComparer.Ordinal);
+        if (followsReferences) names.UnionWith(devices.Attributes("template").Select(template => template.Value));
         IEnumerable<XElement> parts =
         [
             .. devices,

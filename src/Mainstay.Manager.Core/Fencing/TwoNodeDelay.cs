@@ -1,4 +1,3 @@
-using System.Xml.Linq;
 using Mainstay.Cib;
 
 namespace Mainstay.Manager.Core;
@@ -19,11 +18,12 @@ public static class TwoNodeDelay
     /// </summary>
     public static bool IsReplaced(CibDocument configuration)
     {
-        if (Sets(configuration.Section("crm_config"), "priority-fencing-delay")) return true;
-        var resources = configuration.Section("resources")?.Descendants() ?? [];
-        return resources
-            .Where(element => element.Value("class") == "stonith")
-            .Any(device => Sets(device, "pcmk_delay_base", "pcmk_delay_max", "delay"));
+        var properties = configuration.Section("crm_config")?.Descendants("nvpair") ?? [];
+        if (properties.Any(pair => pair.Value("name") == "priority-fencing-delay")) return true;
+        return EffectiveResource.Primitives(configuration.Section("resources"))
+            .Where(primitive => primitive.IsFenceDevice)
+            .SelectMany(device => device.Possible(EffectiveResource.ParameterSet))
+            .Any(parameter => parameter.Name is "pcmk_delay_base" or "pcmk_delay_max" or "delay");
     }
 
     /// <summary>How long the coordinator waits before it fences the target; 0 if there is no fence race.</summary>
@@ -46,7 +46,4 @@ public static class TwoNodeDelay
         if (quorum.RingMembers.Contains(peer.NodeId)) return false;
         return peer.Votes >= quorum.Needed || state.TimelessOptions.Choice("no-quorum-policy") == "ignore";
     }
-
-    private static bool Sets(XElement? element, params string[] names) =>
-        element?.Descendants("nvpair").Any(pair => names.Contains(pair.Value("name"), StringComparer.Ordinal)) == true;
 }

@@ -25,7 +25,14 @@ internal sealed class RemoteResets
     /// <summary>The time within which a remote node must promise to reset itself; 0 if the cluster does not count on it.</summary>
     public static int PromiseMs(ReplicatedState state, string node)
     {
-        if (!SelfFencing.IsInForce(state) || !SelfFencing.IsListed(state.Configuration, node)) return 0;
+        if (!SelfFencing.IsInForce(state)) return 0;
+
+        // Every member computes the renewal of a promise for the replicated state, so all releases must read the list alike.
+        // This is safe, because SelfFencing.WaitFor counts on no promise of a node that is not really listed.
+        var isRenewal = state.FindRemote(node)?.Remote?.Facts is { SelfResetMs: > 0 };
+        var configuration = state.Configuration;
+        var isListed = isRenewal ? SelfFencing.IsListedLiterally(configuration, node) : SelfFencing.IsListed(configuration, node);
+        if (!isListed) return 0;
         var option = SelfFencing.Option(state.TimelessOptions);
         return option < 0 ? AutomaticMs : (int)Math.Min(option, int.MaxValue / 2);
     }

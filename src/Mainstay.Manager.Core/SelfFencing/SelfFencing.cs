@@ -61,14 +61,16 @@ internal static class SelfFencing
     }
 
     /// <summary>Whether the configuration lets the others count on this node's watchdog.</summary>
-    public static bool IsListed(CibDocument configuration, string target)
+    public static bool IsListed(CibDocument configuration, string target) =>
+        Lists(FindDevice(configuration)?.Parameter("pcmk_host_list"), target);
+
+    /// <summary>The answer of a member of release 0.3.0, which follows no template and no reference.</summary>
+    public static bool IsListedLiterally(CibDocument configuration, string target)
     {
-        var device = configuration.Section("resources")?.Descendants("primitive")
-            .FirstOrDefault(primitive => primitive.Id() == Device && primitive.Value("type") == "fence_watchdog");
-        var hosts = device?.Elements("instance_attributes").Elements("nvpair")
-            .FirstOrDefault(pair => pair.Value("name") == "pcmk_host_list")?.Value("value");
-        return hosts is null
-            || hosts.Split(Separators, StringSplitOptions.RemoveEmptyEntries).Contains(target, StringComparer.OrdinalIgnoreCase);
+        var device = FindDevice(configuration)?.Element;
+        if (device?.Value("type") is null) return true;
+        var pairs = device.Elements("instance_attributes").Elements("nvpair");
+        return Lists(pairs.FirstOrDefault(pair => pair.Value("name") == "pcmk_host_list")?.Value("value"), target);
     }
 
     /// <summary>Whether promises count now. A node that is away does not learn when they stop counting.</summary>
@@ -81,4 +83,11 @@ internal static class SelfFencing
         if (node.IsMember) return true;
         return state.Directory.ContainsKey(node.Id) && (node.SelfResetMs == Unpromised || IsInForce(state));
     }
+
+    private static EffectiveResource? FindDevice(CibDocument configuration) =>
+        EffectiveResource.Primitives(configuration.Section("resources"))
+            .FirstOrDefault(primitive => primitive.Id == Device && primitive.Type == "fence_watchdog");
+
+    private static bool Lists(string? hosts, string target) => hosts is null
+        || hosts.Split(Separators, StringSplitOptions.RemoveEmptyEntries).Contains(target, StringComparer.OrdinalIgnoreCase);
 }

@@ -149,7 +149,7 @@ internal sealed partial class ReplicatedState
         {
             if (durability.IsPromised)
             {
-                Commit(effects);
+                Commit(command.FollowsReferences == true, effects);
                 return;
             }
 
@@ -184,7 +184,7 @@ internal sealed partial class ReplicatedState
         return document;
     }
 
-    private void Commit(List<Effect> effects)
+    private void Commit(bool followsReferences, List<Effect> effects)
     {
         var durability = Data.Durability;
         durability.Damaged = null;
@@ -193,7 +193,7 @@ internal sealed partial class ReplicatedState
         {
             durability.Prepared = null;
             var document = DocumentOf(prepared);
-            if (Data.FencingTroubles.Count > 0 && FencingSetup.HasChanged(_configuration, document)) TryFencingAgain();
+            if (Data.FencingTroubles.Count > 0 && FencingSetup.HasChanged(_configuration, document, followsReferences)) TryFencingAgain();
             _configuration = document;
             _resourceElements = null;
             ForgetRemovedRemotes(RemoteNodes);

@@ -78,23 +78,14 @@ internal static class UnrecordedArrivals
     /// </summary>
     private static HashSet<string> FindMigratable(XElement? resources, XElement? defaults)
     {
-        var settings = (resources?.Descendants("nvpair") ?? [])
-            .Concat(defaults?.Descendants("nvpair") ?? [])
-            .Where(pair => (string?)pair.Attribute("name") == "allow-migrate" && CibBoolean.IsTrue((string?)pair.Attribute("value")))
-            .ToList();
-        if (resources is null || settings.Count == 0) return [];
-        var ids = settings.SelectMany(pair => new[] { pair.Id(), pair.Parent?.Id() }).OfType<string>().ToHashSet(StringComparer.Ordinal);
+        if (resources is null) return [];
+        var ids = IdIndex.OnDemand(EffectiveResource.ScopeOf(resources));
+        bool Allows(XElement owner) => new EffectiveResource(owner, ids).Settings(EffectiveResource.MetaSet)
+            .Any(setting => setting.Name == "allow-migrate" && CibBoolean.IsTrue(setting.Value));
 
-        bool Allows(XElement? owner) => owner is not null && owner.Elements("meta_attributes")
-            .DescendantsAndSelf()
-            .Any(element => ids.Contains((string?)element.Attribute("id-ref") ?? element.Id() ?? ""));
-
-        var isDefault = Allows(defaults);
-        var templates = resources.Elements("template").Where(Allows).Select(template => template.Id()).ToHashSet(StringComparer.Ordinal);
+        var isDefault = defaults is not null && Allows(defaults);
         return resources.Descendants("primitive")
-            .Where(primitive => isDefault
-                || templates.Contains((string?)primitive.Attribute("template"))
-                || primitive.AncestorsAndSelf().TakeWhile(owner => owner != resources).Any(Allows))
+            .Where(primitive => isDefault || primitive.AncestorsAndSelf().TakeWhile(owner => owner != resources).Any(Allows))
             .Select(primitive => primitive.Id())
             .OfType<string>()
             .ToHashSet(StringComparer.Ordinal);

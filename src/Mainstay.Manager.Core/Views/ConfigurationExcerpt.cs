@@ -14,7 +14,8 @@ internal sealed record ConfigurationExcerpt(CibDocument Document, HashSet<string
     public static ConfigurationExcerpt Of(CibDocument configuration, string? resource)
     {
         var all = configuration.Section("resources")?.Elements() ?? [];
-        var kept = all.Where(top => IsAlwaysNeeded(top) || (resource is not null && Holds(top, resource))).ToList();
+        var ids = IdIndex.OnDemand(configuration.Configuration ?? configuration.Root);
+        var kept = all.Where(top => IsAlwaysNeeded(top, ids) || (resource is not null && Holds(top, resource))).ToList();
         var sections = configuration.Configuration?.Elements() ?? [];
         var root = new XElement(
             "cib",
@@ -22,7 +23,8 @@ internal sealed record ConfigurationExcerpt(CibDocument Document, HashSet<string
             new XElement("configuration", sections.Select(section => Shorten(section, kept))));
 
         // A reference may lead into a part that is left out, and a bundle has resources that no element names.
-        if (root.Descendants().Any(element => element.Is("bundle") || element.Value("id-ref") is not null))
+        var mayMislead = root.Descendants().Any(element => element.Is("bundle") || element.Value("id-ref") is not null);
+        if (mayMislead || (resource is not null && IsShared(kept, sections)))
         {
             return new ConfigurationExcerpt(configuration.Clone(), Primitives: null);
         }
@@ -39,6 +41,13 @@ internal sealed record ConfigurationExcerpt(CibDocument Document, HashSet<string
         _ => null,
     };
 
+    /// <summary>A tool that edits a resource has to see who else uses its settings.</summary>
+    private static bool IsShared(List<XElement> kept, IEnumerable<XElement> sections)
+    {
+        var parts = kept.Descendants().Select(part => part.Id()).ToHashSet(StringComparer.Ordinal);
+        return sections.Descendants().Attributes("id-ref").Any(reference => parts.Contains(reference.Value));
+    }
+
     private static bool Holds(XElement top, string resource)
     {
         var configured = InstanceName.Base(resource);
@@ -46,10 +55,10 @@ internal sealed record ConfigurationExcerpt(CibDocument Document, HashSet<string
     }
 
     /// <summary>Whether an element is a template, which other resources need, or may define a node.</summary>
-    private static bool IsAlwaysNeeded(XElement top) => top.DescendantsAndSelf().Any(element => element.Name.LocalName switch
+    private static bool IsAlwaysNeeded(XElement top, IdIndex ids) => top.DescendantsAndSelf().Any(element => element.Name.LocalName switch
     {
         "template" or "bundle" => true,
-        "primitive" => element.Value("type") == "remote",
+        "primitive" => new EffectiveResource(element, ids).Type == "remote",
         "nvpair" => element.Value("name") == "remote-node",
         _ => false,
     });

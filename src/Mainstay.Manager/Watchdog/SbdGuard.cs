@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
+using Mainstay.Cib;
 using Mainstay.Manager.Core;
 using Microsoft.Extensions.Logging;
 
@@ -93,7 +94,7 @@ internal sealed class SbdGuard
     }
 
     private static bool FencesThroughSbd(XElement? configuration) =>
-        configuration?.Descendants().Any(element => (string?)element.Attribute("type") is "fence_sbd" or "external/sbd") == true;
+        EffectiveResource.Primitives(configuration).Any(primitive => primitive.Type is "fence_sbd" or "external/sbd");
 
     private SbdAbsence TryLook()
     {
