@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Configuration.Edits;
+using EffectiveResource = Mainstay.Cib.EffectiveResource;
 
 namespace Mainstay.Configuration;
 
@@ -36,14 +37,13 @@ public static class ConfiguredAgent
         && ($"{agent.Provider}{agent.Type}".Contains('/', StringComparison.Ordinal) || agent.Provider == "..");
 
     /// <summary>The agent of a primitive, through its template where it has one.</summary>
-    public static AgentId? AgentOf(XElement primitive)
-    {
-        var source = primitive.Text("template") is { } template
-            ? primitive.Document?.Root?.Element("configuration")?.Element("resources")?.Elements("template")
-                .FirstOrDefault(t => t.Id() == template)
-            : primitive;
-        return source?.Text("class") is { } standard && source.Text("type") is { } type
-            ? AgentId.FromAttributes(standard, source.Text("provider"), type)
-            : null;
-    }
+    public static AgentId? AgentOf(XElement primitive) => primitive.Effective() is { Class: { } standard, Type: { } type } resource
+        ? AgentId.FromAttributes(standard, resource.Provider, type)
+        : null;
+
+    /// <summary>The parameters of a primitive whose values are kept in secret files under its id.</summary>
+    public static IEnumerable<string> SecretNames(EffectiveResource primitive) => primitive.Possible(EffectiveResource.ParameterSet)
+        .Where(parameter => parameter.Value == SecretFiles.Marker)
+        .Select(parameter => parameter.Name)
+        .Distinct(StringComparer.Ordinal);
 }

@@ -38,7 +38,7 @@ public static class AgentChecks
     internal static IEnumerable<string> CloneOptions(XElement clone) => s_cloneOptions.Where(option =>
         option == "promotable"
             ? CibTree.IsPromotable(clone)
-            : CibBoolean.IsTrue(NvSetEditor.Value(clone, "meta_attributes", option)));
+            : CibBoolean.IsTrue(clone.Effective().Meta(option)));
 
     private static List<Report> CheckPrimitive(CheckedCib cib, XElement primitive)
     {
@@ -55,7 +55,7 @@ public static class AgentChecks
         var findings = new List<Report>();
         if (metadata is null) findings.Add(Missing(cib.Host, agent));
 
-        findings.AddRange(ParameterChecks.Check(cib, primitive, agent, metadata));
+        findings.AddRange(ParameterChecks.Check(primitive, agent, metadata));
         findings.AddRange(OperationChecks.Check(cib, primitive, agent, metadata));
         return findings;
     }

@@ -27,7 +27,7 @@ public sealed record CheckPolicy
         "parameter-inside-value", "promoted-max-too-large", "rule-attribute-misspelt", "date-spec-never",
         "fence-node-misspelt", "fence-map-invalid", "fence-action-misspelt", "level-pattern-invalid", "level-duplicate",
         "order-loop", "colocation-with-itself", "constraint-needs-promotable", "constraint-duplicate",
-        "acl-xpath-invalid",
+        "acl-xpath-invalid", "shared-setting-changed",
         "unit-unchecked", "parameter-value-invalid", "password-empty", "alert-program-missing",
         "operation-cannot-recur", "monitor-not-recurring", "timeout-below-advice", "interval-origin-invalid",
         "on-fail-ignored-for-stop", "on-fail-demote-ignored",

@@ -19,6 +19,9 @@ internal sealed class CheckedCib(XDocument cib, HostFacts host)
     /// <summary>The host.</summary>
     public HostFacts Host => host;
 
+    /// <summary>Finds templates and the targets of references.</summary>
+    public IdIndex Ids => DraftIndex.Of(CibTree.Configuration(cib)).Ids;
+
     /// <summary>
     /// The objects in the order of the document. A container comes before its members, and the fencing levels count as
     /// one.
@@ -36,14 +39,11 @@ internal sealed class CheckedCib(XDocument cib, HostFacts host)
         field ??= [.. CibTree.Nodes(cib).Attributes("uname").Select(name => name.Value)];
 
     /// <summary>The timeout that operations without their own have on every node, or null.</summary>
-    public string? DefaultTimeout => CibTree.FindSection(cib, "op_defaults")?.Elements()
-        .Where(set => set.Element("rule") is null).Elements("nvpair")
-        .FirstOrDefault(pair => pair.Text("name") == "timeout")?.Text("value");
+    public string? DefaultTimeout => CibTree.FindSection(cib, "op_defaults")?.Effective().Settings("meta_attributes")
+        .FirstOrDefault(setting => setting is { Name: "timeout", IsConditional: false })?.Value;
 
     private ILookup<string, XElement> ById =>
         field ??= Objects.ToLookup(element => element.Id(), StringComparer.Ordinal);
-
-    private IdIndex Parts => field ??= new IdIndex(cib.Root!);
 
     private HashSet<string> GuestNames => field ??= CibTree.Resources(cib)
         .Select(resource => NvSetEditor.Value(resource, "meta_attributes", "remote-node")).OfType<string>()
@@ -76,9 +76,6 @@ internal sealed class CheckedCib(XDocument cib, HostFacts host)
     public bool IsNode(string name) =>
         NodeNames.Contains(name, StringComparer.OrdinalIgnoreCase) || Find(name) is not null
             || GuestNames.Contains(name);
-
-    /// <summary>The element that a part refers to by <c>id-ref</c>, or else the part.</summary>
-    public XElement Resolve(XElement part) => part.Text("id-ref") is { } id ? Parts.Find(id) ?? part : part;
 
     /// <summary>The primitives by a key. The lookup of a name is made once, so that a check stays linear.</summary>
     public ILookup<string, XElement> Primitives(string name, Func<XElement, string> key)

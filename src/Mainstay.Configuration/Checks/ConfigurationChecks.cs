@@ -32,6 +32,7 @@ public static class ConfigurationChecks
 
         reports.AddRange(policy.Judge(CheckUniqueness(previous, next, changes.Where(agentChanges.Contains))));
         reports.AddRange(policy.Judge(WholeChecks.Check(previous, next)));
+        if (before is not null && SharedSettings.CheckChange(before, draft) is { } shared) reports.AddRange(policy.Judge([shared]));
         return [.. reports.DistinctBy(report => (report, report.Message.ValueOf("id")))];
 
         void Run(ObjectChange change, Func<CheckedCib, XElement, IEnumerable<Report>> check)
@@ -75,7 +76,7 @@ public static class ConfigurationChecks
             {
                 var isOld = change.Old is not null
                     && SharedValue.Of(previous!, change.Old).Any(old => old.Key == shared.Key);
-                if (!isOld && reported.Add(shared.Key)) yield return shared.ToFinding(next, change.Element);
+                if (!isOld && reported.Add(shared.Key)) yield return shared.ToFinding(change.Element);
             }
         }
     }

@@ -7,8 +7,8 @@ namespace Mainstay.Configuration.Checks;
 /// <summary>An object that a draft adds or changes.</summary>
 /// <param name="Element">The object in the draft.</param>
 /// <param name="Old">Its former version, or null if all of its findings count as new.</param>
-/// <param name="HasNewTemplate">Whether its template has changed.</param>
-internal sealed record ObjectChange(XElement Element, XElement? Old, bool HasNewTemplate)
+/// <param name="HasNewInheritance">Whether it has a template or references, and now comes to other values.</param>
+internal sealed record ObjectChange(XElement Element, XElement? Old, bool HasNewInheritance)
 {
     /// <summary>Whether the object is an unchanged clone whose primitives have changed.</summary>
     public bool IsOfMembers { get; private init; }
@@ -16,7 +16,7 @@ internal sealed record ObjectChange(XElement Element, XElement? Old, bool HasNew
     /// <summary>
     /// Whether the agent has to be asked. That takes time, so a command that only stops or starts a resource asks none.
     /// </summary>
-    public bool ConcernsAgent => Old is null || HasNewTemplate || HasOtherAgents(Old, Element)
+    public bool ConcernsAgent => Old is null || HasNewInheritance || HasOtherAgents(Old, Element)
         || !XNode.DeepEquals(AgentOutline(Old), AgentOutline(Element))
         || !AgentChecks.CloneOptions(Old).SequenceEqual(AgentChecks.CloneOptions(Element), StringComparer.Ordinal);
 
@@ -30,11 +30,9 @@ internal sealed record ObjectChange(XElement Element, XElement? Old, bool HasNew
         foreach (var element in next.Objects)
         {
             var old = previous?.Counterpart(element);
-            var hasNewTemplate = !policy.RepeatsOldFindings
-                && element.Text("template") is { } id && next.Find(id) is { } template
-                && !XNode.DeepEquals(template, previous?.Counterpart(template));
-            var change = new ObjectChange(element, old, hasNewTemplate);
-            if (old is null || hasNewTemplate || !IsSame(old, element))
+            var hasNewInheritance = !policy.RepeatsOldFindings && old is not null && InheritsOtherValues(old, element);
+            var change = new ObjectChange(element, old, hasNewInheritance);
+            if (old is null || hasNewInheritance || !IsSame(old, element))
             {
                 changes.Add(policy.RepeatsOldFindings && !change.IsOptionSet ? change with { Old = null } : change);
             }
@@ -75,4 +73,8 @@ internal sealed record ObjectChange(XElement Element, XElement? Old, bool HasNew
             .Where(enabled => CibBoolean.Parse(enabled.Value) is not null).Remove();
         return outline;
     }
+
+    private static bool InheritsOtherValues(XElement old, XElement element) =>
+        element.Name == "primitive" && element.Effective().HasReferences
+        && !XNode.DeepEquals(AgentOutline(old.Effective().ToXml()), AgentOutline(element.Effective().ToXml()));
 }

@@ -42,15 +42,15 @@ public static class OperationChecks
     internal static IEnumerable<Report> Check(
         CheckedCib cib, XElement primitive, AgentId agent, AgentMetadata? metadata)
     {
-        var operations = primitive.Elements("operations").Elements("op").ToList();
-        var twins = primitive.Elements("operations").SelectMany(IneffectiveSettings.Of).ToList();
+        var operations = primitive.Effective().Operations.ToList();
+        var twins = IneffectiveSettings.Of(new XElement("operations", operations), cib.Ids).ToList();
         var findings = new List<Report>();
         foreach (var operation in operations)
         {
             var name = operation.Text("name") ?? "";
             var first = operations.First(
                 other => other.Text("name") == name && IntervalOf(other) == IntervalOf(operation));
-            var problems = IneffectiveSettings.Of(operation).Concat(twins.Where(twin => twin.Id == operation.Id()));
+            var problems = IneffectiveSettings.Of(operation, cib.Ids).Concat(twins.Where(twin => twin.Id == operation.Id()));
             var found = problems.Select(SettingChecks.ToFinding).ToList();
             if (first != operation && IntervalOf(operation) == 0)
             {
@@ -91,8 +91,8 @@ public static class OperationChecks
     private static IEnumerable<Report> CheckOptions(XElement operation, AgentId agent, AgentMetadata? metadata)
     {
         var known = metadata is null ? [] : ConfiguredAgent.KnownNames(agent, metadata);
-        return operation.Elements("instance_attributes").Elements("nvpair").Attributes("name")
-            .Select(name => name.Value)
+        return operation.Effective().Settings("instance_attributes")
+            .Select(setting => setting.Name)
             .Except([.. known, .. s_usualParameters, .. KnownOptions], StringComparer.Ordinal)
             .Select(name => UnknownOption(operation.Text("name") ?? "", name));
     }
@@ -128,7 +128,7 @@ public static class OperationChecks
     private static IEnumerable<Report> CheckTimeouts(
         CheckedCib cib, XElement primitive, List<XElement> operations, AgentMetadata metadata)
     {
-        var implied = primitive.Attribute("template") is null ? AgentAdvice.ImpliedOperations(primitive) : [];
+        var implied = AgentAdvice.ImpliedOperations(primitive);
         var unconfigured = implied.Where(name => operations.TrueForAll(operation => operation.Text("name") != name))
             .Select(name => new XElement("op", new XAttribute("name", name)));
         foreach (var operation in operations.Concat(unconfigured)

@@ -22,10 +22,11 @@ public static class ParameterChecks
             .Select(finding => finding.AsWarning());
     }
 
-    internal static IEnumerable<Report> Check(
-        CheckedCib cib, XElement primitive, AgentId agent, AgentMetadata? metadata)
+    internal static IEnumerable<Report> Check(XElement primitive, AgentId agent, AgentMetadata? metadata)
     {
-        var given = Parameters(cib, primitive);
+        var given = primitive.Effective().Settings("instance_attributes")
+            .Select(setting => new GivenParameter(setting.Name, setting.Value))
+            .ToList();
         var isFence = agent.Standard == AgentStandard.Stonith;
         var findings = given.Where(pair => pair.Value is "").Select(pair => Empty(primitive.Id(), pair.Name)).ToList();
         if (isFence && given.Find(pair => pair is { Name: "action", Value.Length: > 0 }) is { } action)
@@ -46,24 +47,6 @@ public static class ParameterChecks
 
         return findings.Select(
             finding => finding.With("agent", agent.ToString()).With("kind", isFence ? "stonith" : "resource"));
-    }
-
-    /// <summary>The value of a parameter, which may come from a reference or from the template.</summary>
-    internal static string? ValueOf(CheckedCib cib, XElement primitive, string name) =>
-        Parameters(cib, primitive).Find(pair => pair.Name == name)?.Value;
-
-    /// <summary>The parameters of a primitive, with those that it refers to and those of its template.</summary>
-    private static List<GivenParameter> Parameters(CheckedCib cib, XElement primitive)
-    {
-        List<XElement> owners = [primitive];
-        if (primitive.Text("template") is { } id && cib.Find(id) is { } template) owners.Add(template);
-        return
-        [
-            .. from set in owners.Elements("instance_attributes")
-               from pair in cib.Resolve(set).Elements("nvpair")
-               let source = cib.Resolve(pair)
-               select new GivenParameter(pair.Text("name") ?? source.Text("name") ?? "", source.Text("value")),
-        ];
     }
 
     private static IEnumerable<Report> CheckNames(

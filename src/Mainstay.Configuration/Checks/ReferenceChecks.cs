@@ -113,10 +113,10 @@ internal static class ReferenceChecks
                     yield return Report.Error(
                         "level-device-not-found",
                         $"Stonith resource '{id:id}' of fencing level '{level.Id():level}' does not "
-                        + $"exist{cib.Hint(id, IsFenceDevice):hint}",
+                        + $"exist{cib.Hint(id, CibTree.IsFenceDevice):hint}",
                         ReportCategory.NotFound);
                 }
-                else if (!IsFenceDevice(device))
+                else if (!CibTree.IsFenceDevice(device))
                 {
                     yield return Report.Error(
                         "level-device-not-fencing",
@@ -126,9 +126,6 @@ internal static class ReferenceChecks
             }
         }
     }
-
-    private static bool IsFenceDevice(XElement element) =>
-        element.Name == "primitive" && ConfiguredAgent.AgentOf(element)?.Standard == Agents.AgentStandard.Stonith;
 
     private static IEnumerable<Report> CheckAlert(XElement alert)
     {

@@ -36,7 +36,7 @@ public static class SettingChecks
             .Where(part => part.Name.LocalName is not ("op" or "operations"));
         foreach (var part in parts)
         {
-            var findings = IneffectiveSettings.Of(part).Select(ToFinding).ToList();
+            var findings = IneffectiveSettings.Of(part, cib.Ids).Select(ToFinding).ToList();
             if (findings.Count == 0 && part.Name == "nvpair" && CheckPair(element, part) is { } finding)
             {
                 findings.Add(finding);

@@ -21,24 +21,24 @@ internal sealed record SharedValue(
             .GroupBy(GroupName, StringComparer.Ordinal);
         foreach (var group in groups)
         {
-            if (group.All(parameter => string.IsNullOrEmpty(ParameterChecks.ValueOf(cib, primitive, parameter.Name))))
+            if (group.All(parameter => string.IsNullOrEmpty(ValueOf(primitive, parameter.Name))))
             {
                 continue;
             }
 
-            var key = KeyOf(cib, primitive, group);
-            var users = cib.Primitives($"{agent} {group.Key}", other => KeyOf(cib, other, group))[key];
+            var key = KeyOf(primitive, group);
+            var users = cib.Primitives($"{agent} {group.Key}", other => KeyOf(other, group))[key];
             if (users.Skip(1).Any()) yield return new SharedValue(key, agent, [.. group], users);
         }
     }
 
     /// <summary>The finding about one of the users. It names all others.</summary>
-    public Report ToFinding(CheckedCib cib, XElement primitive)
+    public Report ToFinding(XElement primitive)
     {
         var id = primitive.Id();
         var names = Parameters.ConvertAll(parameter => parameter.Name)
-            .FindAll(name => !string.IsNullOrEmpty(ParameterChecks.ValueOf(cib, primitive, name)));
-        var values = string.Join("', '", names.Select(name => ParameterChecks.ValueOf(cib, primitive, name)));
+            .FindAll(name => !string.IsNullOrEmpty(ValueOf(primitive, name)));
+        var values = string.Join("', '", names.Select(name => ValueOf(primitive, name)));
         var others = OptionNames.Quoted(Users.Where(user => user != primitive).Select(user => user.Id()));
         var problem = Message.Of(
             "value-used-by-others",
@@ -50,13 +50,15 @@ internal sealed record SharedValue(
             .With("option", names[0]).With("value", values).With("resources", string.Join(',', ids));
     }
 
+    private static string? ValueOf(XElement primitive, string name) => primitive.Effective().OwnValues("instance_attributes")[name];
+
     private static string GroupName(AgentParameter parameter) =>
         parameter.UniqueGroup.Length > 0 ? parameter.UniqueGroup : " " + parameter.Name;
 
-    private static string KeyOf(CheckedCib cib, XElement primitive, IEnumerable<AgentParameter> parameters)
+    private static string KeyOf(XElement primitive, IEnumerable<AgentParameter> parameters)
     {
         var pairs = parameters.Select(
-            parameter => $"{parameter.Name}={ParameterChecks.ValueOf(cib, primitive, parameter.Name)}");
+            parameter => $"{parameter.Name}={ValueOf(primitive, parameter.Name)}");
         return string.Join('\0', pairs.Prepend(ConfiguredAgent.AgentOf(primitive)?.ToString()));
     }
 

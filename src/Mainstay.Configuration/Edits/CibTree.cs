@@ -62,12 +62,10 @@ public static class CibTree
     public static bool IsClone(XElement element) => element.Name.LocalName is "clone" or "master";
 
     /// <summary>Whether the element is a clone whose copies are promoted.</summary>
-    public static bool IsPromotable(XElement resource)
-    {
-        if (resource.Name == "master") return true;
-        return resource.Name == "clone"
-            && Cib.CibBoolean.IsTrue(NvSetEditor.Value(resource, "meta_attributes", "promotable"));
-    }
+    public static bool IsPromotable(XElement resource) => resource.Effective().IsPromotable;
+
+    /// <summary>Reads a resource with its template and references. Calls share one index until the document changes.</summary>
+    public static Cib.EffectiveResource Effective(this XElement resource) => new(resource, DraftIndex.Of(resource).Ids);
 
     /// <summary>The attributes of a constraint and of its sets that name a resource, a template or a tag.</summary>
     public static IEnumerable<XAttribute> ResourceReferences(XElement constraint) =>
@@ -80,8 +78,7 @@ public static class CibTree
             .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)];
 
     /// <summary>Whether the element is a primitive of class stonith.</summary>
-    public static bool IsFenceDevice(XElement element) =>
-        element.Name == "primitive" && element.Text("class") == "stonith";
+    public static bool IsFenceDevice(XElement element) => element.Effective().IsFenceDevice;
 
     /// <summary>All resources, in document order, outer ones before inner ones.</summary>
     public static IEnumerable<XElement> Resources(XDocument cib) =>

@@ -9,6 +9,9 @@ namespace Mainstay.Configuration.Edits;
 /// <param name="Value">The value.</param>
 public sealed record NvPair(string Id, string SetId, string Name, string Value)
 {
+    /// <summary>The score that the set is written with, or null.</summary>
+    public string? SetScore { get; init; }
+
     /// <summary>Reads an <c>nvpair</c> element that is in its set.</summary>
     public static NvPair Of(XElement pair) =>
         new(pair.Id(), pair.Parent!.Id(), pair.Text("name") ?? "", pair.Text("value") ?? "");
@@ -25,7 +28,7 @@ public sealed record NvPair(string Id, string SetId, string Name, string Value)
     {
         var pair = new XElement(
             "nvpair", new XAttribute("id", Id), new XAttribute("name", Name), new XAttribute("value", Value));
-        return new XElement(kind, new XAttribute("id", SetId), pair);
+        return new XElement(kind, new XAttribute("id", SetId), SetScore is null ? null : new XAttribute("score", SetScore), pair);
     }
 
     /// <summary>A resource with this pair alone, to be merged into the section <c>resources</c>.</summary>

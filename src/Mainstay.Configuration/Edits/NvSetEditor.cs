@@ -10,7 +10,7 @@ public static class NvSetEditor
     public static XElement? Find(XElement owner, string kind) =>
         owner.Elements(kind).FirstOrDefault(e => e.Attribute("id-ref") is null);
 
-    /// <summary>The value of a name in the first block of that kind, or <see langword="null"/>.</summary>
+    /// <summary>The first value that is written under a name. <see cref="CibTree.Effective"/> gives the one that applies.</summary>
     public static string? Value(XElement owner, string kind, string name) =>
         owner.Elements(kind).Elements("nvpair").FirstOrDefault(p => p.Text("name") == name)?.Text("value");
 
@@ -30,9 +30,14 @@ public static class NvSetEditor
         IdPool ids,
         string? blockId = null)
     {
-        var block = Find(owner, kind);
         foreach (var (name, value) in pairs)
         {
+            var isDone = value.Length == 0
+                ? SharedSettings.TryRemove(owner, kind, name, ids)
+                : SharedSettings.TrySet(owner, kind, name, value, ids.Take) is not null;
+            if (isDone) continue;
+
+            var block = Find(owner, kind);
             var existing = block?.Elements("nvpair").Where(p => p.Text("name") == name).ToList() ?? [];
             if (value.Length == 0)
             {
@@ -61,7 +66,8 @@ public static class NvSetEditor
     public static void SetInFront(
         XElement owner, string kind, IEnumerable<KeyValuePair<string, string>> pairs, IdPool ids)
     {
-        var wasThere = Find(owner, kind) is not null;
+        // In front of a referenced set, the new one would lose its precedence.
+        var wasThere = owner.Element(kind) is not null;
         Set(owner, kind, pairs, ids);
         if (wasThere || Find(owner, kind) is not { } made) return;
         made.Remove();

@@ -17,9 +17,30 @@ public static class OperationEdits
         else primitive.Add(new XElement("operations", operation));
     }
 
+    /// <summary>Gives a primitive its own copies of inherited operations, so that an edit of them concerns no other resource.</summary>
+    /// <param name="primitive">The resource.</param>
+    /// <param name="isEdited">Chooses the operations by their name.</param>
+    /// <param name="takeId">Reserves a free id like the given one.</param>
+    public static void CopyInherited(XElement primitive, Func<string?, bool> isEdited, Func<string, string> takeId)
+    {
+        // A referenced list is not merged with own operations, so all of it is copied.
+        var resource = primitive.Effective();
+        var copies = resource.Operations
+            .Where(operation => operation.Parent!.Parent != primitive)
+            .Where(operation => isEdited(operation.Text("name")) || !IsMerged(operation))
+            .Select(operation => new XElement(operation))
+            .ToList();
+        foreach (var id in copies.DescendantsAndSelf().Attributes("id")) id.Value = takeId($"{primitive.Id()}-{id.Value}");
+        primitive.Elements("operations").Attributes("id-ref").Remove();
+        copies.ForEach(copy => Append(primitive, copy));
+
+        bool IsMerged(XElement operation) => operation.Parent!.Parent == resource.Template;
+    }
+
     /// <summary>Adds an operation, unless another one has its interval or does the same.</summary>
     public static void Add(ICibDraft draft, XElement primitive, NewOperation operation)
     {
+        CopyInherited(primitive, name => name == operation.Name, draft.Ids.Take);
         RefuseSameInterval(primitive, operation);
         CheckSameRole(draft, primitive, operation);
         Append(primitive, operation.Write(primitive.Id(), draft.Ids));
@@ -32,8 +53,9 @@ public static class OperationEdits
     /// <param name="named">The settings that the user has named. The loss of any other causes a warning.</param>
     public static void Replace(ICibDraft draft, XElement primitive, NewOperation operation, ICollection<string> named)
     {
+        CopyInherited(primitive, name => name == operation.Name, draft.Ids.Take);
         var role = operation.Options.GetValueOrDefault("role");
-        var old = Named(primitive, operation.Name).Find(present => CibTree.RoleOf(present) == role);
+        var old = All(primitive).FirstOrDefault(present => present.Text("name") == operation.Name && CibTree.RoleOf(present) == role);
 
         // The old operation leaves first, so that the new one can have its interval and its ids.
         var place = new XElement("placeholder");
@@ -61,12 +83,17 @@ public static class OperationEdits
     {
         var found = Named(primitive, name)
             .FindAll(operation => options.All(option => HasOption(operation, option.Key, option.Value)));
+        if (found.Find(operation => operation.Parent!.Parent != primitive) is { } inherited)
+        {
+            throw new CommandFailure(SharedSettings.Inherited(primitive, name, inherited));
+        }
+
         found.Remove();
         return found.Count;
     }
 
     internal static List<XElement> Named(XElement primitive, string name) =>
-        [.. All(primitive).Where(operation => operation.Text("name") == name)];
+        [.. primitive.Effective().Operations.Where(operation => operation.Text("name") == name)];
 
     private static void WarnOfDropped(ICibDraft draft, XElement primitive, XElement old, NewOperation operation, ICollection<string> named)
     {
@@ -92,13 +119,15 @@ public static class OperationEdits
     }
 
     private static string? LevelOf(XElement operation) =>
-        NvSetEditor.Value(operation, "instance_attributes", CheckLevel);
+        operation.Effective().Parameter(CheckLevel);
 
     private static long? IntervalOf(XElement operation) => DurationText.Milliseconds(operation.Text("interval") ?? "0");
 
     private static void RefuseSameInterval(XElement primitive, NewOperation operation)
     {
-        var sameInterval = Named(primitive, operation.Name).FindAll(other => IntervalOf(other) == operation.IntervalMs);
+        var sameInterval = All(primitive)
+            .Where(other => other.Text("name") == operation.Name && IntervalOf(other) == operation.IntervalMs)
+            .ToList();
         if (sameInterval.Count > 0)
         {
             throw CommandFailure.Of(

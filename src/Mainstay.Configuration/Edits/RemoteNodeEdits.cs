@@ -132,10 +132,11 @@ public static class RemoteNodeEdits
     {
         if (ConfiguredAgent.AgentOf(resource) == ConnectionAgent)
         {
-            var server = NvSetEditor.Value(resource, "instance_attributes", "server");
+            var server = resource.Effective().Parameter("server");
             return new Attached(resource.Id(), server ?? resource.Id(), IsGuest: false);
         }
 
+        // The scheduler finds a guest node only in the resource's own pairs.
         return NvSetEditor.Value(resource, "meta_attributes", "remote-node") is { } name
             ? new Attached(name, NvSetEditor.Value(resource, "meta_attributes", "remote-addr") ?? name, IsGuest: true)
             : null;

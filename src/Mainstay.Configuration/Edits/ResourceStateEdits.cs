@@ -25,11 +25,7 @@ public static class ResourceStateEdits
         foreach (var part in parts.ToList())
         {
             NvSetEditor.SetInFront(part, "meta_attributes", [new("is-managed", "false")], draft.Ids);
-            if (!disablesMonitors) continue;
-            foreach (var monitor in OperationEdits.Named(part, "monitor"))
-            {
-                monitor.SetAttributeValue("enabled", "false");
-            }
+            if (disablesMonitors) SwitchMonitors(draft, part, "false");
         }
     }
 
@@ -44,9 +40,8 @@ public static class ResourceStateEdits
 
         foreach (var primitive in CibTree.Primitives(resource))
         {
-            var monitors = OperationEdits.Named(primitive, "monitor");
-            if (enablesMonitors) monitors.ForEach(monitor => monitor.SetAttributeValue("enabled", null));
-            else WarnIfAllDisabled(draft, primitive, monitors);
+            if (enablesMonitors) SwitchMonitors(draft, primitive, enabled: null);
+            else WarnIfAllDisabled(draft, primitive, OperationEdits.Named(primitive, "monitor"));
         }
     }
 
@@ -75,6 +70,16 @@ public static class ResourceStateEdits
                 "monitors-disabled",
                 $"Resource '{primitive.Id():resource}' has no enabled monitor operations. Re-run with "
                 + $"'--monitor' to enable them."));
+        }
+    }
+
+    private static void SwitchMonitors(ICibDraft draft, XElement primitive, string? enabled)
+    {
+        if (OperationEdits.Named(primitive, "monitor").TrueForAll(monitor => monitor.Text("enabled") == enabled)) return;
+        OperationEdits.CopyInherited(primitive, name => name == "monitor", draft.Ids.Take);
+        foreach (var monitor in OperationEdits.All(primitive).Where(operation => operation.Text("name") == "monitor"))
+        {
+            monitor.SetAttributeValue("enabled", enabled);
         }
     }
 }

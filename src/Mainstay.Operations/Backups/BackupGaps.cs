@@ -62,9 +62,8 @@ public static class BackupGaps
 
     private static IEnumerable<(string Resource, string Parameter)> LostSecrets(ClusterBackup backup) =>
         from primitive in backup.ReadCib().Descendants("primitive")
-        from pair in primitive.Elements("instance_attributes").Elements("nvpair")
-        where pair.Text("value") == SecretFiles.Marker
-        let name = Path.Join(primitive.Id(), pair.Text("name"))
+        from parameter in ConfiguredAgent.SecretNames(primitive.Effective())
+        let name = Path.Join(primitive.Id(), parameter)
         where backup.Hosts.All(host => host.ContentOf(Path.Join(SecretFiles.DirectoryFor(host.StateDir), name)) is null)
-        select (primitive.Id(), pair.Text("name") ?? "");
+        select (primitive.Id(), parameter);
 }

@@ -17,9 +17,10 @@ internal static class NeededPrograms
         var configuration = CibTree.Configuration(cib);
         var agents = configuration.Descendants("primitive").Concat(configuration.Descendants("template"));
         var alerts = configuration.Descendants("alert").Select(alert => alert.Text("path"));
-        var credentials = configuration.Descendants("nvpair")
-            .Where(pair => s_fenceFileParameters.Contains(pair.Text("name"), StringComparer.Ordinal))
-            .Select(pair => pair.Text("value")?.Split(' ')[0]);
+        var credentials = configuration.Descendants("instance_attributes").Select(set => set.Parent!).Distinct()
+            .SelectMany(owner => owner.Effective().Settings("instance_attributes"))
+            .Where(parameter => s_fenceFileParameters.Contains(parameter.Name, StringComparer.Ordinal))
+            .Select(parameter => parameter.Value?.Split(' ')[0]);
         var heuristics = (ring.Device?.Find("heuristics")?.Keys ?? []).Select(setting => setting.Value.Split(' ')[0]);
         string?[] paths = [.. agents.SelectMany(OfAgent), .. alerts, .. credentials, .. heuristics];
         return paths.OfType<string>().Where(path => path.StartsWith('/')).Distinct(StringComparer.Ordinal);

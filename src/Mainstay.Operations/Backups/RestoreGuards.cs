@@ -1,6 +1,7 @@
 using System.Net;
 using System.Xml.Linq;
 using Mainstay.Operations.Hosts;
+using EffectiveResource = Mainstay.Cib.EffectiveResource;
 
 namespace Mainstay.Operations.Backups;
 
@@ -34,13 +35,7 @@ internal sealed class RestoreGuards(HostSession session, CorosyncConf ring, Chec
     /// <summary>Notes the service addresses that answer. No node runs, so another host must have them.</summary>
     public void CheckServiceAddresses(XDocument cib)
     {
-        var addresses = cib.Descendants("primitive")
-            .Where(resource => resource.Text("type") is "Address" or "IPaddr" or "IPaddr2" or "IPv6addr")
-            .Elements("instance_attributes").Elements("nvpair")
-            .Where(pair => pair.Text("name") is "ip" or "ipv6addr")
-            .Select(pair => pair.Text("value") ?? "")
-            .Where(value => IPAddress.TryParse(value, out _));
-        foreach (var answer in Peers.Each(addresses, Answers))
+        foreach (var answer in Peers.Each(ServiceAddresses(cib), Answers))
         {
             if (answer.Failure is { } failure)
             {
@@ -57,6 +52,14 @@ internal sealed class RestoreGuards(HostSession session, CorosyncConf ring, Chec
             }
         }
     }
+
+    /// <summary>The addresses that the resources of a configuration can have.</summary>
+    internal static IEnumerable<string> ServiceAddresses(XDocument cib) => EffectiveResource.Primitives(cib.Root)
+        .Where(resource => resource.Type is "Address" or "IPaddr" or "IPaddr2" or "IPv6addr")
+        .SelectMany(resource => resource.Possible(EffectiveResource.ParameterSet))
+        .Where(parameter => parameter.Name is "ip" or "ipv6addr")
+        .Select(parameter => parameter.Value ?? "")
+        .Where(value => IPAddress.TryParse(value, out _));
 
     private static bool Answers(string address)
     {

@@ -118,7 +118,7 @@ internal sealed class ResourceHolds(XDocument before, XDocument after)
     {
         var containers = resource.Ancestors().Where(CibTree.IsResource).Select(CibTree.Id).ToHashSet(StringComparer.Ordinal);
         var left = old.Ancestors().TakeWhile(container => CibTree.IsResource(container) && !containers.Contains(CibTree.Id(container)));
-        foreach (var pair in left.SelectMany(Switches).Where(IsHold))
+        foreach (var pair in left.SelectMany(container => Switches(container.Effective().ToXml())).Where(IsHold))
         {
             if (resource.AncestorsAndSelf().Any(owner => Names(owner, pair))) continue;
             var set = new XElement(PairSyntax.Meta, new XAttribute("id", _ids.Take($"{CibTree.Id(resource)}-{PairSyntax.Meta}")));

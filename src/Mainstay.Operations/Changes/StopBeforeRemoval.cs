@@ -36,7 +36,7 @@ public sealed class StopBeforeRemoval(ApiSession session, bool isForced)
     /// </summary>
     public static List<string> ToStop(XDocument before, XDocument after)
     {
-        var devices = Runnable(before).Where(IsFenceDevice).Select(CibTree.Id);
+        var devices = Runnable(before).Where(CibTree.IsFenceDevice).Select(CibTree.Id);
         return [.. Removed(before, after).Except(devices, StringComparer.Ordinal)];
     }
 
@@ -105,13 +105,6 @@ public sealed class StopBeforeRemoval(ApiSession session, bool isForced)
 
     private static IEnumerable<XElement> Runnable(XDocument cib) =>
         CibTree.Resources(cib).Where(element => element.Name.LocalName is "primitive" or "bundle");
-
-    private static bool IsFenceDevice(XElement resource)
-    {
-        if (resource.Text("template") is not { } id) return CibTree.IsFenceDevice(resource);
-        return resource.Ancestors("resources").Elements("template")
-            .Any(template => CibTree.Id(template) == id && template.Text("class") == "stonith");
-    }
 
     private static Message Names(IEnumerable<string> ids) =>
         Message.Join(ListStyle.Commas, ids.Order(StringComparer.Ordinal));

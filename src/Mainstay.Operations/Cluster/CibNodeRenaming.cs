@@ -50,10 +50,14 @@ public sealed class CibNodeRenaming(string oldName, string newName)
         "rsc_location" => element.Attribute("node"),
         "fencing-level" => element.Attribute("target"),
         "expression" when element.Text("attribute") == "#uname" => element.Attribute("value"),
-        "nvpair" when element.Text("name") is "pcmk_host_list" or "pcmk_host_map" or "pcmk_delay_base" =>
+        "nvpair" when NamesOf(element).Any(name => name is "pcmk_host_list" or "pcmk_host_map" or "pcmk_delay_base") =>
             element.Attribute("value"),
         _ => null,
     };
+
+    // A reference can use a value under another name.
+    private static IEnumerable<string?> NamesOf(XElement pair) =>
+        SharedSettings.ReferencesTo(pair).Prepend(pair).Select(entry => entry.Text("name"));
 
     private void WarnOfPattern(XElement element, IReportReceiver receiver)
     {
@@ -83,7 +87,7 @@ public sealed class CibNodeRenaming(string oldName, string newName)
     {
         if (element.Name != "nvpair") return value == oldName ? newName : value;
 
-        char[] separators = element.Text("name") == "pcmk_host_list" ? [' ', ';', ','] : [' ', ';'];
+        char[] separators = NamesOf(element).Contains("pcmk_host_list", StringComparer.Ordinal) ? [' ', ';', ','] : [' ', ';'];
         var text = new StringBuilder();
         var position = 0;
         foreach (var entry in value.Split(separators))

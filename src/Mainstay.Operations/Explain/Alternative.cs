@@ -78,7 +78,22 @@ public sealed record Alternative(Message Text, Func<CibDocument, bool> Apply)
     {
         if (reason.Place is not { } place) return null;
         string attribute = place.Element == "nvpair" ? "value" : reason.Attribute!;
-        return new Alternative(text, cib => Set(PlannedCluster.Locate(cib, place), attribute, value));
+        return new Alternative(text, cib => Override(cib, reason, value) || Set(PlannedCluster.Locate(cib, place), attribute, value));
+    }
+
+    // The question is about one resource, so a value in a template or in a shared set stays as it is for the others.
+    private static bool Override(CibDocument cib, Reason reason, string value)
+    {
+        if (reason is not { Resource: { } resource, Place: { } place }) return false;
+        var source = PlannedCluster.Locate(cib, place);
+        var owners = CibTree.FindResource(cib.Xml, PlainName(resource.Id))?.AncestorsAndSelf().TakeWhile(CibTree.IsResource) ?? [];
+        foreach (var owner in owners)
+        {
+            var setting = owner.Effective().Settings(EffectiveResource.MetaSet).FirstOrDefault(found => found.Source == source);
+            if (setting is not null) return SharedSettings.TrySet(owner, EffectiveResource.MetaSet, setting.Name, value) is not null;
+        }
+
+        return false;
     }
 
     private static Alternative? RemovedOption(Reason reason) => reason.Place is not { } place ? null

@@ -1,7 +1,5 @@
 using Mainstay.Agents;
 using Mainstay.Agents.Fencing;
-using Mainstay.Cib.Secrets;
-using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Fencing;
@@ -45,7 +43,6 @@ public sealed class DeviceTest(OperationContext context, EnabledFenceDevice devi
     private const int PoweredOff = 2;
 
     private readonly List<Report> _failures = [];
-    private readonly List<string> _secrets = [];
 
     /// <summary>Whether the device has to cover each of the nodes. Otherwise one of them is enough.</summary>
     public bool RequiresAllNodes { get; init; }
@@ -63,16 +60,13 @@ public sealed class DeviceTest(OperationContext context, EnabledFenceDevice devi
     /// <exception cref="CommandFailure">A secret of the device cannot be read.</exception>
     public async Task<DeviceTestResult> RunAsync(IReadOnlyList<string> nodes)
     {
-        var parameters = device.Parameters.ToDictionary(pair => pair.Key, ResolveSecret, StringComparer.Ordinal);
-        NoteSecrets(parameters);
-        await using var runtime = new AgentRuntime(InstalledAgents.Options(context));
-        var fencer = new LocalFencer(runtime);
-        foreach (var warning in fencer.Register(device.Id, device.Agent, parameters, FenceDeviceOrigin.Api))
+        await using var session = new FenceDeviceSession(context, device, TimeoutMs);
+        foreach (var warning in session.Doubts)
         {
             Warn?.Invoke(Report.Warning("device-parameter-doubt", $"{warning:problem}"));
         }
 
-        var login = await fencer.RunAsync(Call("monitor"), context.Cancellation);
+        var login = await session.RunAsync("monitor");
         NoteTime(login);
         if (!login.IsSuccess)
         {
@@ -85,10 +79,9 @@ public sealed class DeviceTest(OperationContext context, EnabledFenceDevice devi
         var covered = new List<(string Node, NodePower Power)>();
         foreach (var node in nodes)
         {
-            var offers = await fencer.FindAsync(node, "reboot", TimeoutMs, allowSelf: true, context.Cancellation);
-            if (offers.Count > 0)
+            if (await session.CoversAsync(node))
             {
-                covered.Add((node, await AskPowerAsync(runtime.Catalog, fencer, node)));
+                covered.Add((node, await AskPowerAsync(session, node)));
             }
             else if (RequiresAllNodes)
             {
@@ -109,40 +102,21 @@ public sealed class DeviceTest(OperationContext context, EnabledFenceDevice devi
         return new DeviceTestResult(HasAnswered: true, covered, _failures);
     }
 
-    // Agents quote their parameters in errors, and the health check shows those to users who may not read passwords.
-    private string Cause(FenceResult result)
-    {
-        var reason = result.Reason.Trim();
-        if (reason.Length == 0) return $"exit status {result.ExitStatus}";
-        foreach (var secret in _secrets.Where(secret => secret.Length > 0).OrderByDescending(secret => secret.Length))
-        {
-            reason = reason.Replace(secret, SecretMask.Mask, StringComparison.Ordinal);
-        }
+    private static string Cause(FenceResult result) =>
+        FenceDeviceQueries.Reason(result with { Reason = result.Reason.Trim() }).ReplaceLineEndings(" ");
 
-        return reason.ReplaceLineEndings(" ");
-    }
-
-    private void NoteSecrets(Dictionary<string, string> resolved)
-    {
-        foreach (var (name, value) in resolved)
-        {
-            if (device.Parameters[name] == SecretFiles.Marker || SecretMask.IsSecret(name, value)) _secrets.Add(value);
-            _secrets.AddRange(EmbeddedSecrets.Find(value).Select(secret => secret.Text));
-        }
-    }
-
-    private async Task<NodePower> AskPowerAsync(AgentCatalog catalog, LocalFencer fencer, string node)
+    private async Task<NodePower> AskPowerAsync(FenceDeviceSession session, string node)
     {
         if (!AsksPowerOf(node)) return NodePower.NotAsked;
-        if (await catalog.IsGluePluginAsync(device.Agent, context.Cancellation)) return NodePower.UnknownToPlugin;
+        if (await session.Catalog.IsGluePluginAsync(device.Agent, context.Cancellation)) return NodePower.UnknownToPlugin;
 
-        var status = await fencer.RunAsync(Call("status") with { Target = node }, context.Cancellation);
+        var status = await session.RunAsync("status", node);
         NoteTime(status);
         if (status.IsSuccess) return NodePower.On;
         if (status.ExitStatus == PoweredOff && !isOnline(node)) return NodePower.Off;
 
         var agent = new AgentId(AgentStandard.Stonith, "", device.Agent);
-        var metadata = await catalog.GetMetadataAsync(agent, refresh: false, context.Cancellation);
+        var metadata = await session.Catalog.GetMetadataAsync(agent, refresh: false, context.Cancellation);
         if (metadata?.Supports("status") == false) return NodePower.UnknownToAgent;
 
         // A device that takes a running node for off would report success without touching the node.
@@ -158,13 +132,5 @@ public sealed class DeviceTest(OperationContext context, EnabledFenceDevice devi
     private void NoteTime(FenceResult result)
     {
         if (result.IsSuccess) SlowestAnswerMs = Math.Max(SlowestAnswerMs ?? 0, result.ExecTimeMs);
-    }
-
-    private DeviceCall Call(string action) => new() { DeviceId = device.Id, Action = action, TimeoutMs = TimeoutMs };
-
-    private string ResolveSecret(KeyValuePair<string, string> parameter)
-    {
-        if (parameter.Value != SecretFiles.Marker) return parameter.Value;
-        return LocalManager.Ask(context, (client, token) => client.GetSecretAsync(device.Id, parameter.Key, token)).Value;
     }
 }

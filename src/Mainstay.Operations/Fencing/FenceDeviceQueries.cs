@@ -1,6 +1,6 @@
-using System.Xml.Linq;
 using Mainstay.Agents.Fencing;
 using Mainstay.Operations.Local;
+using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Fencing;
 
@@ -14,10 +14,9 @@ public sealed class FenceDeviceQueries(OperationContext context, int timeoutMs =
     private const int DefaultTimeoutMs = 60_000;
 
     /// <summary>The configured devices that are not disabled.</summary>
-    public IEnumerable<FenceDevice> Enabled() => CibTree.Resources(CibEditor.Open(context).Document.Xml)
-        .Where(CibTree.IsFenceDevice)
-        .Where(device => NvSetEditor.Value(device, "meta_attributes", "target-role") is not "Stopped")
-        .Select(Parse);
+    public IEnumerable<FenceDevice> Enabled() =>
+        DeviceCatalog.For(CibEditor.Open(context).Document, node: null, context.Now.ToUnixTimeSeconds())
+            .Select(device => FenceDevice.Parse(device.Id, device.Agent, device.Parameters, []));
 
     /// <summary>The enabled device that has an id.</summary>
     /// <exception cref="CommandFailure">There is no such device.</exception>
@@ -76,18 +75,6 @@ public sealed class FenceDeviceQueries(OperationContext context, int timeoutMs =
     private FenceResult Run(FenceDevice device, string action)
     {
         var limit = timeoutMs > 0 ? timeoutMs : DefaultTimeoutMs;
-        var call = new DeviceCall { DeviceId = device.Id, Action = action, TimeoutMs = limit };
-        return AgentCall.Run(context, device.Agent, device.Parameters, call);
-    }
-
-    private static FenceDevice Parse(XElement device)
-    {
-        var parameters = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (name, value) in device.Elements("instance_attributes").SelectMany(NvSetEditor.Pairs))
-        {
-            parameters.TryAdd(name, value);
-        }
-
-        return FenceDevice.Parse(device.Id(), device.Text("type") ?? "", parameters, []);
+        return FenceDeviceSession.Run(context, new EnabledFenceDevice(device.Id, device.Agent, device.Parameters), action, limit);
     }
 }

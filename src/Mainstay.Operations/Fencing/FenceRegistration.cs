@@ -25,6 +25,14 @@ public static class FenceRegistration
                 exitCode: NativeExit.Usage);
         }
 
+        if (present is not null && SharesParameters(present))
+        {
+            throw CommandFailure.Of(
+                "native-device-shares-settings",
+                $"'{id:id}' has a template or shares its parameters, so it cannot be registered again: use 'mainstay stonith update'",
+                exitCode: NativeExit.Usage);
+        }
+
         var device = present is null
             ? new XElement("primitive", new XAttribute("id", id), new XAttribute("class", "stonith"))
             : new XElement(present);
@@ -89,4 +97,7 @@ public static class FenceRegistration
         if (target.Split('=', 2) is not [var name, var value]) return [new("target", target)];
         return [new("target-attribute", name), new("target-value", value)];
     }
+
+    private static bool SharesParameters(XElement device) => device.Attribute("template") is not null
+        || device.Elements("instance_attributes").DescendantsAndSelf().SelectMany(SharedSettings.ReferencesTo).Any();
 }

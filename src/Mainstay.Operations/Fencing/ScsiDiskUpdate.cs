@@ -31,7 +31,7 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
     /// <summary>Returns the disks that the device has in a configuration.</summary>
     /// <exception cref="CommandFailure">The device is of another kind, or does not list its disks.</exception>
     public string[] ReadDisks(XDocument cib) =>
-        (NvSetEditor.Value(Find(cib), "instance_attributes", DisksParameter) ?? throw CommandFailure.Of(
+        (Find(cib).Effective().Parameter(DisksParameter) ?? throw CommandFailure.Of(
             "scsi-update-no-disks", $"'{device:device}' does not list its disks: set the parameter 'devices' with 'stonith update'"))
         .Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
@@ -47,6 +47,10 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
         {
             throw CommandFailure.Of("scsi-update-busy", $"the disks were not changed, because {obstacle:reason}");
         }
+
+        var resource = Find(CibSource.Of(_context).Read());
+        var own = SharedSettings.Named(resource, "instance_attributes", DisksParameter).Take(1).Where(list => list.IsWrittenIn(resource));
+        if (SharedSettings.WarnOfUsers(own.SelectMany(list => new[] { list.Entry, list.Set })) is { } warning) context.Emit(warning);
 
         var problem = SwitchTo(after, isRollback: false);
         var rollbackProblem = problem is null ? null : SwitchTo(before, isRollback: true);
@@ -92,7 +96,7 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
     private XElement Find(XDocument cib)
     {
         var found = CibTree.FindResource(cib, device);
-        if (found is not null && CibTree.IsFenceDevice(found) && IsSupported(found.Text("type"))) return found;
+        if (found is not null && CibTree.IsFenceDevice(found) && IsSupported(found.Effective().Type)) return found;
         throw CommandFailure.Of(
             "scsi-update-wrong-device",
             $"'{device:device}' is not a fence device of the type fence_scsi or fence_mpath: see 'stonith config'");
@@ -141,7 +145,7 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
     private Message? FindObstacle()
     {
         var cib = CibSource.Of(_context).Read();
-        if (!string.Equals(NvSetEditor.Value(Find(cib), "meta_attributes", "provides"), "unfencing", StringComparison.OrdinalIgnoreCase))
+        if (!string.Equals(Find(cib).Effective().Meta("provides"), "unfencing", StringComparison.OrdinalIgnoreCase))
         {
             return Message.Of("scsi-update-no-unfencing", "the device lacks the meta attribute provides=unfencing");
         }

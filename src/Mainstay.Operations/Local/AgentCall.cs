@@ -17,20 +17,6 @@ public static class AgentCall
         return await executor.Results.ReadAsync(cancellation).ConfigureAwait(false);
     }
 
-    /// <summary>Runs any action of a fence agent.</summary>
-    public static FenceResult Run(OperationContext context, string agent, IReadOnlyDictionary<string, string> parameters, DeviceCall call)
-    {
-        return AskAsync().GetAwaiter().GetResult();
-
-        async Task<FenceResult> AskAsync()
-        {
-            await using var runtime = new AgentRuntime(InstalledAgents.Options(context));
-            var fencer = new LocalFencer(runtime);
-            fencer.Register(call.DeviceId, agent, parameters, FenceDeviceOrigin.Api);
-            return await fencer.RunAsync(call, context.Cancellation).ConfigureAwait(false);
-        }
-    }
-
     private static async Task<ActionResult> RunAsync(OperationContext context, ResourceAction action)
     {
         await using var runtime = new AgentRuntime(InstalledAgents.Options(context));

@@ -1,4 +1,3 @@
-using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Scheduler;
 
@@ -40,7 +39,7 @@ public static class CibVerification
     private static void CheckFencing(CibDocument document, ClusterOptionValues options, ClusterState state, List<CibProblem> problems)
     {
         var resources = document.Section("resources");
-        var hasDevice = resources?.Descendants().Any(element => element.Value("class") == "stonith") == true;
+        var hasDevice = EffectiveResource.Primitives(resources).Any(primitive => primitive.IsFenceDevice);
         if (!options.Boolean("fencing-enabled") || hasDevice || options.Boolean("have-watchdog"))
         {
             return;
@@ -60,14 +59,11 @@ public static class CibVerification
 
     private static void CheckPromotable(CibDocument document, List<CibProblem> problems)
     {
-        var ids = new IdIndex(document.Root);
         foreach (var clone in document.Section("resources")?.Elements("clone") ?? [])
         {
-            var isPromotable = clone.Elements("meta_attributes").Elements("nvpair")
-                .Any(pair => pair.Value("name") == "promotable" && CibBoolean.IsTrue(pair.Value("value")));
             var primitive = clone.Descendants("primitive").FirstOrDefault();
-            var standard = primitive is null ? null : Templates.Expand(primitive, ids, out _)?.Value("class");
-            if (isPromotable && standard is not (null or "ocf"))
+            var standard = primitive?.Effective().Class;
+            if (CibTree.IsPromotable(clone) && standard is not (null or "ocf"))
             {
                 problems.Add(CibProblem.Error(Message.Of(
                     "verify-class-not-promotable",

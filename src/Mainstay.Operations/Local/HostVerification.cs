@@ -28,7 +28,7 @@ public static class HostVerification
     {
         var primitives = document.Section("resources")?.Descendants("primitive") ?? [];
         IAgentCatalog? catalog = null;
-        foreach (var users in primitives.Where(one => one.Element("instance_attributes") is not null).GroupBy(ConfiguredAgent.AgentOf))
+        foreach (var users in primitives.Where(primitive => Parameters(primitive).Any()).GroupBy(ConfiguredAgent.AgentOf))
         {
             if (users.Key is not { Standard: AgentStandard.Ocf or AgentStandard.Stonith } agent) continue;
 
@@ -36,13 +36,17 @@ public static class HostVerification
             if (ConfiguredAgent.IsPath(agent)) continue;
             if ((catalog ??= InstalledAgents.Open(context)).Describe(agent) is not { } metadata) continue;
             var known = ConfiguredAgent.KnownNames(agent, metadata);
-            foreach (var pair in users.Elements("instance_attributes").Elements("nvpair"))
+            foreach (var parameter in users.SelectMany(Parameters).Distinct())
             {
-                if (pair.Value("name") is not { } name || known.Contains(name)) continue;
-                yield return CibProblem.At(CibSeverity.Info, pair, Message.Of(
+                var name = parameter.Name;
+                if (known.Contains(name)) continue;
+                yield return CibProblem.At(CibSeverity.Info, parameter.Entry, Message.Of(
                     "verify-parameter-unknown",
                     $"{agent:agent} has no parameter '{name:option}'{Suggestion.For(name, known):hint}"));
             }
         }
     }
+
+    private static IEnumerable<ResourceSetting> Parameters(XElement primitive) =>
+        primitive.Effective().Settings(EffectiveResource.ParameterSet);
 }

@@ -47,7 +47,7 @@ public static class NodeNames
             .OfType<string>()
             .Select(name => new NamedNode("guest", name, name));
         var remotes = primitives
-            .Where(primitive => primitive.Text("type") == "remote" && primitive.Text("provider") == "pacemaker")
+            .Where(primitive => primitive.Effective().IsRemoteConnection)
             .Select(primitive => CibTree.Id(primitive))
             .Select(name => new NamedNode("remote", name, name));
         return members.Concat(guests).Concat(remotes);

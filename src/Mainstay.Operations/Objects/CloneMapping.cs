@@ -79,7 +79,7 @@ internal sealed class CloneMapping : ObjectMapping<CloneDefinition>
     private static string? PromotableText(XElement clone) => PairSets.Meta(clone).Read()?.GetValueOrDefault(Promotable);
 
     private static bool IsPromotable(XElement clone) =>
-        clone.Name == "master" || (PromotableText(clone) is { } text && CibBoolean.Parse(text) == true);
+        clone.Name == "master" || CibBoolean.IsTrue(PromotableText(clone.Effective().ToXml()));
 
     private static void WriteMeta(ObjectDraft draft, XElement clone, CloneDefinition definition)
     {
@@ -102,5 +102,6 @@ internal sealed class CloneMapping : ObjectMapping<CloneDefinition>
         }
 
         PairSets.Meta(clone).Write(draft, meta);
+        if (!isPromotable && IsPromotable(clone)) SharedSettings.TrySet(clone, "meta_attributes", Promotable, "false", draft.Ids.Take);
     }
 }

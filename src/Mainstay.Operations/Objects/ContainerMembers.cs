@@ -81,12 +81,12 @@ internal static class ContainerMembers
     private static void KeepRestraints(ObjectDraft draft, XElement member, List<XElement> containers)
     {
         var meta = PairSets.Meta(member);
-        var inherited = containers.SelectMany(container => PairSets.Meta(container).Effective)
+        var inherited = containers.SelectMany(container => PairSets.Meta(container.Effective().ToXml()).Effective)
             .DistinctBy(PairSets.NameOf, StringComparer.Ordinal);
         foreach (var pair in inherited.Where(IsRestraint))
         {
             var name = PairSets.NameOf(pair);
-            if (meta.Read()?.ContainsKey(name) == true) continue;
+            if (PairSets.Meta(member.Effective().ToXml()).Read()?.ContainsKey(name) == true) continue;
             PairSets.SetValue(meta.Add(draft, name), PairSets.ValueOf(pair));
         }
     }

@@ -8,16 +8,8 @@ internal sealed class FenceDeviceMapping : ObjectMapping<FenceDeviceDefinition>
 {
     private const string Prefix = "stonith:";
 
-    /// <summary>Whether a primitive is a fence device, by itself or through its template.</summary>
-    public static bool IsDevice(XElement primitive)
-    {
-        if (primitive.Text("template") is not { } id) return CibTree.IsFenceDevice(primitive);
-        var templates = primitive.Ancestors("resources").Elements("template");
-        return templates.Any(template => template.Id() == id && template.Text("class") == "stonith");
-    }
-
     /// <inheritdoc/>
-    public override IEnumerable<XElement> All(XDocument cib) => CibTree.Resources(cib).Where(IsDevice);
+    public override IEnumerable<XElement> All(XDocument cib) => CibTree.Resources(cib).Where(CibTree.IsFenceDevice);
 
     /// <inheritdoc/>
     public override FenceDeviceDefinition Read(XElement element)
@@ -40,7 +32,7 @@ internal sealed class FenceDeviceMapping : ObjectMapping<FenceDeviceDefinition>
             agent, definition.Parameters, definition.Meta, definition.Operations, PairSets.Utilization(element).Read(),
             definition.Template, definition.Description);
         ResourceMapping.UpdatePrimitive(draft, element, primitive);
-        if (IsDevice(element)) return;
+        if (CibTree.IsFenceDevice(element)) return;
         throw CommandFailure.Of(
             "definition-template-not-fence",
             $"'{definition.Template:value}' is not a {"template":option} of a fence device",

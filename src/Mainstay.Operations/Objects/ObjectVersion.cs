@@ -18,8 +18,14 @@ internal static class ObjectVersion
     }
 
     /// <summary>The version without the secrets. A digest of a password would let a reader guess it offline.</summary>
-    public static string OfMasked(XElement element) =>
-        Of(new SecretMask().Apply(new XDocument(new XElement(element))).Root!);
+    public static string OfMasked(XElement element)
+    {
+        // A reference in another object can make a secret of a value in this one.
+        var copy = new XElement(element);
+        var references = element.Descendants("nvpair").SelectMany(SharedSettings.ReferencesTo);
+        new SecretMask().Apply(new XDocument(new XElement("configuration", copy, references)));
+        return Of(copy);
+    }
 
     /// <summary>Whether a header like <c>If-Match</c> names an object. The quotes of a tag may be missing.</summary>
     public static bool Matches(string header, XElement? element)

@@ -19,8 +19,8 @@ internal sealed class PairSets(XElement owner, string kind)
     /// </summary>
     public IEnumerable<XElement> Effective => Pairs.DistinctBy(NameOf, StringComparer.Ordinal);
 
-    private IEnumerable<XElement> Sets => owner.Elements(kind)
-        .Where(set => set.Attribute("id-ref") is null && set.Element("rule") is null)
+    private IEnumerable<XElement> Sets => (CibTree.IsResource(owner) ? owner.Effective().Sets(kind) : owner.Elements(kind))
+        .Where(set => set.Parent == owner && set.Attribute("id-ref") is null && set.Element("rule") is null)
         .OrderByDescending(set => set.Id() == PropertyEdits.SetId).ThenByDescending(ScoreOf);
 
     private IEnumerable<XElement> Pairs => Sets.Elements("nvpair").Where(pair => pair.Attribute("id-ref") is null);
@@ -54,7 +54,9 @@ internal sealed class PairSets(XElement owner, string kind)
         foreach (var (name, value) in values?.AsEnumerable() ?? [])
         {
             if (value is null) throw DefinitionShape.HasNull(name);
-            SetValue(present.GetValueOrDefault(name) ?? Add(draft, name), value);
+            var pair = present.GetValueOrDefault(name);
+            if (pair is not null && ValueOf(pair) == value) continue;
+            SetValue(SharedSettings.TrySet(owner, kind, name, value, draft.Ids.Take) ?? pair ?? Add(draft, name), value);
         }
 
         foreach (var name in present.Keys.Where(name => values?.ContainsKey(name) != true)) Remove(name);

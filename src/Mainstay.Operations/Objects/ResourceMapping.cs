@@ -9,7 +9,7 @@ internal sealed class ResourceMapping : ObjectMapping<ResourceDefinition>
 {
     /// <inheritdoc/>
     public override IEnumerable<XElement> All(XDocument cib) =>
-        CibTree.Resources(cib).Where(element => element.Name == "primitive" && !FenceDeviceMapping.IsDevice(element));
+        CibTree.Resources(cib).Where(element => element.Name == "primitive" && !CibTree.IsFenceDevice(element));
 
     /// <inheritdoc/>
     public override ResourceDefinition Read(XElement element) => ReadPrimitive(element);
@@ -21,7 +21,7 @@ internal sealed class ResourceMapping : ObjectMapping<ResourceDefinition>
     public override void Update(ObjectDraft draft, XElement element, ResourceDefinition definition)
     {
         UpdatePrimitive(draft, element, definition);
-        if (!FenceDeviceMapping.IsDevice(element)) return;
+        if (!CibTree.IsFenceDevice(element)) return;
         throw CommandFailure.Of(
             "definition-is-fence-device",
             $"'{element.Id():id}' would be a fence device: write it below /configuration/fence-devices",

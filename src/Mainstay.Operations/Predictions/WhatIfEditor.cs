@@ -40,7 +40,7 @@ public sealed class WhatIfEditor(CibDocument cib)
     public long? MonitorIntervalMs(string id)
     {
         var primitive = Resources().Find(resource => resource.Name == "primitive" && resource.Id() == id);
-        return primitive?.Elements("operations").Elements("op")
+        return primitive?.Effective().Operations
             .Where(operation => operation.Value("name") == "monitor")
             .Select(operation => Interval.Parse(operation.Value("interval")))
             .FirstOrDefault(interval => interval > 0, DefaultMonitorIntervalMs);
@@ -57,6 +57,7 @@ public sealed class WhatIfEditor(CibDocument cib)
     // The new value replaces all other values of the name, whatever rules they stand under.
     private static void SetPair(XElement parent, string setName, string name, string value)
     {
+        if (SharedSettings.TrySet(parent, setName, name, value) is not null) return;
         parent.Elements(setName).Elements("nvpair").Where(old => old.Value("name") == name).Remove();
         var id = $"what-if-{parent.Id() ?? "options"}-{name}";
         var pair = new XElement(

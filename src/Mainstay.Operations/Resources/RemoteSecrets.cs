@@ -57,10 +57,9 @@ public static class RemoteSecrets
 
     private static IEnumerable<(XElement Resource, string Name)> SecretsIn(XDocument cib) =>
         from resource in CibTree.Resources(cib)
-        where resource.Parent?.Name != "bundle"
-        from pair in resource.Elements("instance_attributes").Elements("nvpair")
-        where pair.Text("value") == SecretFiles.Marker
-        select (resource, pair.Text("name") ?? "");
+        where resource.Name == "primitive" && resource.Parent?.Name != "bundle"
+        from name in ConfiguredAgent.SecretNames(resource.Effective())
+        select (resource, name);
 
     // Fence devices and connections run only on members.
     private static List<string> HostsFor(XElement resource)

@@ -60,6 +60,7 @@ public sealed class ResourceSecrets(OperationContext context, bool skipsCib = fa
                 "secret-exists", $"parameter '{name:name}' of {resource:resource} is a secret already");
         }
 
+        parameter.RequireExclusive();
         Store(resource, name, value);
         parameter.Write(SecretFiles.Marker);
         parameter.WarnOfRemoteNodes(context, isDeleted: false);

@@ -31,12 +31,16 @@ public sealed record ResourceValueTarget(ResourceValueKind Kind, string Name)
     internal IEnumerable<XElement> FindElements(XElement resource) => resource.Elements(SetKind)
         .Where(set => SetId is null || set.Id() == SetId)
         .Elements("nvpair")
-        .Where(pair => pair.Text("name") == Name)
+        .Where(pair => pair.Text("name") == Name && pair.Attribute("id-ref") is null)
         .Where(pair => PairId is null || pair.Id() == PairId);
 
     /// <summary>The selected pairs of a resource, in document order.</summary>
     internal List<NvPair> Find(XElement resource) => [.. FindElements(resource).Select(NvPair.Of)];
 
     /// <summary>Whether a resource has a selected pair of its own.</summary>
-    internal bool IsSetOn(XElement resource) => FindElements(resource).Any();
+    internal bool IsSetOn(XElement resource) => FindSettings(resource).Count > 0;
+
+    /// <summary>The matching settings of a resource, also those from its template and references. The first one applies.</summary>
+    internal List<Cib.ResourceSetting> FindSettings(XElement resource) => SharedSettings.Named(resource, SetKind, Name)
+        .FindAll(setting => (SetId is null || setting.Set.Id() == SetId) && (PairId is null || setting.Source.Id() == PairId));
 }

@@ -13,8 +13,10 @@ public static class ResourceValues
     public static string? Get(ResourceSelection selection, ResourceValueTarget target)
     {
         var resource = selection.Resource();
-        if (target.Kind == ResourceValueKind.Element) return resource.Text(RequireXmlName(target.Name));
-        var own = target.FindElements(resource).FirstOrDefault()?.Text("value");
+        if (target.Kind == ResourceValueKind.Element) return resource.Effective().Attribute(RequireXmlName(target.Name));
+        var own = target is { SetId: null, PairId: null }
+            ? resource.Effective().OwnValues(target.SetKind)[target.Name]
+            : target.FindSettings(resource).FirstOrDefault()?.Value;
         if (own is not null || target.Kind != ResourceValueKind.Meta) return own;
         return selection.Instances() is [var first, ..] ? first.Meta[target.Name] : null;
     }
@@ -59,10 +61,19 @@ public static class ResourceValues
                 Message.Of("native-parameter-absent", $"'{selection.Id:resource}' has no '{target.Name:name}'"));
         }
 
+        if (owners.TrueForAll(owner => target.Find(owner).Count == 0))
+        {
+            var inherited = SharedSettings.Inherited(owners[0], target.Name, target.FindSettings(owners[0])[0].Source);
+            throw new CommandFailure(inherited, NativeExit.NoSuchObject);
+        }
+
         foreach (var owner in owners)
         {
-            var pair = target.Find(owner)[0];
+            // An override is deleted before the shared value that it hides.
+            var own = target.FindElements(owner).OrderBy(element => SharedSettings.WarnOfUsers(element, element.Parent!) is not null);
+            if (own.Select(NvPair.Of).FirstOrDefault() is not { } pair) continue;
             selection.Editor.Delete(Section, "nvpair", pair.Id);
+            WarnOfUsers(selection.Context, owner, pair);
             selection.Context.Emit(Report.Info(
                 "resource-value-deleted",
                 $"Deleted '{CibTree.Id(owner):resource}' option: id={pair.Id:id} name={pair.Name:name}"));
@@ -105,11 +116,13 @@ public static class ResourceValues
         ResourceSelection selection, XElement resource, ResourceValueTarget target, string value)
     {
         var id = CibTree.Id(resource);
-        var present = target.Find(resource).FirstOrDefault();
-        var setId = present?.SetId ?? target.SetId ?? $"{id}-{target.SetKind}";
-        var pairId = present?.Id ?? target.PairId ?? NvPair.NewId(setId, target.Name);
-        var pair = new NvPair(pairId, setId, target.Name, value);
+        var place = target is { SetId: null, PairId: null } ? SharedSettings.Place(resource, target.SetKind, target.Name, value) : null;
+        var present = target.Find(resource).Find(own => place is null || own.Id == place.Id);
+        var setId = (place ?? present)?.SetId ?? target.SetId ?? $"{id}-{target.SetKind}";
+        var pairId = (place ?? present)?.Id ?? target.PairId ?? NvPair.NewId(setId, target.Name);
+        var pair = place ?? new NvPair(pairId, setId, target.Name, value);
         selection.Editor.Merge(Section, pair.ToResource(resource, target.SetKind));
+        WarnOfUsers(selection.Context, resource, pair);
 
         var newSet = present is null ? $" set={setId}" : "";
         selection.Context.Emit(Report.Info(
@@ -129,5 +142,11 @@ public static class ResourceValues
         {
             context.Emit(warning.AsWarning());
         }
+    }
+
+    private static void WarnOfUsers(OperationContext context, XElement resource, NvPair changed)
+    {
+        var parts = resource.Descendants().Where(part => part.Id() == changed.Id || part.Id() == changed.SetId);
+        if (SharedSettings.WarnOfUsers(parts) is { } warning) context.Emit(warning);
     }
 }

@@ -42,7 +42,7 @@ internal sealed class RestartHold(CibLiveSource cluster, ResourceSelection selec
             return;
         }
 
-        SetRole(Roles(Resource).FirstOrDefault() ?? NewRole(), Stopped);
+        SetRole(SharedSettings.Place(Resource, Meta, TargetRole, Stopped) ?? Roles(Resource).FirstOrDefault() ?? NewRole(), Stopped);
     }
 
     /// <summary>Takes the stop back. A role that somebody else has changed meanwhile stays.</summary>

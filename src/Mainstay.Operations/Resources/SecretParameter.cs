@@ -9,11 +9,10 @@ internal sealed class SecretParameter(CibEditor editor, XElement resource, strin
 {
     private const string SetKind = "instance_attributes";
 
-    private readonly XElement? _pair =
-        resource.Elements(SetKind).Elements("nvpair").FirstOrDefault(pair => pair.Text("name") == name);
+    private readonly Cib.ResourceSetting? _setting = SharedSettings.Named(resource, SetKind, name).FirstOrDefault();
 
     /// <summary>The value in the CIB, or null.</summary>
-    public string? Value => _pair?.Text("value");
+    public string? Value => _setting?.Value;
 
     /// <summary>Whether the CIB has the value itself instead of the marker of a secret.</summary>
     public bool HasPlainValue => Value is not (null or SecretFiles.Marker);
@@ -35,10 +34,23 @@ internal sealed class SecretParameter(CibEditor editor, XElement resource, strin
     public void Write(string value)
     {
         if (Value == value) return;
-        var set = _pair?.Parent ?? resource.Element(SetKind);
+        var set = _setting?.Set ?? NvSetEditor.Find(resource, SetKind);
         var setId = set?.Id() ?? $"{resource.Id()}-{SetKind}";
-        var pair = new NvPair(_pair?.Id() ?? NvPair.NewId(setId, name), setId, name, value);
-        editor.Merge("resources", pair.ToResource(resource, SetKind));
+        var usual = new NvPair(_setting?.Entry.Id() ?? NvPair.NewId(setId, name), setId, name, value);
+
+        // A value that comes back from a secret file belongs to this resource alone, as the secret did.
+        var pair = SharedSettings.Place(resource, SetKind, name, SecretFiles.Marker) ?? usual;
+        editor.Merge("resources", (pair with { Value = value }).ToResource(resource, SetKind));
+    }
+
+    /// <summary>Refuses a parameter that cannot be taken out of the CIB for this resource alone.</summary>
+    public void RequireExclusive()
+    {
+        if (_setting is null || SharedSettings.IsExclusive(resource, _setting)) return;
+        throw CommandFailure.Of(
+            "secret-is-shared",
+            $"parameter '{name:name}' of {resource.Id():resource} is shared by a template or an id-ref, but each resource has its "
+            + $"own secrets: run 'cibsecret set' for each resource, and then remove the shared value");
     }
 
     /// <summary>Says what is left to do on remote and guest nodes after the stored value has changed.</summary>
@@ -50,6 +62,7 @@ internal sealed class SecretParameter(CibEditor editor, XElement resource, strin
     /// <summary>Deletes the parameter from the CIB, if it is there.</summary>
     public void Delete()
     {
-        if (_pair is not null) editor.Delete("resources", "nvpair", _pair.Id());
+        RequireExclusive();
+        if (_setting is not null) editor.Delete("resources", "nvpair", _setting.Entry.Id());
     }
 }

@@ -15,8 +15,8 @@ public sealed class BoothResources(BoothInstance booth)
 
     /// <summary>Returns the resource that runs the instance, or null.</summary>
     public XElement? FindService(XDocument cib) => CibTree.Resources(cib).FirstOrDefault(resource =>
-        resource.Text("type") == s_serviceAgent.Type
-        && NvSetEditor.Value(resource, "instance_attributes", "config") == booth.Conf);
+        resource.Effective().Type == s_serviceAgent.Type
+        && resource.Effective().Parameter("config") == booth.Conf);
 
     /// <summary>Builds the members of the group with the operations that their agents advise.</summary>
     /// <exception cref="CommandFailure">The address is not valid, or the CIB has the instance already.</exception>

@@ -28,10 +28,9 @@ public sealed class TakeoverCib(CibDocument document, DateTimeOffset now)
 
     internal IEnumerable<XElement> Tickets => document.Status?.Elements("tickets").Elements("ticket_state") ?? [];
 
-    /// <summary>The primitives and templates that name an agent.</summary>
-    internal IEnumerable<XElement> AgentUsers =>
-        document.Section("resources")?.Descendants().Where(element => element.Value("type") is not null
-            && element.Name.LocalName is "primitive" or "template") ?? [];
+    /// <summary>The primitives that have an agent.</summary>
+    internal IEnumerable<EffectiveResource> AgentUsers =>
+        EffectiveResource.Primitives(document.Section("resources")).Where(primitive => primitive.Type is not null);
 
     internal IEnumerable<ClusterResource> Primitives => State.Resources.SelectMany(ResourceStatus.Primitives);
 

@@ -1,4 +1,3 @@
-using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
@@ -91,14 +90,14 @@ internal static class TakeoverCibRules
     private static IEnumerable<TakeoverFinding> ForMainstay(TakeoverCib cib) =>
         cib.AgentUsers.Select(ObstacleOf).OfType<Message>().Select(Problem);
 
-    private static Message? ObstacleOf(XElement resource) => (resource.Value("class"), resource.Value("type")) switch
+    private static Message? ObstacleOf(EffectiveResource resource) => (resource.Class, resource.Type) switch
     {
         ("stonith", "fence_sbd" or "external/sbd") => Message.Of(
             "takeover-sbd-device",
-            $"fence device '{resource.Id():id}' needs sbd, which cannot run during the change: use another device"),
+            $"fence device '{resource.Id:id}' needs sbd, which cannot run during the change: use another device"),
         ("nagios" or "upstart", _) => Message.Of(
             "takeover-agent-class",
-            $"resource '{resource.Id():id}' has the class {resource.Value("class"):standard}, "
+            $"resource '{resource.Id:id}' has the class {resource.Class:standard}, "
             + $"which Mainstay does not run: use an OCF agent or a systemd unit"),
         _ => null,
     };
@@ -129,11 +128,11 @@ internal static class TakeoverCibRules
 
     private static IEnumerable<TakeoverFinding> ForPacemaker(TakeoverCib cib)
     {
-        foreach (var resource in cib.AgentUsers.Where(resource => resource.Value("provider") == "mainstay"))
+        foreach (var resource in cib.AgentUsers.Where(resource => resource.Provider == "mainstay"))
         {
             yield return Problem(Message.Of(
                 "takeover-built-in-agent",
-                $"resource '{resource.Id():id}' uses an agent that is part of Mainstay: replace the resource"));
+                $"resource '{resource.Id:id}' uses an agent that is part of Mainstay: replace the resource"));
         }
 
         foreach (var option in ClusterOptions.All.Where(option => option.LegacyName is not null))

@@ -1,4 +1,3 @@
-using System.Xml.Linq;
 using Mainstay.Cib;
 using static Mainstay.Operations.ShellScript;
 using static Mainstay.Operations.Takeover.TakeoverFinding;
@@ -75,14 +74,14 @@ internal sealed class TakeoverHostRules(NodeShell shell, IStackPackages packages
     }
 
     /// <summary>A script that prints the files which an agent needs, or nothing if the agent is missing.</summary>
-    private static string? Locator(XElement resource)
+    private static string? Locator(EffectiveResource resource)
     {
-        var type = Quote(resource.Value("type")!);
+        var type = Quote(resource.Type!);
         var unit = $"systemctl show --property=FragmentPath --value -- {type} | grep .";
 
         // Either manager runs a connection itself, without the agent's file.
-        if (RemoteNodeList.IsConnectionAgent(resource.Value("class"), resource.Value("provider"), resource.Value("type"))) return null;
-        return (resource.Value("class"), resource.Value("provider")) switch
+        if (RemoteNodeList.IsConnectionAgent(resource.Class, resource.Provider, resource.Type)) return null;
+        return (resource.Class, resource.Provider) switch
         {
             ("ocf", { } provider and not "mainstay") => $"ls /usr/lib/ocf/resource.d/{Quote(provider)}/{type}",
             ("stonith", _) => $"type -P {type} || ls /usr/lib{{,64,/*}}/stonith/plugins/{{{type},stonith2/{type}.so}}",
@@ -185,7 +184,7 @@ internal sealed class TakeoverHostRules(NodeShell shell, IStackPackages packages
     private IEnumerable<TakeoverFinding> Agents(TakeoverCib cib, PackagePlan plan)
     {
         var alerts = cib.Document.Section("alerts")?.Elements("alert").Select(alert => alert.Value("path") ?? "") ?? [];
-        var agents = cib.AgentUsers.Select(resource => (Name: resource.Value("type")!, Locator: Locator(resource)))
+        var agents = cib.AgentUsers.Select(resource => (Name: resource.Type!, Locator: Locator(resource)))
             .Concat(alerts.Select(path => (Name: path, Locator: (string?)$"ls -- {Quote(path)}")));
         foreach (var (name, locator) in agents.Where(agent => agent.Locator is not null).Distinct())
         {

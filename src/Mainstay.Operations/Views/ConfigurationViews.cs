@@ -19,7 +19,7 @@ internal static class ConfigurationViews
     {
         var cib = Masked(document.PackedRoot);
         var printer = new DefinitionPrinter(session.Agents, cib);
-        var objects = CrmObject.All(CibTree.Configuration(cib)).Select(element => View(element, printer));
+        var objects = CrmObject.All(CibTree.Configuration(cib)).Select(element => View(element, printer.Print(element)));
         return new ConfigurationView(ApiSession.VersionOf(cib.Root!), [.. objects]);
     }
 
@@ -51,10 +51,13 @@ internal static class ConfigurationViews
         return matches;
     }
 
-    private static ConfiguredObject View(XElement element, DefinitionPrinter printer) => new(
+    private static ConfiguredObject View(XElement element, string text) =>
+        ViewOfResolved(CibTree.IsResource(element) ? element.Effective().ToXml() : element, text);
+
+    private static ConfiguredObject ViewOfResolved(XElement element, string text) => new(
         element.Text("uname") ?? CrmObject.Name(element),
         CrmObject.Word(element),
-        printer.Print(element),
+        text,
         Attributes(element),
         Pairs(element.Elements(PairSyntax.Parameters).Append(element)),
         Pairs(element.Elements(PairSyntax.Meta)),

@@ -10,8 +10,8 @@ internal static class ListedResources
     /// </summary>
     public static XElement Section(XDocument cib, bool isFence)
     {
-        if (isFence) return new XElement("resources", CibTree.Resources(cib).Where(CibTree.IsFenceDevice));
-        var section = new XElement("resources", CibTree.TopResources(cib));
+        if (isFence) return new XElement("resources", CibTree.Resources(cib).Where(CibTree.IsFenceDevice).Select(Resolved));
+        var section = new XElement("resources", CibTree.TopResources(cib).Select(Resolved));
         section.Descendants().Where(CibTree.IsFenceDevice).ToList().ForEach(ResourceRemoval.RemoveElement);
         foreach (var clone in section.Elements("master").ToList())
         {
@@ -23,4 +23,6 @@ internal static class ListedResources
 
         return section;
     }
+
+    private static XElement Resolved(XElement resource) => resource.Effective().ToXml();
 }

@@ -13,7 +13,7 @@ internal static class Connectivity
         {
             var id = ResourceStatus.BaseId(resource.Id);
             if (CibTree.Resources(snapshot.Cib).FirstOrDefault(element => element.Id() == id) is not { } ping) continue;
-            string? Parameter(string name) => NvSetEditor.Value(ping, "instance_attributes", name);
+            string? Parameter(string name) => ping.Effective().Parameter(name);
             if ((Parameter("name") ?? "pingd") != attribute) continue;
             var hosts = (Parameter("host_list") ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries).Length;
             return hosts * (long.TryParse(Parameter("multiplier"), out var multiplier) ? multiplier : 1);

@@ -1,6 +1,6 @@
-using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Scheduler;
+using EffectiveResource = Mainstay.Cib.EffectiveResource;
 
 namespace Mainstay.Operations.Health.Inspection;
 
@@ -21,9 +21,8 @@ internal sealed record Prerequisite(string Resource, AgentId Agent, string? Secr
     public static List<Prerequisite> AllOf(ClusterFacts cluster)
     {
         var state = cluster.State;
-        var definitions = (cluster.Cib.Section("resources")?.Descendants() ?? [])
-            .Where(element => element.Name.LocalName is "primitive" or "template")
-            .ToLookup(element => element.Id(), StringComparer.Ordinal);
+        var definitions = EffectiveResource.Primitives(cluster.Cib.Section("resources"))
+            .ToLookup(definition => definition.Id, StringComparer.Ordinal);
         var scores = state.LocationScores
             .Where(score => score.Role != Role.Promoted)
             .ToLookup(score => (ResourceFamily.TopOf(score.Resource), score.Node), score => score.Score);
@@ -49,7 +48,7 @@ internal sealed record Prerequisite(string Resource, AgentId Agent, string? Secr
             var hosts = needsMember ? [] : remotes.FindAll(node => IsAllowed([.. scores[(top, node)]], isSymmetric));
             var needed = new Prerequisite(id, agent, Secret: null, nodes) { RemoteNodes = hosts.ConvertAll(node => node.Name) };
             all.Add(needed);
-            all.AddRange(SecretsOf(id, definitions).Select(name => needed with { Secret = name }));
+            all.AddRange(definitions[id].SelectMany(ConfiguredAgent.SecretNames).Select(name => needed with { Secret = name }));
         }
 
         return all;
@@ -60,13 +59,4 @@ internal sealed record Prerequisite(string Resource, AgentId Agent, string? Secr
 
     private static bool IsAllowed(List<int> scores, bool isSymmetric) =>
         scores.Count == 0 ? isSymmetric : scores.Min() > -Mainstay.Cib.Score.InfinityValue;
-
-    private static IEnumerable<string> SecretsOf(string id, ILookup<string, XElement> definitions)
-    {
-        var templates = definitions[id].SelectMany(primitive => definitions[primitive.Text("template") ?? ""]);
-        return definitions[id].Concat(templates).Elements("instance_attributes").Elements("nvpair")
-            .Where(pair => pair.Text("value") == SecretFiles.Marker)
-            .Select(pair => pair.Text("name") ?? "")
-            .Distinct(StringComparer.Ordinal);
-    }
 }

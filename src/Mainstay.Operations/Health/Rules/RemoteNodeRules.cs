@@ -18,7 +18,7 @@ internal static class RemoteNodeRules
         [
             .. FullAccess(cluster),
             .. remotes.Where(node => IsUncovered(cluster, node.Name)).Select(node => Uncovered(node.Name)),
-            .. remotes.Where(node => !HasMonitor(cluster, node.Definition)).Select(node => Unmonitored(node.Name)),
+            .. remotes.Where(node => !HasMonitor(node.Definition)).Select(node => Unmonitored(node.Name)),
             .. Secrets(cluster),
         ];
     }
@@ -47,17 +47,10 @@ internal static class RemoteNodeRules
         "health-remote-uncovered",
         $"No fence device or watchdog covers the remote node {node:node}, so its loss would block failover."));
 
-    private static bool HasMonitor(ClusterFacts cluster, XElement connection)
-    {
-        var resources = cluster.Cib.Section("resources")!;
-        var templates = resources.Elements("template").Where(template => template.Value("id") == connection.Value("template"));
-        var lists = templates.Append(connection).Elements("operations").SelectMany(list => list.Value("id-ref") is { } id
-            ? resources.Descendants("operations").Where(other => other.Value("id") == id)
-            : [list]);
-        return lists.Elements("op").Any(operation => operation.Value("name") == "monitor"
+    private static bool HasMonitor(XElement connection) =>
+        connection.Effective().Operations.Any(operation => operation.Value("name") == "monitor"
             && Interval.TryParse(operation.Value("interval") ?? "0", out var interval) && interval > 0
             && CibBoolean.IsTrue(operation.Value("enabled") ?? "true"));
-    }
 
     private static HealthFinding Unmonitored(string node)
     {

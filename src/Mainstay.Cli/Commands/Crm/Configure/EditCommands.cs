@@ -53,6 +53,7 @@ internal static class EditCommands
 
         var role = names is [_, var typed] ? new WordReader(["monitor"]).Choose("role", typed, RuleSyntax.Roles) : null;
         var id = shell.Draft.Ids.Take(CibTree.CleanId($"{primitive.Id()}-monitor-{times[0]}"));
+        shell.Draft.Change(primitive, () => OperationEdits.CopyInherited(primitive, _ => false, shell.Draft.Ids.Take));
         shell.Draft.Change(primitive, () => AddOperation(
             primitive, "monitor", ("role", role), ("interval", times[0]), ("timeout", times.ElementAtOrDefault(1)), ("id", id)));
     }
@@ -71,8 +72,10 @@ internal static class EditCommands
                     ReportCategory.AgentMissing);
             shell.Draft.Change(primitive, () =>
             {
+                var untimed = primitive.Effective().Operations.Where(operation => operation.Attribute("timeout") is null).ToList();
+                OperationEdits.CopyInherited(primitive, name => untimed.Exists(op => op.Text("name") == name), shell.Draft.Ids.Take);
                 foreach (var name in AgentAdvice.ImpliedOperations(primitive)
-                    .Where(name => !Operations(primitive, name).Any()))
+                    .Where(name => primitive.Effective().Operations.All(operation => operation.Text("name") != name)))
                 {
                     var timeout = Advised(metadata, name, null) ?? (agent!.Standard == AgentStandard.Stonith ? "20s" : null);
                     if (timeout is not null) AddOperation(primitive, name, ("timeout", timeout), ("interval", "0"));
@@ -132,12 +135,24 @@ internal static class EditCommands
             "attribute-path-invalid", $"Invalid path: \"{args[0]:path}\""));
         var element = shell.Draft.Require(string.Join('.', words[..length]));
         var rest = words[length..];
-        var pairs = CrmObject.Parts(element).Where(part => part.Name == "nvpair").ToList();
+        var pairs = CrmObject.Parts(element).Where(part => part.Name == "nvpair" && part.Attribute("id-ref") is null).ToList();
         if (pairs.OrderBy(pair => pair.Ancestors("op").Any())
             .FirstOrDefault(pair => pair.Text("name") == string.Join('.', rest)) is { } found)
         {
             found.SetAttributeValue("value", args[1]);
             return;
+        }
+
+        var path = string.Join('.', rest);
+        foreach (var kind in (string[])[PairSyntax.Parameters, PairSyntax.Meta, "utilization"])
+        {
+            if (SharedSettings.Named(element, kind, path).Count == 0) continue;
+            if (SharedSettings.TrySet(element, kind, path, args[1], shell.Draft.Ids.Take) is not null) return;
+        }
+
+        if (element.Effective().Operations.Any(operation => operation.Text("name") == rest[0]))
+        {
+            OperationEdits.CopyInherited(element, name => name == rest[0], shell.Draft.Ids.Take);
         }
 
         var operations = Operations(element, rest[0])

@@ -103,14 +103,19 @@ internal static class ResourceSwitches
             OfferToRemoveConflict(shell, resource, name, value);
             foreach (var member in resource.Descendants().Where(CibTree.IsResource).ToList())
             {
-                var differs = Pairs.Named(member, PairSyntax.Meta, name).Any(pair => pair.Text("value") != value);
+                var differs = SharedSettings.Named(member, PairSyntax.Meta, name).Exists(setting => setting.Value != value);
                 if (!differs || !MayOverride(shell, member, name)) continue;
-                draft.Change(member, () => Pairs.Remove(member, PairSyntax.Meta, name));
+                draft.Change(member, () =>
+                {
+                    if (!TrySetShared(member)) Pairs.Remove(member, PairSyntax.Meta, name);
+                });
             }
 
-            Pairs.Set(resource, PairSyntax.Meta, name, value);
+            if (!TrySetShared(resource)) Pairs.Set(resource, PairSyntax.Meta, name, value);
             draft.Ids.Complete(resource);
         }
+
+        bool TrySetShared(XElement owner) => SharedSettings.TrySet(owner, PairSyntax.Meta, name, value, draft.Ids.Take) is not null;
     }
 
     /// <summary>The resources that ids, patterns and tags name. A clone takes the place of its child.</summary>

@@ -66,7 +66,7 @@ internal static class ResourceValueCommands
                 break;
             case [_, "delete", _]:
                 // crmsh accepts the deletion of a value that does not exist.
-                var pairs = CibTree.Outermost(shell.Draft.Resource(id)).Descendants("nvpair");
+                var pairs = CibTree.Outermost(shell.Draft.Resource(id)).Effective().ToXml().Descendants("nvpair");
                 if (!pairs.Any(pair => pair.Text("name") == target.Name)) return;
                 NativeWording.Resource.Run(shell.Context, output => ResourceValues.Delete(Select(output), target));
                 break;

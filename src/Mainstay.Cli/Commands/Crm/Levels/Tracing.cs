@@ -12,7 +12,13 @@ internal static class Tracing
     public static void Begin(CrmShell shell, string[] args)
     {
         var folder = args.Skip(1).FirstOrDefault(word => word is ['/', ..]);
-        var (primitive, name, operations) = Choose(shell, [.. args.Where(word => word != folder)]);
+        string[] words = [.. args.Where(word => word != folder)];
+        var (primitive, name, _) = Choose(shell, words);
+
+        // An operation that is added only for the trace would replace the inherited one, and so lose its timeout.
+        shell.Draft.Change(
+            primitive, () => OperationEdits.CopyInherited(primitive, action => name is null || action == name, shell.Draft.Ids.Take));
+        var operations = Choose(shell, words).Operations;
         if (operations.Count == 0 && args.ElementAtOrDefault(1) == "monitor")
         {
             throw CommandFailure.Of("crm-monitor-missing", $"No monitor operation configured for {args[0]:resource}");

@@ -28,7 +28,7 @@ internal static class QueryCommands
     }
 
     /// <summary><c>--query-xml</c>.</summary>
-    public static void PrintXml(ResourceSelection selection, NativeOutput output)
+    public static void PrintXml(ResourceSelection selection, NativeOutput output, bool isRaw)
     {
         var options = new MonitorOptions { ShowInactive = true };
         var filter = new StatusFilter(selection.Snapshot, options);
@@ -40,7 +40,9 @@ internal static class QueryCommands
             element.Add(new StatusXml(selection.Snapshot, options, filter).Resource(resource));
         }
 
-        var xml = CibWriter.Print(selection.Resource());
+        var written = selection.Resource();
+        var expanded = isRaw ? null : Templates.Expand(written, IdIndex.OnDemand(EffectiveResource.ScopeOf(written)), out _);
+        var xml = CibWriter.Print(expanded ?? written);
         output.Text($"Resource XML:\n{xml}");
         element.Add(new XElement("xml", new XCData(xml)));
         output.Element(element);

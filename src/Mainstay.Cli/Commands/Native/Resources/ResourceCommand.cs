@@ -63,7 +63,7 @@ internal sealed class ResourceCommand(GivenOptions options, NativeOutput output)
                 QueryCommands.Locate(SelectAlone(), output, options.Has("quiet"));
                 break;
             case "query-xml" or "query-xml-raw":
-                QueryCommands.PrintXml(Select(), output);
+                QueryCommands.PrintXml(Select(), output, isRaw: command.Name == "query-xml-raw");
                 break;
             case "constraints" or "stack":
                 var isRecursive = command.Name == "stack" || options.Has("recursive");

@@ -56,7 +56,7 @@ internal static class ConfigurationRewrites
         line.ChangeArguments(word =>
         {
             var today = OldRoles.CloneOption(word);
-            return NvSetEditor.Value(clone, "meta_attributes", today.Split('=')[0]) is null ? word : today;
+            return clone.Effective().Meta(today.Split('=')[0]) is null ? word : today;
         });
     }
 

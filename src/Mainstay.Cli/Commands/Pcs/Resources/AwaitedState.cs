@@ -8,8 +8,8 @@ internal static class AwaitedState
     /// <summary>A new resource is meant to run, unless it, or what holds it, is disabled or left alone.</summary>
     public static void CheckNew(PcsSession session, XElement primitive)
     {
-        var isHeldBack = primitive.AncestorsAndSelf().Elements("meta_attributes").Elements("nvpair").Any(
-            pair => (pair.Text("name"), pair.Text("value")?.ToLowerInvariant())
+        var isHeldBack = primitive.Effective().Possible("meta_attributes").Any(
+            setting => (setting.Name, setting.Value?.ToLowerInvariant())
                 is ("target-role", "stopped") or ("is-managed", "false") or ("clone-max" or "clone-node-max", "0"));
         if (!isHeldBack) Check(session, [primitive.Id()], isRunning: true);
     }

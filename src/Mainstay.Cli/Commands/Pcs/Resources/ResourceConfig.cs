@@ -17,8 +17,12 @@ internal static class ResourceConfig
     public static int RunFence(PcsSession session, IReadOnlyList<string> args) => Print(session, args, isFence: true);
 
     /// <summary>The text of all fence devices, or of all other resources.</summary>
-    public static IEnumerable<string> Lines(XDocument cib, bool isFence) =>
-        Lines(ListedResources.Section(cib, isFence).Elements());
+    public static IEnumerable<string> Lines(PcsSession session, bool isFence)
+    {
+        var resources = ListedResources.Section(session.Cib, isFence).Elements();
+        SecretValues.Reveal(session, resources);
+        return Lines(resources);
+    }
 
     private static IEnumerable<string> Lines(IEnumerable<XElement> resources) =>
         resources.OrderBy(resource => Array.IndexOf(s_kinds, resource.Name.LocalName)).SelectMany(ResourceConfigText.Lines);
@@ -41,15 +45,17 @@ internal static class ResourceConfig
 
     private static int Print(PcsSession session, IReadOnlyList<string> ids, bool isFence)
     {
-        SecretValues.Reveal(session);
         var resources = Select(session, ids, ListedResources.Section(session.Cib, isFence));
+        SecretValues.Reveal(session, resources);
         var hasLevels = isFence && ids.Count == 0;
         switch (session.OutputFormat)
         {
             case "json":
                 return session.Print([ResourceConfigJson.Document(resources, session.IsPcs)]);
             case "cmd":
-                ScriptLimits.Warn(session.Context, resources);
+                var written = CibTree.Resources(session.Cib).IntersectBy(resources.Select(CibTree.Id), CibTree.Id, StringComparer.Ordinal);
+                ScriptLimits.Warn(session.Context, written);
+                RemoveRepeatedIds(resources);
                 var levels = hasLevels && session.IsPcs ? SettingScripts.FencingLevels(session.Cib) : [];
                 session.Out.Write(ShellScript.Join([.. ResourceScript.Statements(resources), .. levels]));
                 return 0;
@@ -57,4 +63,10 @@ internal static class ResourceConfig
                 return session.Print([.. Lines(resources), .. hasLevels ? FencingLevels.Block(session.Cib) : []]);
         }
     }
+
+    // Resources that share an operation get a copy each, and only one of the copies can keep the id.
+    private static void RemoveRepeatedIds(List<XElement> resources) => resources.Descendants("op").Attributes("id")
+        .GroupBy(id => id.Value, StringComparer.Ordinal)
+        .SelectMany(equal => equal.Skip(1))
+        .Remove();
 }

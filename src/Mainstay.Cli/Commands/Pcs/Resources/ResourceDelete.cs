@@ -32,7 +32,7 @@ internal static class ResourceDelete
                         "use-stonith-delete", $"'{resource.Id():id}' is a stonith resource: use 'stonith delete'");
             }
 
-            if (resource.Text("type") == "remote" && resource.Text("provider") == "pacemaker" && !session.Options.Force)
+            if (resource.Effective().IsRemoteConnection && !session.Options.Force)
             {
                 var error = Report.Error(
                     "use-delete-remote",

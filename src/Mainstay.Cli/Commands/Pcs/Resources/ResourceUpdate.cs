@@ -74,7 +74,7 @@ internal static class ResourceUpdate
             session.Out.Write("Resource Utilization:\n");
             foreach (var resource in CibTree.Resources(session.Cib).Where(r => args.Count == 0 || r.Id() == args[0]))
             {
-                var pairs = resource.Elements("utilization").SelectMany(NvSetEditor.Pairs).ByName().ToList();
+                var pairs = resource.Effective().Values("utilization").ToDictionary().ByName().ToList();
                 if (pairs.Count > 0 || args.Count > 0)
                 {
                     session.Out.WriteLine($" {resource.Id()}: {ListedAttributes.Words(pairs)}");
@@ -122,7 +122,7 @@ internal static class ResourceUpdate
             session.Emit(AgentChecks.Missing(session.Host, agent).AsWarning());
         }
 
-        var original = new XElement(primitive);
+        var original = primitive.Effective().ToXml();
         ResourceEdits.SetParameters(session, primitive, attributes);
         foreach (var operation in operations)
         {

@@ -7,11 +7,11 @@ namespace Mainstay.Cli.Commands.Pcs.Resources;
 /// <summary><c>--show-secrets</c>: values that the CIB only refers to.</summary>
 internal static class SecretValues
 {
-    /// <summary>Puts them into the CIB that a command is about to print, and never writes. A file's are nobody's.</summary>
-    public static void Reveal(PcsSession session)
+    /// <summary>Puts them into the resources that a command is about to print. A CIB in a file has no secrets.</summary>
+    public static void Reveal(PcsSession session, IEnumerable<XElement> listed)
     {
         if (!session.Options.Has("show-secrets") || !session.IsLive) return;
-        foreach (var resource in CibTree.Resources(session.Cib))
+        foreach (var resource in listed.DescendantsAndSelf().Where(CibTree.IsResource))
         {
             foreach (var pair in resource.Elements("instance_attributes").Elements("nvpair"))
             {

@@ -1,7 +1,8 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
-using Mainstay.Agents.Fencing;
+using Mainstay.Operations.Fencing;
 using Mainstay.Operations.Local;
+using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
 
@@ -48,12 +49,11 @@ internal static class ValidationByAgent
     /// <summary>The agent's refusal, or null if it accepts the parameters.</summary>
     private static (string ExitCode, string Reason)? Ask(ToolContext context, AgentId agent, XElement primitive)
     {
-        var parameters = primitive.Elements("instance_attributes").SelectMany(NvSetEditor.Pairs)
-            .DistinctBy(pair => pair.Key, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal);
+        var resource = primitive.Effective();
         if (agent.Standard == AgentStandard.Stonith)
         {
-            var call = new DeviceCall { DeviceId = primitive.Id(), Action = Action, TimeoutMs = TimeoutMs };
-            var answer = AgentCall.Run(context, agent.Type, parameters, call);
+            var device = DeviceCatalog.Read(resource, context.Now.ToUnixTimeSeconds());
+            var answer = FenceDeviceSession.Run(context, device, Action, TimeoutMs);
             return answer.IsSuccess ? null : ($"{answer.ExitStatus}", $"{answer.Reason}");
         }
 
@@ -64,7 +64,7 @@ internal static class ValidationByAgent
             Agent = agent,
             Name = Action,
             TimeoutMs = TimeoutMs,
-            Parameters = parameters,
+            Parameters = resource.Values("instance_attributes").ToDictionary(),
         });
         if (result.ExitCode == OcfExitCode.Success) return null;
         var reason = result.ExitReason.Length > 0

@@ -71,7 +71,7 @@ internal static class BoothCommands
                 "booth-not-in-cluster",
                 $"booth instance '{BoothFiles.Chosen(session).Instance:instance}' is not in the cluster: use 'booth "
                 + $"create'");
-        return CibTree.Parent(service)?.Elements("primitive").ToList() is [var first, _] && first.Text("type") == "IPaddr2"
+        return CibTree.Parent(service)?.Elements("primitive").ToList() is [var first, _] && first.Effective().Type == "IPaddr2"
             ? [first, service]
             : [service];
     }
@@ -125,7 +125,7 @@ internal static class BoothCommands
     {
         var site = args switch
         {
-            [_] => NvSetEditor.Value(Parts(session)[0], "instance_attributes", "ip"),
+            [_] => Parts(session)[0].Effective().Parameter("ip"),
             [_, var named] => named,
             _ => throw new UsageFailure(),
         };

@@ -1,4 +1,3 @@
-using Mainstay.Agents;
 using Mainstay.Hosts;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Ring;
@@ -57,10 +56,9 @@ internal static class ConfigArchives
         var archive = ConfigurationBackup.Create(session.Paths);
         var cib = CibXml.Load(ConfigurationBackup.Unpack(archive)["cib.xml"], "cib.xml of the archive");
         var secrets = (
-            from pair in cib.Descendants("nvpair")
-            where pair.Text("value") == SecretFiles.Marker
-            let resource = pair.Ancestors().FirstOrDefault(element => element.Name != "instance_attributes")
-            select $"{resource?.Text("id")} {pair.Text("name")}").ToList();
+            from primitive in cib.Descendants("primitive")
+            from name in ConfiguredAgent.SecretNames(primitive.Effective())
+            select $"{primitive.Id()} {name}").ToList();
         if (secrets.Count > 0)
         {
             session.Emit(Report.Warning(

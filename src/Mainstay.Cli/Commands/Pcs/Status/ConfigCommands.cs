@@ -19,7 +19,6 @@ internal static class ConfigCommands
     /// <summary><c>config [show]</c>.</summary>
     public static int Show(PcsSession session, IReadOnlyList<string> args)
     {
-        SecretValues.Reveal(session);
         if (session.Options["show-as"] is { } grammar) return ShowAs(session, grammar);
         var cib = session.Cib;
         var conf = File.Exists(session.Hosts.RingFile) ? ClusterConfig.Read(session) : null;
@@ -29,8 +28,8 @@ internal static class ConfigCommands
         return session.Print(
         [
             .. Heading(cib, conf),
-            .. Section("Resources:", ResourceConfig.Lines(cib, isFence: false)),
-            .. Section("Stonith Devices:", ResourceConfig.Lines(cib, isFence: true)),
+            .. Section("Resources:", ResourceConfig.Lines(session, isFence: false)),
+            .. Section("Stonith Devices:", ResourceConfig.Lines(session, isFence: true)),
             .. Section("Fencing Levels:", FencingLevels.Lines(cib)),
             .. Block(heading: null, constraints),
             .. Section("Alerts:", AlertCommands.Lines(cib)),
@@ -45,6 +44,7 @@ internal static class ConfigCommands
     private static int ShowAs(PcsSession session, string grammar)
     {
         var cib = session.Cib;
+        SecretValues.Reveal(session, CibTree.TopResources(cib));
         switch (grammar)
         {
             case "pcs":

@@ -165,14 +165,14 @@ internal static class StatusCommand
         }
 
         var devices = resources.FindAll(CibTree.IsFenceDevice);
-        if (devices.FindAll(one => NvSetEditor.Value(one, "instance_attributes", "action") is not null) is { Count: > 0 } fixedAction)
+        if (devices.FindAll(one => one.Effective().Parameter("action") is not null) is { Count: > 0 } fixedAction)
         {
             yield return "These stonith devices have the 'action' option set; set 'pcmk_off_action', 'pcmk_reboot_action' instead: "
                 + OptionNames.Quoted(fixedAction.Select(one => one.Id()));
         }
 
-        devices.RemoveAll(one => one.Text("type") is "fence_sbd" or "fence_heuristics_ping");
-        if (devices.FindAll(one => NvSetEditor.Value(one, "instance_attributes", "method") == "cycle") is { Count: > 0 } cycling)
+        devices.RemoveAll(one => one.Effective().Type is "fence_sbd" or "fence_heuristics_ping");
+        if (devices.FindAll(one => one.Effective().Parameter("method") == "cycle") is { Count: > 0 } cycling)
         {
             yield return "These stonith devices have 'method=cycle' and may report success before the node is off; use 'onoff': "
                 + OptionNames.Quoted(cycling.Select(one => one.Id()));

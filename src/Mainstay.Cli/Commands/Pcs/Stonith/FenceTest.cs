@@ -1,4 +1,3 @@
-using Mainstay.Agents;
 using Mainstay.Operations.Fencing;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
@@ -12,18 +11,12 @@ internal static class FenceTest
     public static int Run(PcsSession session, IReadOnlyList<string> args)
     {
         var device = args.Count > 0 ? session.Resource(args[0]) : throw new UsageFailure();
-        if (ConfiguredAgent.AgentOf(device) is not { Standard: AgentStandard.Stonith } agent)
+        if (!CibTree.IsFenceDevice(device))
         {
             throw CommandFailure.Of("tested-resource-is-no-device", $"'{args[0]:resource}' is not a fence device");
         }
 
-        var parameters = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (name, value) in device.Elements("instance_attributes").SelectMany(NvSetEditor.Pairs))
-        {
-            parameters.TryAdd(name, value);
-        }
-
-        var tested = new EnabledFenceDevice(args[0], agent.Type, parameters);
+        var tested = DeviceCatalog.Read(device.Effective(), session.Context.Now.ToUnixTimeSeconds());
         var test = new DeviceTest(session.Context, tested, node => IsOnline(session, node))
         {
             RequiresAllNodes = args.Count > 1,
