@@ -15,20 +15,18 @@ public sealed class OtherReleaseRecordingTests
     };
 
     [Theory]
-    [InlineData("005d047", 421, 216)]
-    [InlineData("8adc3c2", 510, 348)]
-    [Suite(Suite.Recorded)]
-    public void The_sample_of_a_release_opens_whole(string release, int inputs, int outputs)
+    [InlineData("0.2.0/node1/flight/00000001.flight", 421, 216)]
+    [InlineData("0.3.0/node1/flight/00000001.flight", 510, 348)]
+    public void The_sample_of_a_release_opens_whole(string name, int inputs, int outputs)
     {
-        Assert.SkipWhen(Repository.Shared is null, "../shared is not there");
-        var steps = ReplayWhole(Path.Combine(Repository.Shared!, "cases/stored", release, "node1/flight/00000001.flight"));
+        var steps = ReplayWhole(StoredSample.PathOf(name));
         Assert.Equal((inputs, outputs), (steps.Count, steps.Sum(step => step.Step.Outputs.Count)));
     }
 
     [Fact]
     public void A_segment_that_begins_with_a_checkpoint_of_release_0_3_0_opens_whole()
     {
-        var steps = ReplayWhole(Path.Combine(Repository.Root, "tests/Mainstay.Manager.Core.Tests/checkpoint-0.3.0.flight"));
+        var steps = ReplayWhole(StoredSample.PathOf("0.3.0/checkpoint.flight"));
         Assert.Contains(steps.SelectMany(step => step.Events), trace => trace.Detail.Code == "event-fencing-succeeded");
     }
 

@@ -39,12 +39,10 @@ public sealed class IncidentStoreTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    [Suite(Suite.Recorded)]
     public void The_recording_of_release_0_3_0_fills_the_store_once()
     {
-        Assert.SkipWhen(Repository.Shared is null, "../shared is not there");
         var flight = Directory.CreateDirectory(Path.Combine(State, "flight"));
-        File.Copy(Path.Combine(Repository.Shared!, "cases/stored/8adc3c2/node1/flight/00000001.flight"), $"{flight}/00000001.flight");
+        File.Copy(StoredSample.PathOf("0.3.0/node1/flight/00000001.flight"), $"{flight}/00000001.flight");
         Write();
         Restart();
         flight.Delete(recursive: true);

@@ -63,12 +63,9 @@ public sealed class IncidentTests
     }
 
     [Fact]
-    [Suite(Suite.Recorded)]
     public void The_sample_of_release_0_3_0_shows_its_incidents_from_the_recording_and_from_the_store()
     {
-        Assert.SkipWhen(Repository.Shared is null, "../shared is not there");
-        var sample = Path.Combine(Repository.Shared!, "cases/stored/8adc3c2");
-        var expected = File.ReadAllText($"{sample}/incidents.txt");
+        var expected = File.ReadAllText(StoredSample.PathOf("0.3.0/incidents.txt"));
         foreach (var time in new[] { "11:46:18", "11:47:05", "11:47:25" })
         {
             var utc = $"2026-12-30 {time} +00:00";
@@ -79,7 +76,7 @@ public sealed class IncidentTests
         using var api = new ApiConsole();
         var state = api.Variable("MAINSTAY_STATE_DIR")!;
         var flight = Directory.CreateDirectory($"{state}/flight");
-        File.Copy($"{sample}/node1/flight/00000001.flight", $"{flight}/00000001.flight");
+        File.Copy(StoredSample.PathOf("0.3.0/node1/flight/00000001.flight"), $"{flight}/00000001.flight");
         Assert.Equal(expected, api.Do("incidents"));
         Assert.DoesNotContain("replays differently", api.Error);
 

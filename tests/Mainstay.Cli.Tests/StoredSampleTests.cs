@@ -1,0 +1,95 @@
+using System.Text.Json.Nodes;
+using System.Xml.Linq;
+using Mainstay.Api;
+using Mainstay.Cli.Tests.Api;
+using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
+using Mainstay.Operations.Backups;
+using Mainstay.Testing;
+
+namespace Mainstay.Cli.Tests;
+
+/// <summary>The tools and the node agent open the files of every earlier release.</summary>
+public sealed class StoredSampleTests
+{
+    private const string AgentFolder = "node";
+
+    [Theory]
+    [InlineData("0.2.0/agent/access", "operator", "read operate", 2575866397028L, "viewer")]
+    [InlineData("0.3.0/agent/access", "viewer", "read", null, "operator")]
+    public void Tokens_and_roles_open(string name, string role, string scopes, long? expires, string groupRole)
+    {
+        using var sample = new StoredSample(name, AgentFolder);
+        var credentials = new Credentials(PathsIn(sample), new SampleTime());
+
+        var token = Assert.Single(credentials.Tokens);
+        Assert.Equal(("ci", "hacluster", role, expires), (token.Name, token.User, token.Role, token.Expires));
+        Assert.Equal(scopes.Split(' '), token.Scopes);
+        Assert.Equal([new RoleView("group:haclient", groupRole)], credentials.Roles);
+    }
+
+    [Theory]
+    [InlineData("0.2.0/agent/audit.log", 2, 1798266398350, "mainstay api role set group:haclient viewer")]
+    [InlineData("0.3.0/agent/audit.log", 3, 1798631218166, "mainstay api role set group:haclient operator")]
+    public void An_audit_log_opens(string name, int count, long lastTime, string lastAction)
+    {
+        using var sample = new StoredSample(name, AgentFolder);
+
+        var entries = new AuditLog(PathsIn(sample), new SampleTime()).Own();
+
+        Assert.Equal(count, entries.Count);
+        Assert.Equal(new AuditEntry(lastTime, "n1", "root", "local", lastAction, "succeeded"), entries[^1]);
+    }
+
+    [Fact]
+    public void A_backup_opens_with_the_files_of_all_hosts()
+    {
+        var backup = BackupFile.Read(StoredSample.PathOf("0.3.0/cluster.backup")).Open("sample-of-release-0.3.0");
+
+        Assert.Equal(("0.3.0", 1798631235L), (backup.Release, backup.Created.ToUnixTimeSeconds()));
+        Assert.Equal(["n1", "n2", "n3"], backup.Hosts.Select(host => host.Node));
+        Assert.Equal(["n1", "n2", "n3"], backup.ReadRing().NodeNames);
+        Assert.Equal(ConfigurationOf(ReadSample("0.3.0/node1/cib/cib.xml")), ConfigurationOf(backup.Cib));
+        Assert.All(backup.Hosts, host =>
+        {
+            Assert.Equal(ReadSample("0.3.0/corosync.conf"), host.ReadRing().Print());
+            Assert.True(JsonNode.DeepEquals(JsonNode.Parse(ReadSample("0.3.0/agent/access")), host.Access));
+            Assert.Equal(["mainstay-ring", "mainstay-manager", "mainstay-node"], host.Enabled);
+            Assert.Equal("coreutils", host.Packaged["/bin/true"]);
+            Assert.Equal([256, 3301, 35, 264, 240, 8066, 1830, 256, 0, 3793], host.Files.Select(file => file.Content.Length));
+            Assert.Equal("/usr/lib/ocf/lib/mainstay", Assert.Single(host.Files, file => file.IsFolder).Path);
+            var key = Assert.Single(host.Files, file => file.Path == "/etc/pacemaker/authkey");
+            Assert.Equal((UnixFileMode.UserRead, "hacluster"), (key.Mode, key.User));
+        });
+    }
+
+    [Fact]
+    public void An_export_matches_its_cluster_and_builds_it_again()
+    {
+        var export = StoredSample.PathOf("0.3.0/export.crm");
+        var cib = XElement.Parse(ReadSample("0.3.0/node1/cib/cib.xml"));
+        cib.Add(new XElement("status"));
+        using var api = new ApiConsole();
+        File.WriteAllText(api.CibPath, cib.ToString());
+        Assert.Equal("No change\n", api.Do("apply", export));
+
+        foreach (var section in new[] { "resources", "constraints", "tags", "alerts" }) cib.Descendants(section).Elements().Remove();
+        File.WriteAllText(api.CibPath, cib.ToString());
+
+        // The agents of the sample are not installed here.
+        api.Do("apply", export, "--force");
+        Assert.Equal(File.ReadAllText(export), api.Do("export"));
+    }
+
+    private static string ReadSample(string name) => File.ReadAllText(StoredSample.PathOf(name));
+
+    private static string ConfigurationOf(string cib) => XElement.Parse(cib).Element("configuration")!.ToString();
+
+    private static HostPaths PathsIn(StoredSample sample) => new($"{sample.Folder}/corosync.conf", sample.Folder, sample.Folder);
+
+    /// <summary>A day on which no token of the samples has expired.</summary>
+    private sealed class SampleTime : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => new(2027, 1, 1, 0, 0, 0, TimeSpan.Zero);
+    }
+}
