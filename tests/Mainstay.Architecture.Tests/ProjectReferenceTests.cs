@@ -65,7 +65,10 @@ public sealed class ProjectReferenceTests
     ];
 
     private static readonly string[] AllowedPackages =
-        ["Microsoft.IdentityModel.JsonWebTokens", "Radzen.Blazor", "SharpZipLib", "Spectre.Console", "Yarp.ReverseProxy"];
+    [
+        "Microsoft.CodeAnalysis.PublicApiAnalyzers", "Microsoft.IdentityModel.JsonWebTokens", "Radzen.Blazor", "SharpZipLib",
+        "Spectre.Console", "Yarp.ReverseProxy",
+    ];
 
     public static TheoryData<string> Projects() =>
         [.. Directory.GetDirectories(Path.Combine(Repository.Root, "src"), "Mainstay.*").Select(folder => Path.GetFileName(folder)!).Order(StringComparer.Ordinal)];

@@ -52,8 +52,7 @@ public sealed class SolutionTests
     [Fact]
     public void A_published_library_depends_only_on_published_ones()
     {
-        var loop = SourceTree.Lines("eng/package.sh").Single(line => line.StartsWith("for library in", StringComparison.Ordinal));
-        var published = Regex.Matches(loop, @"Mainstay[\w.]+").Select(match => match.Value).ToList();
+        var published = SourceTree.PublishedLibraries();
         var needed =
             from library in published
             from reference in Load($"src/{library}/{library}.csproj").Descendants("ProjectReference").Attributes("Include")

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 using Mainstay.Testing;
 
 namespace Mainstay.Architecture.Tests;
@@ -14,6 +15,13 @@ internal static class SourceTree
     public static IEnumerable<string> Components => Files.Where(file => file.EndsWith(".razor", StringComparison.Ordinal));
 
     public static string[] Lines(string file) => File.ReadAllLines(Path.Combine(Repository.Root, file));
+
+    /// <summary>The projects that become NuGet packages.</summary>
+    public static List<string> PublishedLibraries()
+    {
+        var loop = Lines("eng/package.sh").Single(line => line.StartsWith("for library in", StringComparison.Ordinal));
+        return Regex.Matches(loop, @"Mainstay[\w.]+").Select(match => match.Value).ToList();
+    }
 
     private static string[] ListFiles()
     {
