@@ -1,4 +1,5 @@
 using Mainstay.Cli.Api;
+using Mainstay.Cli.Tests.Baselines;
 using Mainstay.Cli.Tests.Reference;
 using Mainstay.Testing;
 
@@ -64,6 +65,15 @@ public sealed class GeneratedFileTests
     }
 
     [Fact]
+    public void No_command_or_option_is_removed() => AssertBaseline("commands", [.. CommandPromises.All()]);
+
+    [Fact]
+    public void Nothing_is_removed_from_the_OpenAPI_document() => AssertBaseline("openapi", [.. OpenApiPromises.All()]);
+
+    [Fact]
+    public void No_metric_or_label_is_removed() => AssertBaseline("metrics", [.. MetricPromises.All()]);
+
+    [Fact]
     public void Every_program_of_the_package_has_a_man_page_of_its_own()
     {
         var tools = File.ReadAllLines(Path.Combine(Repository.Root, "src", "Mainstay.Cli", "native-tools.txt"));
@@ -77,5 +87,17 @@ public sealed class GeneratedFileTests
         Assert.Contains(".SS \"api token create\"", pages["mainstay.8"]);
         Assert.Contains(".SS \"configure primitive\"", pages["crm.8"]);
         Assert.Contains("\\-\\-one\\-shot", pages["crm_mon.8"].Split(".SH \"EXAMPLES\"")[0]);
+    }
+
+    private static void AssertBaseline(string name, IReadOnlyList<Promise> present)
+    {
+        var file = $"tests/Baselines/{name}.txt";
+        var baseline = new Baseline(Path.Combine(Repository.Root, file));
+        if (Updates) baseline.Add(present);
+
+        Declared.AssertNone(baseline.MissingFrom(present).Select(
+            promise => $"{file} promises this, so bring it back: {promise.Subject} {promise.Detail}"));
+        Declared.AssertNone(present.Except(baseline.Read()).Select(
+            promise => $"Run this test with MAINSTAY_UPDATE=1 to add to {file}: {promise.Subject} {promise.Detail}"));
     }
 }
