@@ -143,6 +143,9 @@ internal sealed unsafe class ClientConnection : IDisposable
             Array.Resize(ref _input, _input.Length * 4);
         }
 
+        // Only a stalled client can fill the largest buffer, and a stalled client is read only after it has hung up.
+        if (_inputSize == _input.Length) return false;
+
         nint count;
         fixed (byte* target = &_input[_inputSize])
         {

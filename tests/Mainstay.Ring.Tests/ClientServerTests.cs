@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using Mainstay.Ring.Client;
 using Mainstay.Ring.Core;
 using Mainstay.Ring.Core.Configuration;
@@ -85,6 +86,28 @@ public sealed class ClientServerTests : IDisposable
 
         Assert.Equal([16, 32, 40, 40], counts);
         foreach (var client in crowd) client.Dispose();
+    }
+
+    [Fact]
+    public void A_stalled_client_that_hangs_up_with_a_full_buffer_is_closed()
+    {
+        using var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
+        socket.Connect(new UnixDomainSocketEndPoint(Path.Combine(_folder, "ring.sock")));
+        _server.Accept(Start);
+        var client = _server[0];
+        var piece = new byte[4096];
+        for (var sent = 0; sent <= RingProtocol.RequestSizeMax; sent += piece.Length)
+        {
+            socket.Send(piece);
+            Assert.True(client.Receive());
+        }
+
+        client.IsStalled = true;
+        socket.Close();
+        _server.Read(client);
+        _server.Flush(Start);
+
+        Assert.Equal(0, _server.Count);
     }
 
     public void Dispose()
