@@ -17,7 +17,8 @@ public sealed class SelfResetTests : IAsyncDisposable
 
     public ValueTask DisposeAsync()
     {
-        File.Delete(_file);
+        if (Directory.Exists(_file)) Directory.Delete(_file, recursive: true);
+        else File.Delete(_file);
         return _log.DisposeAsync();
     }
 
@@ -129,6 +130,54 @@ public sealed class SelfResetTests : IAsyncDisposable
     {
         Assert.Contains(reason, New().Promise(time), StringComparison.Ordinal);
         Assert.False(_host.IsArmed);
+    }
+
+    [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 0)]
+    public void A_start_is_refused_until_it_can_be_recorded(bool isStoppedAgain, int resets)
+    {
+        var reset = Armed(isBusy: false);
+        Directory.CreateDirectory(_file);
+        Assert.NotNull(reset.TryBegin(Action("start")));
+        Assert.NotNull(reset.TryBegin(Action("start")));
+        Directory.Delete(_file);
+
+        Assert.Null(reset.TryBegin(Action("start")));
+        reset.NoteResult(Result("start", exitCode: 0));
+        if (isStoppedAgain) reset.NoteResult(Result("stop", exitCode: 0));
+        New().Resume();
+
+        Assert.Equal(resets, _host.Resets);
+    }
+
+    [Fact]
+    public void A_promise_covers_an_earlier_start_that_could_not_be_recorded()
+    {
+        var reset = New();
+        Directory.CreateDirectory(_file);
+        Assert.Null(reset.TryBegin(Action("start")));
+
+        // This result belongs to a stop that was ahead of the start.
+        reset.NoteResult(Result("stop", exitCode: 0));
+        Directory.Delete(_file);
+        Assert.Null(reset.Promise($"{PromiseSeconds}s"));
+        New().Resume();
+
+        Assert.Equal(1, _host.Resets);
+    }
+
+    [Fact]
+    public void A_stored_promise_is_replaced_whole()
+    {
+        var folder = Directory.CreateDirectory(_file);
+        var access = new WatchdogAccess(new RemoteArguments { RunDirectory = _file }, _log) { StoredPromiseMs = 30_000 };
+        using var earlier = folder.GetFiles().Single().OpenText();
+
+        access.StoredPromiseMs = 40_000;
+
+        Assert.Equal("30000", earlier.ReadToEnd());
+        Assert.Equal(40_000, access.StoredPromiseMs);
     }
 
     private static ResourceAction Action(string name) => new() { CallId = 1, ResourceId = "db", Agent = new(default, "", ""), Name = name };

@@ -109,7 +109,9 @@ internal sealed class SelfReset(
             // The request may be stale, and the cluster may already assume that this host has reset.
             if (_isResetting || (_leaseMs > 0 && NowMs >= _leaseEndMs)) return "The node has not heard from a cluster with quorum in time";
             var problem = Record(() => activity.Begin(action));
-            return _leaseMs > 0 ? problem : null;
+            if (problem is null || _leaseMs == 0) return null;
+            activity.Forget(action);
+            return problem;
         }
     }
 
@@ -150,6 +152,8 @@ internal sealed class SelfReset(
     {
         try
         {
+            // After a restart, the daemon can keep this promise only for the resources in the file.
+            activity.CompleteFile();
             var resetMs = host.Arm();
             var leaseMs = (long)withinMs - resetMs - (2 * FeedPeriodMs);
             if (leaseMs < LeaseMinMs)

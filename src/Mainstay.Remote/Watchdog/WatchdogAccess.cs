@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using Mainstay.Platform.Watchdog;
 
 namespace Mainstay.Remote.Watchdog;
@@ -16,8 +17,9 @@ internal sealed class WatchdogAccess(RemoteArguments arguments, RemoteLog log) :
         get => File.Exists(_promiseFile) && int.TryParse(File.ReadAllText(_promiseFile), CultureInfo.InvariantCulture, out var ms) ? ms : 0;
         set
         {
+            var content = Encoding.ASCII.GetBytes(value.ToString(CultureInfo.InvariantCulture));
             if (value == 0) File.Delete(_promiseFile);
-            else File.WriteAllText(_promiseFile, value.ToString(CultureInfo.InvariantCulture));
+            else DurableFile.Write(_promiseFile, content, FileWriteOptions.Unflushed);
         }
     }
 
