@@ -75,6 +75,21 @@ public sealed class HostDefectTests
         Assert.False(outcome.IsHarmless);
     }
 
+    [Fact]
+    public void A_failed_start_that_is_not_fatal_counts_once_while_a_node_cannot_be_fenced()
+    {
+        var cluster = new TestCluster(3, fencing: true).Option("start-failure-is-fatal", "false");
+        cluster.Primitive("web", "requires=quorum").Location("web", "n2", "50").Inactive("web");
+        cluster.Node("n1").IsLost = true;
+        var live = new LiveFacts { Unrunnable = [.. Lacking("fence", "n2", "n3").Unrunnable, new("web", "n2", s_reason)] };
+
+        var forecast = ClusterForecast.Of(cluster.Document(), new ForecastOptions(s_options, live));
+
+        var count = forecast.Cib.Root.Descendants("nvpair").Single(pair => pair.Attribute("name")?.Value == "fail-count-web#start_0");
+        Assert.Equal(["n1"], forecast.Unfenced);
+        Assert.Equal("1", count.Attribute("value")?.Value);
+    }
+
     private static LiveFacts Lacking(string resource, params string[] nodes) =>
         new() { Unrunnable = [.. nodes.Select(node => new UnrunnableResource(resource, node, s_reason))] };
 

@@ -169,6 +169,10 @@ internal sealed class Forecaster(CibDocument start, ForecastOptions options, Pla
             foreach (var dependent in synapse.Actions.SelectMany(action => waiting[action.Id])) next.Push(dependent);
         }
 
-        return new TransitionGraph { Synapses = [.. graph.Synapses.Where(synapse => !blocked.Contains(synapse.Id))] };
+        return new TransitionGraph
+        {
+            FailedStartOffset = graph.FailedStartOffset,
+            Synapses = [.. graph.Synapses.Where(synapse => !blocked.Contains(synapse.Id))],
+        };
     }
 }
