@@ -24,7 +24,7 @@ internal sealed record ManagerArguments
                             stonith-watchdog-timeout is set (default: SBD_WATCHDOG_DEV, else /dev/watchdog)
           --foreground      ignored; the daemon never forks
           --hand-over       start nothing: wait until the running manager is idle, and save its node attributes for a successor
-                            that starts within 10 s, as in an upgrade
+                            that starts within 30 s, as in an upgrade
           --watchdog-task TASK
                             start no manager, but act for 'mainstay stonith watchdog' and print the watchdog's
                             state as JSON: status, trust, forget, or test (which resets this host)
