@@ -37,6 +37,7 @@ internal static class PermanentAttributes
         }
 
         var present = node.Elements("instance_attributes").Elements("nvpair").FirstOrDefault(pair => pair.Value("name") == update.Name);
+        var pairId = present?.Id() ?? UnusedId(document, XmlId($"nodes-{id}-{update.Name}"));
         if (update.Value is null)
         {
             return new CibChange
@@ -45,7 +46,7 @@ internal static class PermanentAttributes
                 Scope = "nodes",
                 Client = update.Client,
                 Xml = CibWriter.Print(
-                    new XElement("nvpair", new XAttribute("id", present?.Id() ?? $"nodes-{id}-{update.Name}")), CibPrintStyle.Compact),
+                    new XElement("nvpair", new XAttribute("id", pairId), new XAttribute("name", update.Name)), CibPrintStyle.Compact),
             };
         }
 
@@ -58,7 +59,7 @@ internal static class PermanentAttributes
                 new XAttribute("id", set),
                 new XElement(
                     "nvpair",
-                    new XAttribute("id", present?.Id() ?? XmlId($"nodes-{id}-{update.Name}")),
+                    new XAttribute("id", pairId),
                     new XAttribute("name", update.Name),
                     new XAttribute("value", update.Value))));
         return new CibChange
@@ -69,6 +70,15 @@ internal static class PermanentAttributes
             Client = update.Client,
             Xml = CibWriter.Print(element, CibPrintStyle.Compact),
         };
+    }
+
+    /// <summary>Different names, such as <c>a:b</c> and <c>a.b</c>, can lead to the same id.</summary>
+    private static string UnusedId(CibDocument document, string wanted)
+    {
+        var used = document.Root.Descendants().Select(element => element.Id()).ToHashSet(StringComparer.Ordinal);
+        var id = wanted;
+        for (var number = 1; used.Contains(id); number++) id = $"{wanted}-{number}";
+        return id;
     }
 
     private static string XmlId(string text) =>
