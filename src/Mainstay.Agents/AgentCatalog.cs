@@ -160,8 +160,8 @@ public sealed class AgentCatalog
         const UnixFileMode anyExecute = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
         if (!Directory.Exists(folder)) return [];
         return Directory.EnumerateFiles(folder)
-            .Where(static path => !NameOf(path).StartsWith('.') && File.Exists(path))
-            .Where(static path => (File.GetUnixFileMode(path) & anyExecute) != UnixFileMode.None)
+            .Where(static path => !NameOf(path).StartsWith('.'))
+            .Where(static path => FileStatus.Find(path) is { } file && (file.Mode & anyExecute) != UnixFileMode.None)
             .Select(NameOf);
     }
 
@@ -200,7 +200,7 @@ public sealed class AgentCatalog
                 xml = await AskGlueAsync(["-t", agent.Type, "-m"], cancellationToken);
                 break;
             case AgentStandard.Lsb or AgentStandard.Service when FindLsb(agent.Type) is { } path:
-                xml = LsbMetadata.Build(agent.Type, await File.ReadAllTextAsync(path, cancellationToken));
+                xml = await DescribeScriptAsync(agent.Type, path, cancellationToken);
                 break;
             case AgentStandard.Systemd or AgentStandard.Service:
                 xml = await _runtime.Systemd.DescribeAsync(agent.Type, cancellationToken) is { } description
@@ -215,6 +215,19 @@ public sealed class AgentCatalog
         if (AgentMetadataReader.TryRead(xml, out var metadata, out var problem)) return metadata;
         _runtime.Log(AgentLogLevel.Warning, agent.ToString(), $"unreadable meta-data: {problem}");
         return null;
+    }
+
+    private async Task<string?> DescribeScriptAsync(string type, string path, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return LsbMetadata.Build(type, await File.ReadAllTextAsync(path, cancellationToken));
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            _runtime.Log(AgentLogLevel.Warning, path, $"unreadable meta-data: {error.Message}");
+            return null;
+        }
     }
 
     private async Task<string?> RunAsync(

@@ -290,7 +290,7 @@ public sealed class Executor : IAsyncDisposable
             Runtime.Services?.Claim(begin.Action.ResourceId, period);
         }
 
-        var metadata = await PatientlyAsync(fetch);
+        var metadata = await PatientlyAsync(begin.Action.Agent, fetch);
         _inputs.Writer.TryWrite((now, effects) =>
         {
             _runs.Remove(begin.RunId);
@@ -315,7 +315,7 @@ public sealed class Executor : IAsyncDisposable
     }
 
     /// <summary>A failed or slow meta-data call never holds up a result for long (spec/agents.md section 11).</summary>
-    private async Task<AgentMetadata?> PatientlyAsync(Task<AgentMetadata?> fetch)
+    private async Task<AgentMetadata?> PatientlyAsync(AgentId agent, Task<AgentMetadata?> fetch)
     {
         try
         {
@@ -323,6 +323,12 @@ public sealed class Executor : IAsyncDisposable
         }
         catch (TimeoutException)
         {
+            return null;
+        }
+        catch (Exception error)
+        {
+            // Without this result, no later action of the resource would ever begin.
+            Runtime.Log(AgentLogLevel.Warning, agent.ToString(), $"unreadable meta-data: {error.Message}");
             return null;
         }
     }

@@ -144,6 +144,39 @@ public sealed class CatalogTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task An_exception_during_the_meta_data_call_does_not_block_the_resource()
+    {
+        await using var shop = new AgentWorkshop(options => options with { Log = Throw });
+        var agent = shop.Ocf("M", "exit 0\n");
+
+        Assert.Equal(0, (await shop.RunAsync(agent, "start")).ExitCode);
+        Assert.Equal(0, (await shop.RunAsync(agent, "stop")).ExitCode);
+
+        static void Throw(AgentLogEntry entry)
+        {
+            if (entry.Message.StartsWith("meta-data failed", StringComparison.Ordinal)) throw new IOException("no space");
+        }
+    }
+
+    [Fact]
+    public async Task An_init_script_that_cannot_be_read_has_no_meta_data()
+    {
+        var agent = _shop.Lsb("svc", "");
+        using var locked = File.OpenHandle(_shop.PathOf("init.d/svc"), share: FileShare.None);
+
+        Assert.Null(await _shop.Runtime.Catalog.GetMetadataAsync(agent, refresh: false, CancellationToken.None));
+    }
+
+    [Fact]
+    public async Task A_broken_link_is_not_listed()
+    {
+        _shop.Lsb("svc", "");
+        File.CreateSymbolicLink(_shop.PathOf("init.d/broken"), "missing");
+
+        Assert.Equal(["svc"], await _shop.Runtime.Catalog.ListAgentsAsync(AgentStandard.Lsb, "", CancellationToken.None));
+    }
+
+    [Fact]
     public async Task An_init_script_is_described_by_its_header()
     {
         var agent = _shop.Lsb("svc", "### BEGIN INIT INFO\n# Provides: svc\n# Required-Start: $network\n# Short-Description: A service\n# Description: First\n#  second <line>\n### END INIT INFO\n");
