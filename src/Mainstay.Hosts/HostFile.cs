@@ -42,6 +42,14 @@ public static class HostFile
     /// <inheritdoc cref="Write(string, byte[], UnixFileMode)"/>
     public static void Write(string path, string text, UnixFileMode mode = Private) => Write(path, Encoding.UTF8.GetBytes(text), mode);
 
+    /// <summary>Saves a file that a user has edited. It keeps its owner and mode, and a new one is readable by all.</summary>
+    public static void WriteUserFile(string path, byte[] content) => Guarded("write", path, () =>
+    {
+        if (File.Exists(path)) DurableFile.Write(path, content, new FileWriteOptions { IsUserPath = true });
+        else Write(path, content, Open);
+        return true;
+    });
+
     /// <summary>Removes a file or a folder, so that a power cut does not bring it back.</summary>
     /// <returns>Whether it was there.</returns>
     public static bool Delete(string path) => Guarded("remove", path, () =>

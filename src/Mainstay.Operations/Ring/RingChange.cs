@@ -53,7 +53,7 @@ public sealed class RingChange
 
     /// <summary>Writes a file, which keeps its mode.</summary>
     public static void WriteFile(string path, CorosyncConf conf) =>
-        HostFile.Write(path, conf.Print(), File.Exists(path) ? new FileInfo(path).UnixFileMode : HostFile.Open);
+        HostFile.WriteUserFile(path, Encoding.UTF8.GetBytes(conf.Print()));
 
     /// <summary>Gives hosts this one's file.</summary>
     public static void SendOwn(HostSession session, IEnumerable<string> hosts)

@@ -142,7 +142,7 @@ internal static class CorosyncLevel
     {
         var file = shell.Paths.CorosyncConf;
         Parse(shell, content);
-        HostFile.Write(file, content, File.Exists(file) ? new FileInfo(file).UnixFileMode : HostFile.Open);
+        HostFile.WriteUserFile(file, content);
     }
 
     private static void Status(CrmShell shell, string[] args)
