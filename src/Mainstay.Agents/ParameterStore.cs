@@ -44,7 +44,7 @@ internal sealed class ParameterStore
             if (Path.GetDirectoryName(_file) is { Length: > 0 } folder) Directory.CreateDirectory(folder);
             var all = Memory.Resources.ToDictionary(r => r.Key, r => r.Value.ToDictionary(StringComparer.Ordinal), StringComparer.Ordinal);
             var content = JsonSerializer.SerializeToUtf8Bytes(all, ParameterStoreJson.Default.DictionaryStringDictionaryStringString);
-            DurableFile.Write(_file, content, FileWriteOptions.Unflushed with { Mode = FileWriteOptions.OwnerOnly });
+            DurableFile.Write(_file, content, FileWriteOptions.Secret with { Flushes = false });
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

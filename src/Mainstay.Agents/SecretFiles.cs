@@ -95,7 +95,7 @@ public sealed class SecretFiles(string directory)
         DurableFile.CreateDirectory(directory, OwnerFolder);
         DurableFile.CreateDirectory(folder, OwnerFolder);
         var path = Path.Combine(folder, parameter);
-        var options = new FileWriteOptions { Mode = OwnerFile, Modified = DateTimeOffset.FromUnixTimeSeconds(time) };
+        var options = FileWriteOptions.Secret with { Modified = DateTimeOffset.FromUnixTimeSeconds(time) };
         DurableFile.Write(path, Encoding.UTF8.GetBytes(value.TrimEnd()), options);
         DurableFile.Write(path + SignatureSuffix, Encoding.UTF8.GetBytes(Hash(value)), options);
     }
@@ -141,23 +141,25 @@ public sealed class SecretFiles(string directory)
         resolved = parameters;
         if (!parameters.Values.Contains(Marker, StringComparer.Ordinal)) return true;
         var result = new Dictionary<string, string>(parameters, StringComparer.Ordinal);
+        var isComplete = true;
         foreach (var name in parameters.Where(parameter => parameter.Value == Marker).Select(parameter => parameter.Key))
         {
             try
             {
                 // Instances of a clone (db:0) have the secrets of the resource that the configuration names.
                 var secret = Find(resource, name) ?? Find(resource.Split(':')[0], name);
-                if (secret is not { IsIntact: true }) return false;
-                result[name] = secret.Value;
+                if (secret is { IsIntact: true }) result[name] = secret.Value;
+                else isComplete = false;
             }
             catch (Exception exception) when (exception is IOException or UnauthorizedAccessException && !Shortage.Is(exception))
             {
-                return false;
+                isComplete = false;
             }
         }
 
+        // A stop runs even if a secret is missing, and it may need only the others.
         resolved = result;
-        return true;
+        return isComplete;
     }
 }
 

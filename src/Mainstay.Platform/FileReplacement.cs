@@ -16,7 +16,7 @@ internal static partial class FileReplacement
 
     public static void Run(string path, byte[] content, FileWriteOptions options)
     {
-        var old = FileStatus.Find(path);
+        var old = options.IgnoresOldFile ? null : FileStatus.Find(path);
         if (old?.CharacterDevice is not null)
         {
             // A rename would remove a device such as /dev/null.
@@ -24,7 +24,8 @@ internal static partial class FileReplacement
             return;
         }
 
-        var target = FollowLinks(Path.GetFullPath(path));
+        var target = Path.GetFullPath(path);
+        if (!options.IgnoresOldFile) target = FollowLinks(target);
         var folder = Path.GetDirectoryName(target) ?? "/";
 
         // In a folder such as /tmp, anybody could have made the old file in order to become the owner of a secret.

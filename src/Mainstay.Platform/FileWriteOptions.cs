@@ -9,8 +9,14 @@ public sealed record FileWriteOptions
     /// <summary>For a file that need not survive a power cut, and whose writer must not wait for a slow disk.</summary>
     public static FileWriteOptions Unflushed { get; } = new() { Flushes = false };
 
+    /// <summary>For a secret that only the writer may read, whatever was at its path before.</summary>
+    public static FileWriteOptions Secret { get; } = new() { Mode = OwnerOnly, IgnoresOldFile = true };
+
     /// <summary>The mode that the file must have. Without one, a file keeps its mode, and a new file follows the umask.</summary>
     public UnixFileMode? Mode { get; init; }
+
+    /// <summary>Whether the file takes nothing from the old one. It then belongs to the writer, and replaces a link.</summary>
+    public bool IgnoresOldFile { get; init; }
 
     /// <summary>Whether the content and the name are on disk when the call returns.</summary>
     public bool Flushes { get; init; } = true;

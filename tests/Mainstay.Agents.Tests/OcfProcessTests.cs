@@ -208,6 +208,18 @@ public sealed class OcfProcessTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_stop_gets_the_intact_secrets_when_another_is_missing()
+    {
+        new SecretFiles(_shop.PathOf("secrets")).Write("r1", "passwd", "sekret", time: 1);
+        var agent = _shop.Ocf("Secret", "echo $OCF_RESKEY_lost $OCF_RESKEY_passwd; [ $OCF_RESKEY_passwd = sekret ]\n");
+        var parameters = new Dictionary<string, string>(StringComparer.Ordinal) { ["lost"] = "lrm://", ["passwd"] = "lrm://" };
+
+        var stopped = await _shop.RunAsync(_shop.Action(agent, "stop") with { Parameters = parameters });
+
+        Assert.Equal((0, "lrm:// ***\n"), (stopped.ExitCode, stopped.StandardOutput));
+    }
+
+    [Fact]
     public async Task Children_of_the_runtimes_own_Process_class_and_agents_do_not_reap_each_other()
     {
         var agent = _shop.Ocf("Mixed", "exit 8\n");

@@ -47,6 +47,30 @@ public sealed class DurableFileTests : IDisposable
     }
 
     [Fact]
+    public void A_secret_replaces_a_link_and_leaves_its_target_alone()
+    {
+        File.CreateSymbolicLink(PathOf("link"), "file");
+
+        DurableFile.Write(PathOf("link"), _content, FileWriteOptions.Secret);
+
+        Assert.Equal("old", File.ReadAllText(_file));
+        Assert.Equal("new", File.ReadAllText(PathOf("link")));
+        Assert.Equal(FileWriteOptions.OwnerOnly, File.GetUnixFileMode(PathOf("link")));
+    }
+
+    [Fact]
+    [Suite(Suite.Host)]
+    public void Root_does_not_give_a_secret_to_the_owner_of_the_old_file()
+    {
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "only root can give a file to another user");
+        Assert.Equal(0, ProcessRunner.RunInteractive(new ProcessStartInfo("chown", ["65534:65534", _file])));
+
+        DurableFile.Write(_file, _content, FileWriteOptions.Secret);
+
+        Assert.Equal(0u, FileStatus.Of(_file).Owner);
+    }
+
+    [Fact]
     public void A_relative_link_in_a_linked_folder_leads_to_the_right_file()
     {
         _folder.CreateSubdirectory("a/b/c");
@@ -111,13 +135,13 @@ public sealed class DurableFileTests : IDisposable
     [InlineData(true, false, 65534u)]
     [InlineData(true, true, 0u)]
     [Suite(Suite.Host)]
-    public void Root_keeps_the_owner_except_for_a_secret_in_a_public_folder(bool isSecret, bool isPublic, uint owner)
+    public void Root_keeps_the_owner_except_for_a_stated_mode_in_a_public_folder(bool hasMode, bool isPublic, uint owner)
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "only root can give a file to another user");
         Assert.Equal(0, ProcessRunner.RunInteractive(new ProcessStartInfo("chown", ["65534:65534", _file])));
         if (isPublic) _folder.UnixFileMode |= UnixFileMode.OtherWrite | UnixFileMode.StickyBit;
 
-        if (isSecret) DurableFile.Write(_file, _content);
+        if (hasMode) DurableFile.Write(_file, _content);
         else DurableFile.WriteUserFile(_file, "new");
 
         Assert.Equal(owner, FileStatus.Of(_file).Owner);

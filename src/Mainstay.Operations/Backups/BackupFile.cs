@@ -58,9 +58,8 @@ public sealed class BackupFile
     {
         RequireReplaceable(path);
         var file = Encrypted(path, backup, passphrase);
-        var options = new FileWriteOptions
+        var options = FileWriteOptions.Secret with
         {
-            Mode = HostFile.Private,
             Overwrites = overwrites,
             IsUserPath = true,
             Verify = written => Read(written).Open(passphrase),
