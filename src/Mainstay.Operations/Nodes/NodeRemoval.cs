@@ -22,13 +22,14 @@ public static class NodeRemoval
     /// <exception cref="CommandFailure">The node is unknown or still a member.</exception>
     public static void Remove(OperationContext context, ManagerStatus status, string name)
     {
-        var known = status.Nodes.FirstOrDefault(
-            node => node.Name == name || node.Id.ToString(CultureInfo.InvariantCulture) == name);
-        if (known is not null && IsMember(known))
+        // The entry is found below without regard to case, so this guard must match in the same way.
+        var member = status.Nodes.Where(IsMember).FirstOrDefault(
+            node => node.Name.Equals(name, StringComparison.OrdinalIgnoreCase) || node.Id.ToString(CultureInfo.InvariantCulture) == name);
+        if (member is not null)
         {
             throw CommandFailure.Of(
                 "native-node-is-member",
-                $"Node {known.Name:node} is a member of the cluster: stop the cluster there first");
+                $"Node {member.Name:node} is a member of the cluster: stop the cluster there first");
         }
 
         if (status.RemoteNodes.FirstOrDefault(node => node.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is { Owner: { } owner })
