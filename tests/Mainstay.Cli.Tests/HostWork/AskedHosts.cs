@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Mainstay.Cli.Tools;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
@@ -23,7 +24,13 @@ internal sealed class AskedHosts : IDisposable
 
     public HostPaths Paths { get; }
 
+    public TimeProvider Clock { get; init; } = TimeProvider.System;
+
     public bool HasStopped => Agent.Calls.Any(call => call.StartsWith("/remote/cluster_stop", StringComparison.Ordinal));
+
+    /// <summary>The part of each call that matches a pattern, in the order of the calls.</summary>
+    public IEnumerable<string> Calls(string pattern) =>
+        Agent.Calls.Select(call => Regex.Match(call, pattern)).Where(match => match.Success).Select(match => match.Value);
 
     public string Run(string line, int exitCode)
     {
@@ -31,7 +38,10 @@ internal sealed class AskedHosts : IDisposable
         environment["HOME"] = _folder.Path;
         var words = line.Split(' ');
         using var text = new StringWriter();
-        var context = new ToolContext(words[0], text, text, TextReader.Null, environment.GetValueOrDefault, TerminalFacts.Plain);
+        var context = new ToolContext(words[0], text, text, TextReader.Null, environment.GetValueOrDefault, TerminalFacts.Plain)
+        {
+            Clock = Clock,
+        };
         var code = ToolRegistry.Run(context, words[1..]);
         Assert.True(code == exitCode, $"{line}: exit code {code}: {text}");
         return text.ToString();

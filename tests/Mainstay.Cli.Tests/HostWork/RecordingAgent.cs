@@ -37,6 +37,9 @@ internal sealed class RecordingAgent : IDisposable
     /// <summary>Each call as its path, followed by its decoded form.</summary>
     public ConcurrentQueue<string> Calls { get; } = new();
 
+    /// <summary>Runs before a call is answered, so that it can change the answers.</summary>
+    public Action<string>? OnCall { get; set; }
+
     public KnownHost As(string name) => new(name, "127.0.0.1", ((IPEndPoint)_listener.LocalEndpoint).Port, "token");
 
     public void Dispose()
@@ -57,6 +60,7 @@ internal sealed class RecordingAgent : IDisposable
             await tls.AuthenticateAsServerAsync(_certificate);
             var call = await ReadCallAsync(tls, token);
             Calls.Enqueue(call);
+            OnCall?.Invoke(call);
             var matching = Answers.Where(entry => call.Contains(entry.Key, StringComparison.Ordinal));
             var body = matching.Select(entry => entry.Value).FirstOrDefault(Answer);
             var status = body is null ? "404 Not Found" : "200 OK";

@@ -22,7 +22,7 @@ public sealed class OvertakenChangeTests
         var context = new ToolContext("pcs", TextWriter.Null, TextWriter.Null, TextReader.Null, _ => null, TerminalFacts.OfProcess(_ => null))
         {
             StandIns = [cluster],
-            Clock = new ClockWithoutPauses(),
+            Clock = new SkippingClock(),
         };
 
         Assert.Equal(exitCode, ToolRegistry.Run(context, ["property", "set", "batch-limit=3"]));
@@ -51,7 +51,7 @@ public sealed class OvertakenChangeTests
     [Fact]
     public void A_loop_that_has_given_up_is_not_repeated_and_the_API_calls_it_too_many()
     {
-        var clock = new ClockWithoutPauses();
+        var clock = new SkippingClock();
         var attempts = 0;
         int Overtaken(int number) => throw CommandFailure.Of("overtaken", $"attempt {++attempts:number}", exitCode: 103);
 
@@ -60,12 +60,6 @@ public sealed class OvertakenChangeTests
 
         Assert.Equal(100, attempts);
         Assert.Equal(ApiCodes.TooMany, ToolReports.Of(failure).Problem.Code);
-    }
-
-    private sealed class ClockWithoutPauses : TimeProvider
-    {
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
-            base.CreateTimer(callback, state, TimeSpan.Zero, period);
     }
 
     private sealed class GrowingCluster(int joins) : CibSource
