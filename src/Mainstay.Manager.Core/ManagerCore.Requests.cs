@@ -86,10 +86,12 @@ public sealed partial class ManagerCore
     private void Request(ChangeCib request, ReplicatedState state, CoreOutbox outbox)
     {
         var allKnowWords = _rollCall.AllSpeak(HelloCommand.WordsProtocol);
+        var keepsResults = ReplicatedState.AddressesStatus(request.Change) && _rollCall.AllSpeak(HelloCommand.Release4Protocol);
         var command = new ConfigureCommand("", _identity.NodeName, [request.Change])
         {
             Time = _now.WallMs,
             SeesWords = allKnowWords ? true : null,
+            KeepsHiddenResults = keepsResults ? true : null,
             AllowsRemoteNodes = RunsRemotes ? true : null,
         };
         if (request.IsDryRun)

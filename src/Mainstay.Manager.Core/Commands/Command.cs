@@ -204,6 +204,12 @@ internal sealed record ConfigureCommand(string Request, string Origin, List<CibC
     /// </summary>
     public bool? SeesWords { get; init; }
 
+    /// <summary>
+    /// An edit of the status keeps the results that pending actions hide from tools. Null for other changes, and while
+    /// a member of an earlier release would drop those results.
+    /// </summary>
+    public bool? KeepsHiddenResults { get; init; }
+
     /// <summary>The changes may add remote and guest nodes. Null while a member of an earlier release would refuse them.</summary>
     public bool? AllowsRemoteNodes { get; init; }
 }

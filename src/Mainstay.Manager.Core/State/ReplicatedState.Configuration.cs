@@ -25,6 +25,10 @@ internal sealed partial class ReplicatedState
     /// <summary>Evaluates changes against the state without effect.</summary>
     public CibResult Evaluate(ConfigureCommand command) => Evaluate(_configuration, Version, command);
 
+    /// <summary>Whether a change names the status section as its target.</summary>
+    public static bool AddressesStatus(CibChange change) =>
+        change.Scope is "status" or "tickets" || change.XPath?.Contains("/status", StringComparison.Ordinal) == true;
+
     private void NewGoal(List<Effect> effects)
     {
         var durability = Data.Durability;
@@ -60,12 +64,7 @@ internal sealed partial class ReplicatedState
     /// </summary>
     private bool TryApplyStatusOnly(ConfigureCommand command, List<Effect> effects)
     {
-        if (!command.Changes.TrueForAll(change =>
-            change.Scope is "status" or "tickets" || change.XPath?.Contains("/status", StringComparison.Ordinal) == true))
-        {
-            return false;
-        }
-
+        if (!command.Changes.TrueForAll(AddressesStatus)) return false;
         var result = Evaluate(command);
         if (!result.IsOk)
         {
@@ -76,7 +75,7 @@ internal sealed partial class ReplicatedState
         if (result.IsConfigurationChanged) return false;
         if (result.IsChanged && result.Document.Status is { } status)
         {
-            StatusReader.Read(status, Data);
+            StatusReader.Read(status, Data, command.KeepsHiddenResults == true);
             ForgetMigrated();
             StatusChanged();
             Trigger();

@@ -7,13 +7,13 @@ namespace Mainstay.Manager.Core;
 /// <summary>Takes a status section that a tool has edited back into the state: attributes, histories, tickets.</summary>
 internal static class StatusReader
 {
-    public static void Read(XElement status, StateSnapshot data)
+    public static void Read(XElement status, StateSnapshot data, bool keepsHiddenResults)
     {
         foreach (var node in data.Nodes.Values)
         {
             var element = status.Elements("node_state").FirstOrDefault(state => state.Value("id") == node.CibId);
             ShownAttributes.Replace(data, node, Attributes(element));
-            ReadHistory(element, node);
+            ReadHistory(element, node, keepsHiddenResults);
         }
 
         data.Tickets = [.. status.Elements("tickets").Elements("ticket_state")
@@ -37,8 +37,9 @@ internal static class StatusReader
         return attributes;
     }
 
-    private static void ReadHistory(XElement? element, NodeRecord node)
+    private static void ReadHistory(XElement? element, NodeRecord node, bool keepsHiddenResults)
     {
+        var before = node.History.ToDictionary(StringComparer.Ordinal);
         node.History.Clear();
         foreach (var resource in element?.Elements("lrm").Elements("lrm_resources").Elements("lrm_resource") ?? [])
         {
@@ -53,9 +54,16 @@ internal static class StatusReader
             };
             foreach (var operation in resource.Elements("lrm_rsc_op"))
             {
-                // Pending entries are skipped, because they are derived from the actions in flight.
-                if (operation.Value("op-status") == "-1" || operation.Id() is not { Length: > 0 } entry) continue;
-                history.Entries[entry] = Operation(operation, entry);
+                if (operation.Id() is not { Length: > 0 } entry) continue;
+                if (operation.Value("op-status") != "-1")
+                {
+                    history.Entries[entry] = Operation(operation, entry);
+                }
+                else if (keepsHiddenResults && before.TryGetValue(id, out var old) && old.Entries.TryGetValue(entry, out var hidden))
+                {
+                    // A pending entry is derived from an action in flight, and is shown in place of the last result.
+                    history.Entries[entry] = hidden;
+                }
             }
 
             node.History[id] = history;
