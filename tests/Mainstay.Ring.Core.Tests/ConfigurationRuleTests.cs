@@ -275,6 +275,17 @@ public sealed class ConfigurationRuleTests
     private static RingConfiguration Load(string text, out IReadOnlyList<ConfigurationProblem> problems) =>
         Assert.IsType<RingConfiguration>(RingConfiguration.Load("f", Encoding.UTF8.GetBytes(text), Host(), out problems));
 
+    /// <summary>Corosync 3.1.7 shows these timeouts as <c>runtime.config.totem.token</c>.</summary>
+    [Theory]
+    [InlineData("", 3650u)]
+    [InlineData(" token_coefficient: 0\n", 3000u)]
+    public void A_token_coefficient_of_zero_adds_nothing(string line, uint token)
+    {
+        var text = $"totem {{\n version: 2\n{line}}}\n{Nodes("one two three")}";
+        var configuration = RingConfiguration.Load("f", Encoding.UTF8.GetBytes(text), Host(), out _);
+        Assert.Equal(token, configuration!.Totem.Token);
+    }
+
     private static string Nodes(string names) => List(
         string.Join(' ', names.Split(' ').Select((name, index) => $"ring0_addr=10.0.0.{index + 1},name={name},nodeid={index + 1}")));
 

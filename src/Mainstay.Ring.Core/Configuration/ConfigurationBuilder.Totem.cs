@@ -14,7 +14,7 @@ internal sealed partial class ConfigurationBuilder
     {
         var token = NonZero("token", 3000);
         if (_keys.ContainsKey("totem.token")) CheckTimer("token", token, TimerMin, "token timeout");
-        if (nodeCount > 2) token += (uint)(nodeCount - 2) * NonZero("token_coefficient", 650);
+        if (nodeCount > 2) token += (uint)(nodeCount - 2) * Number("totem.token_coefficient", 650);
         var beforeLoss = NonZero("token_retransmits_before_loss_const", 4);
         var retransmit = NonZero("token_retransmit", (uint)(token * 10UL / ((beforeLoss * 10UL) + 2)));
         var settings = new TotemSection
