@@ -140,10 +140,10 @@ public sealed class Executor : IAsyncDisposable
     private void HandleEnd(ServiceProcess service)
     {
         var delay = service.MayComeBack ? Runtime.ToleratedPause : TimeSpan.Zero;
-        foreach (var resource in service.Resources) _ = LookLaterAsync(resource, delay);
+        foreach (var resource in service.Resources) _ = MonitorLaterAsync(resource, delay);
     }
 
-    private async Task LookLaterAsync(string resource, TimeSpan delay)
+    private async Task MonitorLaterAsync(string resource, TimeSpan delay)
     {
         await Task.Delay(delay, Runtime.Time);
         LookAt(resource);
@@ -290,7 +290,7 @@ public sealed class Executor : IAsyncDisposable
             Runtime.Services?.Claim(begin.Action.ResourceId, period);
         }
 
-        var metadata = await PatientlyAsync(begin.Action.Agent, fetch);
+        var metadata = await AwaitMetadataAsync(begin.Action.Agent, fetch);
         _inputs.Writer.TryWrite((now, effects) =>
         {
             _runs.Remove(begin.RunId);
@@ -315,7 +315,7 @@ public sealed class Executor : IAsyncDisposable
     }
 
     /// <summary>A failed or slow meta-data call never holds up a result for long (spec/agents.md section 11).</summary>
-    private async Task<AgentMetadata?> PatientlyAsync(AgentId agent, Task<AgentMetadata?> fetch)
+    private async Task<AgentMetadata?> AwaitMetadataAsync(AgentId agent, Task<AgentMetadata?> fetch)
     {
         try
         {

@@ -6,7 +6,7 @@ namespace Mainstay.Agents;
 /// <summary>Masks secrets in an agent's output, which ends up in logs, the status and error messages.</summary>
 internal sealed class SecretVeil
 {
-    private const string Cover = "***";
+    private const string Mask = "***";
 
     /// <summary>Shorter secrets are not masked, because they would match parts of ordinary words.</summary>
     private const int LengthMin = 4;
@@ -38,5 +38,5 @@ internal sealed class SecretVeil
         _secrets.Count == 0 ? result : result with { Reason = Hide(result.Reason), Output = Hide(result.Output) };
 
     private string Hide(string text) =>
-        _secrets.Aggregate(text, static (rest, secret) => rest.Replace(secret, Cover, StringComparison.Ordinal));
+        _secrets.Aggregate(text, static (rest, secret) => rest.Replace(secret, Mask, StringComparison.Ordinal));
 }

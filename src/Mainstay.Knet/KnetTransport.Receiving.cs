@@ -78,19 +78,19 @@ public sealed partial class KnetTransport
                 break;
             case KnetPacketType.Ping when PingPacket.TryRead(packet, header, out var ping):
                 link.Statistics.ReceivedPings.Count(wireSize);
-                if (IsOnItsLink(now, ping.Link, host, link, outbox)) HandlePing(now, ping, host, link, outbox);
+                if (MatchesReceivingLink(now, ping.Link, host, link, outbox)) HandlePing(now, ping, host, link, outbox);
                 break;
             case KnetPacketType.Pong when PingPacket.TryRead(packet, header, out var pong):
                 link.Statistics.ReceivedPongs.Count(wireSize);
-                if (IsOnItsLink(now, pong.Link, host, link, outbox)) HandlePong(now, pong, host, link, outbox);
+                if (MatchesReceivingLink(now, pong.Link, host, link, outbox)) HandlePong(now, pong, host, link, outbox);
                 break;
             case KnetPacketType.PathMtuProbe when PathMtuPacket.TryRead(packet, header, out var probe):
                 link.Statistics.ReceivedPathMtu.Count(wireSize);
-                if (IsOnItsLink(now, probe.Link, host, link, outbox)) AnswerProbe(probe, link, outbox);
+                if (MatchesReceivingLink(now, probe.Link, host, link, outbox)) AnswerProbe(probe, link, outbox);
                 break;
             case KnetPacketType.PathMtuReply when PathMtuPacket.TryRead(packet, header, out var reply):
                 link.Statistics.ReceivedPathMtu.Count(wireSize);
-                if (IsOnItsLink(now, reply.Link, host, link, outbox) && link.Search.IsRunning)
+                if (MatchesReceivingLink(now, reply.Link, host, link, outbox) && link.Search.IsRunning)
                 {
                     ContinueSearch(now, host, link, link.Search.HandleReply(now, reply.OnWire), outbox);
                 }
@@ -137,7 +137,7 @@ public sealed partial class KnetTransport
         return null;
     }
 
-    private bool IsOnItsLink(Instant now, byte named, KnetHost host, KnetLink link, KnetOutbox outbox)
+    private bool MatchesReceivingLink(Instant now, byte named, KnetHost host, KnetLink link, KnetOutbox outbox)
     {
         if (named == link.Id) return true;
         Refuse(now, outbox, KnetDropReason.WrongLink, new(KnetEventKind.WrongLink, host.Node, link.Id, named, link.Address));

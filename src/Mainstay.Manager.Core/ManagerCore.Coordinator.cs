@@ -101,7 +101,7 @@ public sealed partial class ManagerCore
         if (SharedState is { } state)
         {
             NoticeCoordinator(state, outbox);
-            if (state.IsIdle) _returned.Rest();
+            if (state.IsIdle) _returned.ClearAfterRecovery();
             if (state.IsIdle) _failureAges.Rest(state);
             WriteDampened(state, outbox);
             if (IsCoordinator) Coordinate(state, outbox);
@@ -280,7 +280,7 @@ public sealed partial class ManagerCore
 
         // A member that has just returned may be the only one that can take a connection, and the remote node would be fenced.
         if (_returned.IsWaiting && state.RemoteNodes.Any(node => node.Remote is { IsUp: true })) _returned.Admit();
-        _returned.Hide(document.PackedRoot.Element("status"));
+        _returned.MarkWaitingNodesDown(document.PackedRoot.Element("status"));
         Scheduler.TransitionGraph graph;
         try
         {

@@ -41,7 +41,7 @@ internal sealed class PcsdCallers(
         // A user in whose name a member asks need not exist on this host.
         var isLocal = !isDelegated || accounts.Exists(user);
         if (isLocal && !accounts.IsUsable(user, $"{NodeRoutes.Source(context)}")) return null;
-        var groups = isDelegated ? ToldGroups(context) : accounts.GroupsOf(user);
+        var groups = isDelegated ? DelegatedGroups(context) : accounts.GroupsOf(user);
         if (!isDelegated && !groups.Contains(HostPermissions.Group, StringComparer.Ordinal)) return null;
         var scopes = _credentials.RoleOf(user, groups) is { } role ? ApiScopes.Of(role) : ApiScopes.All;
         return new Principal(user, scopes, HostPermissions.Of(paths, user, groups))
@@ -51,7 +51,7 @@ internal sealed class PcsdCallers(
         };
     }
 
-    private static string[] ToldGroups(HttpContext context)
+    private static string[] DelegatedGroups(HttpContext context)
     {
         if (Cookie(context, "CIB_user_groups") is not { } text) return [];
         return Encoding.UTF8.GetString(HostCall.Decode(Uri.UnescapeDataString(text), "CIB_user_groups")).Split(' ');

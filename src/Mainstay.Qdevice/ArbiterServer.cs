@@ -40,7 +40,7 @@ internal sealed class ArbiterServer(ArbiterOptions options, QnetIdentity? identi
         {
             var socket = await QnetConnection.AcceptAsync(listener, ending);
             if (clientsMax > 0 && _core.ClientCount >= clientsMax) socket.Dispose();
-            else _ = TalkAsync(id, socket);
+            else _ = ServeClientAsync(id, socket);
         }
     }
 
@@ -80,7 +80,7 @@ internal sealed class ArbiterServer(ArbiterOptions options, QnetIdentity? identi
         }
     }
 
-    private async Task TalkAsync(long id, Socket socket)
+    private async Task ServeClientAsync(long id, Socket socket)
     {
         using var connection = new QnetConnection(socket);
         string? reason = null;

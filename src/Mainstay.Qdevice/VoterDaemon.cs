@@ -165,14 +165,15 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
     {
         switch (output)
         {
-            case VoterOutput.Connect: _ = TalkAsync((_attempt = new CancellationTokenSource()).Token); break;
+            case VoterOutput.Connect: _ = RunConnectionAsync((_attempt = new CancellationTokenSource()).Token); break;
             case VoterOutput.Close: await _attempt.CancelAsync(); break;
             case VoterOutput.Send send: _connection?.Send(send.Bytes); break;
             case VoterOutput.Secure: _wantsTls = true; break;
             case VoterOutput.Log line: await Console.Error.WriteLineAsync(LogLine.Of(line)); break;
             case VoterOutput.RunHeuristics run:
                 await _heuristics.CancelAsync();
-                _ = ExamineAsync(run.Run, (_heuristics = new CancellationTokenSource(TimeSpan.FromMilliseconds(run.TimeoutMs))).Token);
+                _heuristics = new CancellationTokenSource(TimeSpan.FromMilliseconds(run.TimeoutMs));
+                _ = RunHeuristicsAsync(run.Run, _heuristics.Token);
                 break;
             case VoterOutput.Poll poll:
                 try
@@ -190,13 +191,13 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
         }
     }
 
-    private async Task ExamineAsync(long run, CancellationToken end)
+    private async Task RunHeuristicsAsync(long run, CancellationToken end)
     {
         var hasPassed = await Task.Run(() => HeuristicsRun.PassesAsync(core.Settings.Commands, Console.Error, end), CancellationToken.None);
         await DoAsync(() => core.HandleHeuristics(Now, run, hasPassed));
     }
 
-    private async Task TalkAsync(CancellationToken attempt)
+    private async Task RunConnectionAsync(CancellationToken attempt)
     {
         var reason = "it has closed the connection";
         try
@@ -210,16 +211,16 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
             using var socket = await TcpDialer.ConnectAsync(core.Settings.Host, core.Settings.Port, family, attempt);
             using var connection = new QnetConnection(socket);
             await using var closing = attempt.Register(connection.Close);
-            await Tell(() => (_connection, _wantsTls) = (connection, false));
-            await Tell(() => core.HandleConnected(Now));
+            await PostUnlessCancelled(() => (_connection, _wantsTls) = (connection, false));
+            await PostUnlessCancelled(() => core.HandleConnected(Now));
             while (await connection.ReadAsync() is { } message)
             {
-                await Tell(() => core.HandleMessage(Now, message));
+                await PostUnlessCancelled(() => core.HandleMessage(Now, message));
                 if (!_wantsTls || core.IsSecure) continue;
                 var secure = await connection.SecureAsync();
                 await identity.Value.ConnectAsync(secure, arguments["net_nss_qnetd_cn"] ?? "Qnetd Server", Console.Error);
                 _text.HasSentCertificate = secure.IsMutuallyAuthenticated;
-                await Tell(() => core.HandleSecured(Now));
+                await PostUnlessCancelled(() => core.HandleSecured(Now));
             }
         }
         catch (Exception error) when (QnetConnection.IsEnd(error) || error is HostException or ArgumentException)
@@ -227,9 +228,9 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
             reason = error.GetBaseException().Message;
         }
 
-        await Tell(() => core.HandleClosed(Now, reason));
+        await PostUnlessCancelled(() => core.HandleClosed(Now, reason));
 
-        Task Tell(Action input) => DoAsync(() =>
+        Task PostUnlessCancelled(Action input) => DoAsync(() =>
         {
             if (!attempt.IsCancellationRequested) input();
         }).WaitAsync(attempt);

@@ -113,7 +113,7 @@ public sealed class RemoteChannel : IDisposable
         {
             if (_isDisposed) return;
             _isDisposed = true;
-            if (_counter > 0) _tls.SayGoodbye();
+            if (_counter > 0) _tls.SendGoodbye();
             Flush();
             _tls.Dispose();
             _outgoing.Writer.TryComplete();

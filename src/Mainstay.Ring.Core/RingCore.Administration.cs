@@ -229,7 +229,7 @@ public sealed partial class RingCore
         outbox.Add(new RingOutput { Kind = RingOutputKind.DevicePollWanted, Client = client, Quorum = View() });
     }
 
-    private void TellRegistration(RingOutbox outbox)
+    private void ReportRegistration(RingOutbox outbox)
     {
         if (_votes.Registration is not { } result) return;
         _votes.Registration = null;

@@ -324,7 +324,7 @@ public sealed partial class RingCore
     private void FinishInput(Instant now, RingOutbox outbox)
     {
         while (_votes.Log.TryDequeue(out var line)) outbox.Log(line.Priority, line.Text);
-        TellExpectedVotes(outbox);
+        ReportExpectedVotes(outbox);
         if (_votes.StoreTrackingBarrier is { } barrier)
         {
             _votes.StoreTrackingBarrier = null;
@@ -343,13 +343,13 @@ public sealed partial class RingCore
             _deviceDeadline = timer == 0 ? Instant.Never : now + TimeSpan.FromMilliseconds(timer);
         }
 
-        TellRegistration(outbox);
+        ReportRegistration(outbox);
         if (IsSynchronised) FlushDepartures(now, outbox);
         AnnounceSelf(now, outbox);
         if (_quorumChanged || (_votes.HasChanged && IsSynchronised)) PublishQuorum(outbox);
     }
 
-    private void TellExpectedVotes(RingOutbox outbox)
+    private void ReportExpectedVotes(RingOutbox outbox)
     {
         while (_votes.ExpectedVotesChanges.TryDequeue(out var votes))
         {
@@ -359,7 +359,7 @@ public sealed partial class RingCore
 
     private void PublishQuorum(RingOutbox outbox)
     {
-        TellExpectedVotes(outbox);
+        ReportExpectedVotes(outbox);
         _quorumChanged = false;
         _votes.HasChanged = false;
         _map.PublishQuorum(QuorumKeys);

@@ -17,7 +17,7 @@ internal sealed partial class AppendedFile : IDisposable
     private const int CloseOnExec = 0x80000;
 
     // Mode 0666, reduced by the umask.
-    private const int ModeOfNew = 0x1b6;
+    private const int NewFileMode = 0x1b6;
 
     private readonly SafeFileHandle _file;
 
@@ -25,7 +25,7 @@ internal sealed partial class AppendedFile : IDisposable
     /// <exception cref="IOException">It cannot be opened; the message says why.</exception>
     public AppendedFile(string path)
     {
-        var descriptor = OpenFile(path, WriteOnly | Create | NoControllingTerminal | Append | CloseOnExec, ModeOfNew);
+        var descriptor = OpenFile(path, WriteOnly | Create | NoControllingTerminal | Append | CloseOnExec, NewFileMode);
         if (descriptor < 0) throw new IOException(Native.LastErrorText);
         _file = new SafeFileHandle(descriptor, ownsHandle: true);
     }

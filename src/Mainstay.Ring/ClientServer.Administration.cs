@@ -47,7 +47,7 @@ internal sealed unsafe partial class ClientServer
         }
     }
 
-    private void TellFlowControl(ClientConnection client)
+    private void ReportFlowControl(ClientConnection client)
     {
         if (client.IsStalled == client.IsToldStalled || !client.IsGreeted) return;
         client.IsToldStalled = client.IsStalled;

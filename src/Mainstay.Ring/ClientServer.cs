@@ -181,7 +181,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
         foreach (var client in _clients)
         {
             if (!client.HoldBackIfBehind()) Serve(now, client, accepts, carryOut);
-            TellFlowControl(client);
+            ReportFlowControl(client);
         }
 
         TellMapChanges(_node.Map);
@@ -205,7 +205,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
             _nextTrim = now + s_trimPeriod;
         }
 
-        if (NextDeadline <= now) EndSilence(now);
+        if (NextDeadline <= now) CloseTimedOutHandshakes(now);
         for (var i = _clients.Count - 1; i >= 0; i--)
         {
             var client = _clients[i];
@@ -215,7 +215,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
             {
                 Dropped++;
                 _log.Warning($"the client with pid {client.ProcessId} was disconnected: {reason}");
-                SayGoodbye(client, reason);
+                SendGoodbye(client, reason);
             }
 
             Closed++;
@@ -278,9 +278,9 @@ internal sealed unsafe partial class ClientServer : IDisposable
     }
 
     /// <summary>Tells all clients that the daemon ends.</summary>
-    public void SayGoodbye(string reason)
+    public void SendGoodbye(string reason)
     {
-        foreach (var client in _clients) SayGoodbye(client, reason);
+        foreach (var client in _clients) SendGoodbye(client, reason);
     }
 
     public void Dispose()
@@ -302,7 +302,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
     /// Disconnects clients that have not completed the handshake in time. They are probably broken programs, and other
     /// clients need their slots.
     /// </summary>
-    private void EndSilence(Instant now)
+    private void CloseTimedOutHandshakes(Instant now)
     {
         NextDeadline = Instant.Never;
         foreach (var client in _clients)
@@ -317,11 +317,11 @@ internal sealed unsafe partial class ClientServer : IDisposable
             var reason = $"it did not complete the handshake within {ClientAdmission.Patience.TotalSeconds} s";
             _admission.TurnAway(now, $"a client (pid {client.ProcessId}) was disconnected: {reason}");
             Dropped++;
-            SayGoodbye(client, reason);
+            SendGoodbye(client, reason);
         }
     }
 
-    private void SayGoodbye(ClientConnection client, string reason)
+    private void SendGoodbye(ClientConnection client, string reason)
     {
         client.CloseReason = null;
         client.Send(_frame.Begin(FrameKind.Goodbye, 0).Text(reason).Finish());

@@ -38,7 +38,7 @@ internal static class ConfigurationChanges
     {
         var old = running.Totem;
         var next = loaded.Totem;
-        Tell("interface.0.mcastport", old.Port, next.Port);
+        WarnIfChanged("interface.0.mcastport", old.Port, next.Port);
         if (running.Multicast != loaded.Multicast)
         {
             log.Warning($"the multicast address and ttl cannot be changed at run-time; {running.Multicast?.Group} stays until a restart");
@@ -47,11 +47,11 @@ internal static class ConfigurationChanges
         return loaded with
         {
             Multicast = running.Multicast,
-            Knet = KeepFixed(running.Knet, loaded.Knet, Tell),
+            Knet = KeepFixed(running.Knet, loaded.Knet, WarnIfChanged),
             Totem = next with { Port = old.Port },
         };
 
-        void Tell(string key, int before, int after)
+        void WarnIfChanged(string key, int before, int after)
         {
             if (before != after) log.Warning($"totem.{key} cannot be changed at run-time; {before} stays until a restart");
         }

@@ -42,14 +42,14 @@ for (var pauseS = 1; ; pauseS = Math.Min(2 * pauseS, PauseMaxS))
 static int Attempt(RingArguments arguments, out bool mayPass)
 {
     var configuration = ConfigurationFile.Load(arguments, null, out var problems);
-    Tell(problems);
+    PrintProblems(problems);
 
     // An unresolved name can cause other errors, so they are final only once the name resolves.
     mayPass = problems.Any(p => p.MayPass);
     if (configuration is null) return problems.First(p => p.Severity == ProblemSeverity.Error).ExitStatus;
     if (OptionProblems.TryCreate(configuration, 0, 0, out var refused) is null)
     {
-        Tell(refused);
+        PrintProblems(refused);
         return ConfigurationProblem.FileExitStatus;
     }
 
@@ -59,7 +59,7 @@ static int Attempt(RingArguments arguments, out bool mayPass)
     return Start(arguments, configuration, log, out mayPass);
 }
 
-static void Tell(IEnumerable<ConfigurationProblem> problems)
+static void PrintProblems(IEnumerable<ConfigurationProblem> problems)
 {
     foreach (var problem in problems)
     {

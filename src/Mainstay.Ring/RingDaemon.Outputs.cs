@@ -171,7 +171,7 @@ internal sealed partial class RingDaemon
     /// <param name="byNode">The node that requested a cluster-wide reload, or 0 for a local reload.</param>
     public void BeginReload(uint byNode)
     {
-        TellReloadBegins(byNode);
+        ReportReloadBegins(byNode);
         if (_load is not null)
         {
             // The file may have changed since the other thread read it.
@@ -214,22 +214,23 @@ internal sealed partial class RingDaemon
     private void FinishReload(RingConfiguration? loaded, IReadOnlyList<ConfigurationProblem> problems)
     {
         // A file that is not a configuration has a problem in every line, so only the first problems are logged.
-        const int ToldMax = 100;
-        foreach (var problem in problems.Take(ToldMax))
+        const int LoggedProblemsMax = 100;
+        foreach (var problem in problems.Take(LoggedProblemsMax))
         {
             _log.Add(problem.Severity == ProblemSeverity.Error ? LogPriority.Error : LogPriority.Warning, problem.ToString());
         }
 
-        if (problems.Count > ToldMax) _log.Error($"{_arguments.ConfigFile} has {problems.Count - ToldMax} more problems");
+        var omitted = problems.Count - LoggedProblemsMax;
+        if (omitted > 0) _log.Error($"{_arguments.ConfigFile} has {omitted} more problems");
         if (loaded is null)
         {
             _log.Error($"{_arguments.ConfigFile} was refused; the running configuration stays");
-            TellReloadEnds(problems.FirstOrDefault(p => p.Severity == ProblemSeverity.Error)?.ToString() ?? "the file was refused");
+            ReportReloadEnds(problems.FirstOrDefault(p => p.Severity == ProblemSeverity.Error)?.ToString() ?? "the file was refused");
             return;
         }
 
         if (TryApply(loaded, _arguments.ConfigFile, out var refusal)) _log.Notice($"{_arguments.ConfigFile} was read again and applied");
-        TellReloadEnds(refusal);
+        ReportReloadEnds(refusal);
     }
 
     /// <summary>

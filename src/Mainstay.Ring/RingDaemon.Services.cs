@@ -117,7 +117,7 @@ internal sealed partial class RingDaemon
         _clients.TellMapChanges(_node.Map);
     }
 
-    private void TellReloadBegins(uint byNode)
+    private void ReportReloadBegins(uint byNode)
     {
         if (byNode > 0) _log.Notice($"node {byNode} asks all nodes to read their configuration files again");
         if (byNode == _node.Self.Value)
@@ -129,7 +129,7 @@ internal sealed partial class RingDaemon
         _node.Map.Publish("config.reload_in_progress", MapValue.Of((byte)1));
     }
 
-    private void TellReloadEnds(string? refusal)
+    private void ReportReloadEnds(string? refusal)
     {
         var map = _node.Map;
         map.Publish("config.reload_status", MapValue.Of((int)(refusal is null ? ReloadedStatus : RingError.InvalidParameter)));

@@ -115,7 +115,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
             while (!_node.HasLeft) Turn();
         }
 
-        _clients.SayGoodbye(_endReason);
+        _clients.SendGoodbye(_endReason);
         return _exitCode;
     }
 

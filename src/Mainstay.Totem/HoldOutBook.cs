@@ -21,7 +21,7 @@ internal sealed class HoldOutBook
     /// The time after which strikes expire, as a multiple of the first hold-out. It is extended to twice the last
     /// hold-out if that is longer.
     /// </summary>
-    private const int MemoryInHoldOuts = 8;
+    private const int StrikeExpiryInHoldOuts = 8;
 
     private readonly List<Entry> _entries = [];
 
@@ -50,7 +50,7 @@ internal sealed class HoldOutBook
             _entries.Add(entry);
         }
 
-        if (IsForgotten(entry, now, first))
+        if (HaveStrikesExpired(entry, now, first))
         {
             entry.Strikes = 0;
             entry.Duration = TimeSpan.Zero;
@@ -73,7 +73,7 @@ internal sealed class HoldOutBook
 
     /// <summary>Whether the next <see cref="Strike"/> would hold the node out.</summary>
     public bool IsLastStraw(NodeId node, Instant now, TimeSpan first) =>
-        Find(node) is { Strikes: >= StrikesAllowed } entry && !IsForgotten(entry, now, first);
+        Find(node) is { Strikes: >= StrikesAllowed } entry && !HaveStrikesExpired(entry, now, first);
 
     /// <summary>Ends all hold-outs. The strikes are kept, so the next strike counts as usual.</summary>
     public void EndAll(Instant now)
@@ -117,8 +117,8 @@ internal sealed class HoldOutBook
     /// Whether a node's strikes have expired. The time counts from the end of its hold-out, because it could not
     /// disturb the ring before then.
     /// </summary>
-    private static bool IsForgotten(Entry entry, Instant now, TimeSpan first) =>
-        now - entry.Since > Longer(MemoryInHoldOuts * first, 2 * entry.Duration);
+    private static bool HaveStrikesExpired(Entry entry, Instant now, TimeSpan first) =>
+        now - entry.Since > Longer(StrikeExpiryInHoldOuts * first, 2 * entry.Duration);
 
     /// <summary>
     /// Shortens a hold-out by up to a third, by a different amount for each strike. A held-out node looks for other

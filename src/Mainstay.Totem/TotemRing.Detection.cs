@@ -194,7 +194,7 @@ public sealed partial class TotemRing
             return true;
         }
 
-        if (!takesPart || IsForming || !CanJudge())
+        if (!takesPart || IsForming || !CanExcludeMember())
         {
             Rule(TotemRule.EvidenceIgnored);
             return false;
@@ -223,7 +223,7 @@ public sealed partial class TotemRing
             && _joinProcessors.SetEquals(_members)
             && !Statistics.LastTokenReceived.IsNever
             && _now - Statistics.LastTokenReceived <= patience
-            && CanJudge();
+            && CanExcludeMember();
     }
 
     /// <summary>
@@ -264,7 +264,7 @@ public sealed partial class TotemRing
     {
         _candidates.SetToDifference(_procSet, _failSet);
         return _candidates.Contains(node)
-            && !IsOfOtherMake(node)
+            && !RunsOtherImplementation(node)
             && _options.HoldOut > TimeSpan.Zero
             && CanHoldOut(_failSet.Count + 1, _candidates.Count - 1)
             && IsUniformWithout(node);
@@ -274,10 +274,11 @@ public sealed partial class TotemRing
     /// Whether a current or former member has not announced that it runs Mainstay. The result is false for a node that
     /// was never a member, because its implementation is unknown.
     /// </summary>
-    private bool IsOfOtherMake(NodeId node) => _otherMake.Contains(node) || (_members.Contains(node) && !_everMainstay.Contains(node));
+    private bool RunsOtherImplementation(NodeId node) =>
+        _otherMake.Contains(node) || (_members.Contains(node) && !_everMainstay.Contains(node));
 
     /// <summary>Whether hold-outs apply to this ring and at least two nodes would remain after an exclusion.</summary>
-    private bool CanJudge()
+    private bool CanExcludeMember()
     {
         _candidates.SetToDifference(_procSet, _failSet);
         return _candidates.Count > 2 && _options.HoldOut > TimeSpan.Zero && IsUniform;
@@ -286,7 +287,7 @@ public sealed partial class TotemRing
     /// <summary>Records a strike against a member and returns whether it is now held out.</summary>
     private bool IsOneTooMany(NodeId node, HoldOutCause cause)
     {
-        ForgetStruck();
+        ExpireRecentStrikes();
         _struck.Add(node);
         _struckAt = _now;
         if (!Strike(node, cause))
@@ -302,7 +303,7 @@ public sealed partial class TotemRing
     /// Forgets strikes that are too old to explain a member's loss. The loss must then count as a new strike. Otherwise
     /// members that missed the last disturbance would not hold the node out together with the member that saw it.
     /// </summary>
-    private void ForgetStruck()
+    private void ExpireRecentStrikes()
     {
         if (_now - _struckAt > _options.Token + _options.Consensus)
         {
@@ -330,7 +331,7 @@ public sealed partial class TotemRing
     /// </summary>
     private void NoteDisturbers()
     {
-        ForgetStruck();
+        ExpireRecentStrikes();
         _disturbers.SetToDifference(_members, _everMainstay);
         _otherMake.AddAll(_disturbers);
         _disturbers.SetToDifference(_members, _transitional);

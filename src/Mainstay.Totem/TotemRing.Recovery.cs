@@ -199,7 +199,7 @@ public sealed partial class TotemRing
         _difference.SetToDifference(_members, _transitional);
         Change(new ConfigurationChange(
             ConfigurationKind.Transitional, _ring, _transitional.ToImmutableArray(), _difference.ToImmutableArray(), []));
-        DeliverBehindHoles();
+        DeliverAfterGaps();
         _difference.SetToDifference(_newMembers, _transitional);
         Change(new ConfigurationChange(ConfigurationKind.Regular, _ring, installed, [], _difference.ToImmutableArray()));
 
@@ -262,7 +262,7 @@ public sealed partial class TotemRing
     /// <summary>
     /// Delivers the companions' messages in the transitional configuration, skipping gaps that no member could fill.
     /// </summary>
-    private void DeliverBehindHoles()
+    private void DeliverAfterGaps()
     {
         var lost = 0UL;
         while (_regular.Delivered < _regular.High)

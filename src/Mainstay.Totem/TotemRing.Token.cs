@@ -286,7 +286,7 @@ public sealed partial class TotemRing
         var queue = isRecovery ? _retransmitQueue : lane.Queue;
         var ahead = MessagesAheadOfToken(Math.Min(allowed, (uint)queue.Count));
         uint count = 0;
-        while (count < allowed && TryTakePlace(token, window) && queue.Count > 0)
+        while (count < allowed && TryFindFreeSequence(token, window) && queue.Count > 0)
         {
             if (isRecovery && IsRecovered(queue.Peek()))
             {
@@ -332,7 +332,7 @@ public sealed partial class TotemRing
     /// Whether the next free sequence number fits the window. Occupied numbers are skipped. Only a forged message can
     /// occupy them.
     /// </summary>
-    private static bool TryTakePlace(RegularToken token, MessageWindow window)
+    private static bool TryFindFreeSequence(RegularToken token, MessageWindow window)
     {
         while (window.Holds(token.Sequence.Next))
         {

@@ -57,7 +57,7 @@ public sealed class InterfaceTests
     }
 
     [Fact]
-    public void Any_bytes_are_taken()
+    public void Damaged_netlink_messages_cause_no_exception()
     {
         var random = new SplitMix(7);
         byte[] good = [.. Link(NewLink, 2, UpAndRunning), .. Address(NewAddress, 2, s_address)];

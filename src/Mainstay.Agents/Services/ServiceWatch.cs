@@ -92,14 +92,14 @@ internal sealed unsafe class ServiceWatch : IDisposable
 
     private void Run()
     {
-        Persist(Find);
-        foreach (var (identity, resource) in _file.Load()) Persist(() => Watch(identity, resource, isBuiltIn: false));
+        RetryOnShortage(Find);
+        foreach (var (identity, resource) in _file.Load()) RetryOnShortage(() => Watch(identity, resource, isBuiltIn: false));
         while (true)
         {
-            while (_commands.TryDequeue(out var command)) Persist(command);
+            while (_commands.TryDequeue(out var command)) RetryOnShortage(command);
             if (_isDisposed) break;
-            Persist(Find);
-            Persist(Bury);
+            RetryOnShortage(Find);
+            RetryOnShortage(ReapExitedServices);
             _file.Save(_services);
             Wait();
         }
@@ -108,7 +108,7 @@ internal sealed unsafe class ServiceWatch : IDisposable
     }
 
     /// <summary>Repeats a step that a shortage keeps from reading /proc.</summary>
-    private void Persist(Action step)
+    private void RetryOnShortage(Action step)
     {
         while (true)
         {
@@ -159,7 +159,7 @@ internal sealed unsafe class ServiceWatch : IDisposable
     /// <summary>
     /// Reports exited services once they are reaped. An agent's <c>kill -0</c> would find a zombie alive.
     /// </summary>
-    private void Bury()
+    private void ReapExitedServices()
     {
         for (var i = _services.Count - 1; i >= 0; i--)
         {

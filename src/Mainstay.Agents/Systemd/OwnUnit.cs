@@ -5,7 +5,7 @@ namespace Mainstay.Agents.Systemd;
 /// <summary>Queries systemd about the unit of this process.</summary>
 internal static unsafe class OwnUnit
 {
-    private const ulong PatienceMicroseconds = 1_000_000;
+    private const ulong CallTimeoutMicroseconds = 1_000_000;
 
     /// <summary>
     /// The unit's soft <c>LimitNOFILE</c>, or null if systemd does not report it. The call's timeout is one second.
@@ -43,7 +43,7 @@ internal static unsafe class OwnUnit
     {
         try
         {
-            _ = sd_bus_set_method_call_timeout(bus, PatienceMicroseconds);
+            _ = sd_bus_set_method_call_timeout(bus, CallTimeoutMicroseconds);
         }
         catch (EntryPointNotFoundException)
         {

@@ -8,7 +8,7 @@ namespace Mainstay.Agents.Systemd;
 internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action, CancellationToken cancellationToken)
 {
     private const string DropInName = "50-mainstay.conf";
-    private const string ReferenceDropInName = "50-pacemaker.conf";
+    private const string PacemakerDropInName = "50-pacemaker.conf";
 
     private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(100);
 
@@ -101,7 +101,7 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         {
             var path = await _systemd.LoadUnitAsync(SystemdManager.QueryUnitName(action.Agent.Type), cancellationToken);
             var state = path.IsError ? path : await _systemd.GetPropertyAsync(path.Values[0], "LoadState", cancellationToken);
-            if (IsPassing(state)) return NoConnection(state);
+            if (IsTransientError(state)) return NoConnection(state);
             if (state.Values is ["loaded" or "masked"]) return null;
         }
 
@@ -155,7 +155,7 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
     {
         _life.NoteStop();
         var main = await _systemd.GetServicePropertyAsync(unitPath, "MainPID", ReplyShape.VariantProcessId, cancellationToken);
-        if (IsPassing(main)) return NoConnection(main);
+        if (IsTransientError(main)) return NoConnection(main);
         if (main.Values is [var text] && int.TryParse(text, out var pid) && pid > 0) _mainProcess = ProcessTable.Identify(pid);
         if (RemoveDropIns(_unit)) _ = _systemd.ReloadAsync(CancellationToken.None);
         while (true)
@@ -252,11 +252,11 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
 
     private static RunOutcome NoConnection(BusReply reply) => RunOutcome.Failed(
         OcfExitCode.Generic,
-        IsPassing(reply) ? ExecutionStatus.NotConnected : ExecutionStatus.Error,
+        IsTransientError(reply) ? ExecutionStatus.NotConnected : ExecutionStatus.Error,
         $"No DBus connection: {reply.ErrorMessage}");
 
     /// <summary>Whether the error means that the bus or systemd is temporarily unavailable.</summary>
-    private static bool IsPassing(BusReply reply) => reply.ErrorName is SdBusConnection.Disconnected
+    private static bool IsTransientError(BusReply reply) => reply.ErrorName is SdBusConnection.Disconnected
         or "org.freedesktop.DBus.Error.NoReply" or "org.freedesktop.DBus.Error.Disconnected" or "org.freedesktop.DBus.Error.ServiceUnknown"
         or "org.freedesktop.DBus.Error.NameHasNoOwner" or "org.freedesktop.DBus.Error.NoServer" or "org.freedesktop.DBus.Error.Timeout";
 
@@ -272,7 +272,7 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
     {
         if (reply.IsError)
         {
-            return IsPassing(reply)
+            return IsTransientError(reply)
                 ? NoConnection(reply)
                 : action.Name == "stop" && reply.ErrorName == "org.freedesktop.systemd1.NoSuchUnit"
                     ? RunOutcome.Done(OcfExitCode.Success)
@@ -300,13 +300,13 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         var file = Path.Combine(folder, DropInName);
         File.WriteAllText(file, DropIn(unit));
         File.SetUnixFileMode(file, fileMode);
-        File.Delete(Path.Combine(folder, ReferenceDropInName));
+        File.Delete(Path.Combine(folder, PacemakerDropInName));
     }
 
     private static bool RemoveDropIns(string unit)
     {
         var removed = false;
-        foreach (var name in (ReadOnlySpan<string>)[DropInName, ReferenceDropInName])
+        foreach (var name in (ReadOnlySpan<string>)[DropInName, PacemakerDropInName])
         {
             var file = Path.Combine(SystemdManager.DropInFolder(unit), name);
             if (!File.Exists(file)) continue;

@@ -29,7 +29,7 @@ internal sealed class UnitLife
     /// <summary>The cluster stops the unit. If it has run until now, its earlier ends no longer count.</summary>
     public void NoteStop()
     {
-        if (IsRunning) Forgive();
+        if (IsRunning) ResetEarlyExits();
         IsRunning = false;
         _startedAt = null;
     }
@@ -46,7 +46,7 @@ internal sealed class UnitLife
         }
         else
         {
-            Forgive();
+            ResetEarlyExits();
         }
 
         IsRunning = false;
@@ -61,7 +61,7 @@ internal sealed class UnitLife
         _ => 2,
     };
 
-    private void Forgive()
+    private void ResetEarlyExits()
     {
         _earlyEnds = 0;
         ProofTime = TimeSpan.Zero;

@@ -98,7 +98,7 @@ internal sealed class KnetHost(NodeId node, BufferPool pool)
         {
             var isBehind = IsBehindForLong(now, ping, timeout);
             var hasBegunAnew = ping.Sequence.IsNone
-                ? _lastTimedPing is { IsNone: false } || IsSecondDenial(ping.Link)
+                ? _lastTimedPing is { IsNone: false } || IsSecondZeroSequencePing(ping.Link)
                 : isBehind;
             if (hasBegunAnew) ForgetReceived();
             if (hasBegunAnew || !ping.Sequence.IsNone) _denials = 0;
@@ -117,7 +117,7 @@ internal sealed class KnetHost(NodeId node, BufferPool pool)
         return !Duplicates.Highest.IsNone && ping.Sequence.DistanceFrom(Duplicates.Highest) < 0 && now - _standing.Since > timeout;
     }
 
-    private bool IsSecondDenial(byte link)
+    private bool IsSecondZeroSequencePing(byte link)
     {
         if (Duplicates.Highest.IsNone) return false;
         var bit = 1u << link;

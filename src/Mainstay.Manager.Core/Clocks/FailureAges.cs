@@ -72,7 +72,7 @@ internal sealed class FailureAges
     }
 
     /// <summary>Whether the resource has been recovered since a failure, or the same monitor has succeeded again.</summary>
-    private static bool IsOvercome(OperationRecord failure, ResourceHistory history) => history.Entries.Values.Any(entry =>
+    private static bool IsRecovered(OperationRecord failure, ResourceHistory history) => history.Entries.Values.Any(entry =>
         entry.CallId == failure.CallId
             ? entry.LastChange > failure.LastChange
             : entry.CallId > failure.CallId && (entry.IntervalMs == 0 || entry.Key == failure.Key));
@@ -114,7 +114,7 @@ internal sealed class FailureAges
     private long? AgeMs(NodeRecord node, string resource, OperationRecord failure, long nowMs)
     {
         var key = KeyOf(node.Id, failure);
-        var isOvercome = IsOvercome(failure, node.History[resource]);
+        var isOvercome = IsRecovered(failure, node.History[resource]);
         if (!_seenAtMs.ContainsKey(key))
         {
             if (isOvercome) return null;

@@ -43,7 +43,7 @@ internal sealed class AwaitedAttributes
             // An attribute that no node has is permanent, or no agent sets it.
             if (!nodes.Any(node => node.Attributes.ContainsKey(name))) continue;
             var running = nodes
-                .Where(node => node is { IsMember: true, IsShuttingDown: false } && IsComing(state, node, name))
+                .Where(node => node is { IsMember: true, IsShuttingDown: false } && IsAttributeExpected(state, node, name))
                 .SelectMany(node => node.History)
                 .Where(pair => !LocalRest.IsStopped(pair.Value));
             waiting.UnionWith(running.Select(pair => families.Find(pair.Key)).Where(readers.Contains));
@@ -58,7 +58,7 @@ internal sealed class AwaitedAttributes
     private static bool HasFailed(ResourceHistory history) =>
         history.Entries.Values.Any(entry => entry is not { Operation: "monitor", IntervalMs: 0 } && ReplicatedState.IsFailed(entry));
 
-    private bool IsComing(ReplicatedState state, NodeRecord node, string name)
+    private bool IsAttributeExpected(ReplicatedState state, NodeRecord node, string name)
     {
         if (node.Attributes.ContainsKey(name))
         {

@@ -15,7 +15,7 @@ internal static class AwaitedProbes
     {
         if (!run.HasOpenProbes || step.Action.Task is not ("stop" or "demote") || step.Resource is not { } resource) return false;
         if (step.AwaitedProbe is { } awaited && IsOpen(awaited)) return true;
-        if (!IsWell(state, nodeId, resource)) return false;
+        if (!HasNoFailure(state, nodeId, resource)) return false;
 
         // A delay gains nothing here. The clients of a clone with notifications have been sent away, and those of a
         // migrated service are elsewhere.
@@ -29,7 +29,7 @@ internal static class AwaitedProbes
     /// Whether the resource has no failure. A failed resource is stopped at once, so that it is ready to start when the
     /// probe ends.
     /// </summary>
-    private static bool IsWell(ReplicatedState state, uint nodeId, string resource) =>
+    private static bool HasNoFailure(ReplicatedState state, uint nodeId, string resource) =>
         state.Data.Nodes.TryGetValue(nodeId, out var node)
         && node.History.TryGetValue(resource, out var history)
         && !history.Entries.Values.Any(entry => entry is not { Operation: "monitor", IntervalMs: 0 } && ReplicatedState.IsFailed(entry));

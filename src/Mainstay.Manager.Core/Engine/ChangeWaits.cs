@@ -20,7 +20,7 @@ internal sealed class ChangeWaits
     {
         var running = state.Data.InFlight.Values.Where(action => action.Task != "monitor" && action.Class != "stonith").ToList();
         if (running.Count == 0) return;
-        KeepOldTies(running, before, oldFamilies, families);
+        HoldSplitFamilies(running, before, oldFamilies, families);
         HoldSuccessors(running, before, state);
     }
 
@@ -40,7 +40,8 @@ internal sealed class ChangeWaits
         .Select(pair => InstanceName.Base(pair.Key))
         .ToHashSet(StringComparer.Ordinal);
 
-    private void KeepOldTies(List<InFlightAction> running, CibDocument? before, ResourceFamilies oldFamilies, ResourceFamilies families)
+    private void HoldSplitFamilies(
+        List<InFlightAction> running, CibDocument? before, ResourceFamilies oldFamilies, ResourceFamilies families)
     {
         var relatives = Primitives(before?.Section("resources")).ToLookup(oldFamilies.Find, StringComparer.Ordinal);
         foreach (var actions in running.GroupBy(action => oldFamilies.Find(action.ResourceId), StringComparer.Ordinal))

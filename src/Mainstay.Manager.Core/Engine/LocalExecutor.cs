@@ -101,7 +101,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
             Since = wallMs / 1000,
             Attributes = attributes,
         };
-        Know(action);
+        TrackAction(action);
         return action;
     }
 
@@ -128,7 +128,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         if (action.Task == "cancel") return Cancel(action, wallMs, outbox);
         if (_unanswered.Contains(action.TransitionKey)) return null;
         if (action.IntervalMs == 0 && action.Task is not ("monitor" or "notify")) CancelRecurring(action.ResourceId, outbox);
-        Know(action);
+        TrackAction(action);
         outbox.Add(new RunAction
         {
             CallId = _lastCallId,
@@ -257,7 +257,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         };
     }
 
-    private void Know(InFlightAction action)
+    private void TrackAction(InFlightAction action)
     {
         _known[action.TransitionKey] = action;
         _unanswered.Add(action.TransitionKey);

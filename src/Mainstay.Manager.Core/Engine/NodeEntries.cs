@@ -41,7 +41,7 @@ internal static class NodeEntries
             isChanged = true;
         }
 
-        return isChanged | DropStrangers(nodes, directory);
+        return isChanged | RemoveStaleDuplicateIds(nodes, directory);
     }
 
     /// <summary>
@@ -67,7 +67,7 @@ internal static class NodeEntries
     }
 
     /// <summary>Removes entries whose name the ring no longer lists and whose id now belongs to another node.</summary>
-    private static bool DropStrangers(XElement nodes, SortedDictionary<uint, ListedNode> directory)
+    private static bool RemoveStaleDuplicateIds(XElement nodes, SortedDictionary<uint, ListedNode> directory)
     {
         var isChanged = false;
         foreach (var node in nodes.Elements("node").ToList())

@@ -23,10 +23,10 @@ internal sealed class ReturnedNodes
     public long DeadlineMs => _waiting.Count > 0 ? _waiting.Values.Min() : long.MaxValue;
 
     /// <summary>Records that a node was fenced and its resources need recovery.</summary>
-    public void Fenced(string node) => _fenced.Add(node);
+    public void RecordFencing(string node) => _fenced.Add(node);
 
     /// <summary>Forgets the fenced nodes once the recovery is complete.</summary>
-    public void Rest() => _fenced.Clear();
+    public void ClearAfterRecovery() => _fenced.Clear();
 
     /// <summary>
     /// Clears all records after this node has missed events. Fenced nodes may have rejoined and run resources
@@ -57,7 +57,7 @@ internal sealed class ReturnedNodes
     public void Admit() => _waiting.Clear();
 
     /// <summary>Marks the waiting nodes as down in the scheduler's input.</summary>
-    public void Hide(XElement? status)
+    public void MarkWaitingNodesDown(XElement? status)
     {
         if (_waiting.Count == 0) return;
         foreach (var node in status?.Elements("node_state") ?? [])

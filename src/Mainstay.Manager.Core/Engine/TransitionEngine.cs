@@ -76,7 +76,7 @@ internal sealed class TransitionEngine
     {
         NextPlanMs = long.MaxValue;
         if (_mustPlan || Base < state.Data.LastTrigger) return true;
-        if (!IsHeldInVain(state)) return false;
+        if (!HasIdleHeldFamily(state)) return false;
 
         // Families are released one by one. Planning takes longer in a larger cluster, so it waits to batch more of
         // them.
@@ -233,7 +233,7 @@ internal sealed class TransitionEngine
     }
 
     /// <summary>Whether a held family is no longer busy and so needs a new plan.</summary>
-    private bool IsHeldInVain(ReplicatedState state)
+    private bool HasIdleHeldFamily(ReplicatedState state)
     {
         if (_held.Count == 0) return false;
         var busy = BusyFamilies(state);

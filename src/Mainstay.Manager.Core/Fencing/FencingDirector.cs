@@ -38,14 +38,14 @@ internal static class FencingDirector
         if (operation.Action == "on" && !IsQueryComplete(operation)) return FencingWait.Instance;
         var levels = FencingTopology.LevelsFor(state.Configuration, operation.Target);
         var step = levels.Count == 0
-            ? NextFreely(state, operation, resetWaitMs)
+            ? NextWithoutTopology(state, operation, resetWaitMs)
             : NextInTopology(state, operation, levels, resetWaitMs);
         if (levels.Count > 0 && step is FencingFinish { IsSuccess: false })
         {
             step = RetryLevels(state, operation, levels) ?? step;
         }
 
-        if (step is FencingRun && IsOvertaken(state, operation))
+        if (step is FencingRun && HasTargetRejoined(state, operation))
         {
             var failed = operation.Attempts[^1];
             var reason = Message.Of(
@@ -87,7 +87,7 @@ internal static class FencingDirector
     /// reset it, and another would reset it again. A user's request to switch the node off is exempt, because it is
     /// still unfulfilled.
     /// </summary>
-    private static bool IsOvertaken(ReplicatedState state, FencingOperation operation) =>
+    private static bool HasTargetRejoined(ReplicatedState state, FencingOperation operation) =>
         operation is { Action: "reboot" } or { Action: not "on", Waiting.Count: 0 }
         && operation.Attempts.Count > 0
         && !operation.Attempts.Exists(attempt => attempt.IsSuccess)
@@ -96,7 +96,7 @@ internal static class FencingDirector
 
     private static bool IsQueryComplete(FencingOperation operation) => operation.Asked.Count == 0 || operation.IsQueryOver;
 
-    private static FencingStep NextFreely(ReplicatedState state, FencingOperation operation, long? resetWaitMs)
+    private static FencingStep NextWithoutTopology(ReplicatedState state, FencingOperation operation, long? resetWaitMs)
     {
         if (operation.Attempts.Find(attempt => attempt.IsSuccess && !Unfences(operation, attempt.Device)) is { } success)
         {

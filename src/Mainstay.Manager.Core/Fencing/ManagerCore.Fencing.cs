@@ -201,7 +201,7 @@ public sealed partial class ManagerCore
         if (_state?.IsCurrent(entry.Target, finished.Incarnation) == true)
         {
             _engine.OnFenceEnded(entry.Target, entry.Action, entry.State == "success");
-            if (isDown && _state.FindRemote(entry.Target) is null) _returned.Fenced(entry.Target);
+            if (isDown && _state.FindRemote(entry.Target) is null) _returned.RecordFencing(entry.Target);
         }
         else if (isDown && _state?.FindNode(entry.Target) is { } returned)
         {

@@ -33,14 +33,14 @@ internal static class FlightEvents
     private static bool AreEquivalent(Message one, Message other)
     {
         if (one.Code != other.Code || one.Arguments.Count != other.Arguments.Count) return false;
-        if (one.Code == Message.VerbatimCode) return BeginAlike(one.Text, other.Text);
+        if (one.Code == Message.VerbatimCode) return HaveSameFirstLine(one.Text, other.Text);
         return ByName(one).Zip(ByName(other)).All(pair => AreEquivalent(pair.First, pair.Second));
     }
 
     private static bool AreEquivalent(MessageArgument one, MessageArgument other)
     {
         if (one.Name != other.Name) return false;
-        if (one.Message is null || other.Message is null) return BeginAlike(one.Value, other.Value);
+        if (one.Message is null || other.Message is null) return HaveSameFirstLine(one.Value, other.Value);
         return AreEquivalent(one.Message, other.Message);
     }
 
@@ -49,7 +49,7 @@ internal static class FlightEvents
         message.Arguments.OrderBy(argument => argument.Name, StringComparer.Ordinal);
 
     // Compares only the first lines, because an error includes a stack trace, which depends on the build.
-    private static bool BeginAlike(string one, string other) => OutputDigest.FirstLine(one) == OutputDigest.FirstLine(other);
+    private static bool HaveSameFirstLine(string one, string other) => OutputDigest.FirstLine(one) == OutputDigest.FirstLine(other);
 
     private static void WriteMessage(BinaryWriter writer, Message message)
     {

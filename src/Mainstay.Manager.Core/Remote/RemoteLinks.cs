@@ -125,7 +125,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
                 break;
             case RemoteSignalInput { Signal: RemoteSignal.Alive } when link.Phase == LinkPhase.AwaitingDaemon:
                 Remove(link, outbox);
-                Tell(new RemoteBackCommand(link.Session.Node), outbox);
+                SendCommand(new RemoteBackCommand(link.Session.Node), outbox);
                 break;
             case RemoteSignalInput signal when link.IsConnected:
                 TakeSignal(link, signal.Signal, outbox);
@@ -373,7 +373,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         outbox.Add(new AnswerRemoteShutdown(link.Session, isAccepted));
         if (!isAccepted) return;
         var change = new AttributeChange { Name = "shutdown", Node = link.Session.Node, Value = ShutdownTime };
-        Tell(new AttributeCommand("", change), outbox);
+        SendCommand(new AttributeCommand("", change), outbox);
     }
 
     private void TakeLoss(RemoteLink link, string reason, CoreOutbox outbox)
@@ -403,7 +403,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         var node = link.Session.Node;
         var text = Message.Of("event-connection-lost", $"The connection to {node:node} has ended: {result.Reason:reason}");
         outbox.Add(new Trace(TraceTopic.Node, text, node) { Level = TraceLevel.Warning });
-        Tell(new ConnectionLostCommand(node, context.Identity.NodeId), outbox);
+        SendCommand(new ConnectionLostCommand(node, context.Identity.NodeId), outbox);
     }
 
     /// <summary>
@@ -448,7 +448,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
     /// <summary>
     /// Sends a command if the ring is connected. Otherwise this member's next hello carries the information.
     /// </summary>
-    private void Tell(Command command, CoreOutbox outbox)
+    private void SendCommand(Command command, CoreOutbox outbox)
     {
         if (context.Mode != ReplicaMode.Disconnected) context.Send(command with { Time = context.Now.WallMs }, outbox);
     }

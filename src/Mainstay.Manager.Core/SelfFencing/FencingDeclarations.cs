@@ -69,7 +69,7 @@ internal sealed class FencingDeclarations(
     public bool AwaitsFencedNode(ExchangeChoice choice, IReadOnlyCollection<HelloCommand> hellos, CoreOutbox outbox)
     {
         if (hellos.Any(hello => hello.Protocol < HelloCommand.SharedPromisesProtocol)) return false;
-        var judges = Judges(choice, hellos);
+        var judges = TrustedDeclarers(choice, hellos);
         var isAwaiting = false;
         foreach (var hello in hellos)
         {
@@ -98,7 +98,7 @@ internal sealed class FencingDeclarations(
     {
         var before = _declaredFenced.ToList();
         if (!choice.Keepers.Contains(Self)) _declaredFenced.Clear();
-        foreach (var judge in Judges(choice, hellos))
+        foreach (var judge in TrustedDeclarers(choice, hellos))
         {
             foreach (var (id, incarnation) in judge.Fenced ?? []) _declaredFenced.TryAdd(id, incarnation);
         }
@@ -119,7 +119,7 @@ internal sealed class FencingDeclarations(
     /// The members whose declarations count, the donor first. The donor's disk may have missed one, so all members of the newest term
     /// are asked. A member of an older term may not know that the node has joined since. Earlier releases ask only the donor.
     /// </summary>
-    private static List<HelloCommand> Judges(ExchangeChoice choice, IReadOnlyCollection<HelloCommand> hellos)
+    private static List<HelloCommand> TrustedDeclarers(ExchangeChoice choice, IReadOnlyCollection<HelloCommand> hellos)
     {
         var donor = choice.Donor;
         if (hellos.Any(hello => hello.Protocol < HelloCommand.Release4Protocol)) return [donor];

@@ -91,7 +91,7 @@ internal sealed partial class ReplicatedState
             {
                 // A node runs one action of a resource at a time, so the migration's agent has ended with an unknown
                 // result.
-                Doubt(source, migration);
+                RecordFailedArrival(source, migration);
                 CloseMigration(source, resource);
             }
         }
@@ -132,7 +132,7 @@ internal sealed partial class ReplicatedState
     private void DoubtMigrationsFrom(NodeRecord source)
     {
         if (source.OpenMigrations is null) return;
-        foreach (var migration in source.OpenMigrations.Values) Doubt(source, migration);
+        foreach (var migration in source.OpenMigrations.Values) RecordFailedArrival(source, migration);
     }
 
     /// <summary>
@@ -146,7 +146,7 @@ internal sealed partial class ReplicatedState
             if (source.OpenMigrations is null) continue;
             foreach (var migration in source.OpenMigrations.Values)
             {
-                if (TargetOf(migration) == target && IsOrphaned(source, migration)) Doubt(source, migration);
+                if (TargetOf(migration) == target && IsOrphaned(source, migration)) RecordFailedArrival(source, migration);
             }
         }
     }
@@ -155,7 +155,7 @@ internal sealed partial class ReplicatedState
     /// Records a failed migrate_from on the target, because the service may have arrived in part or in full. The
     /// scheduler then stops it there before the next start.
     /// </summary>
-    private void Doubt(NodeRecord source, InFlightAction migration)
+    private void RecordFailedArrival(NodeRecord source, InFlightAction migration)
     {
         var resource = migration.ResourceId;
         if (TargetOf(migration) is not { IsMember: true } target || !target.History.TryGetValue(resource, out var history)) return;

@@ -16,7 +16,7 @@ namespace Mainstay.Manager.Api;
 /// </summary>
 internal sealed class ApiAdmission(PeerAccess access, ILogger logger) : IDisposable
 {
-    private const int ListenedToMax = 32;
+    private const int PendingRefusalsMax = 32;
     private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Silence = TimeSpan.FromMinutes(1);
 
@@ -82,7 +82,7 @@ internal sealed class ApiAdmission(PeerAccess access, ILogger logger) : IDisposa
     {
         try
         {
-            if (Interlocked.Increment(ref _listenedTo) > ListenedToMax)
+            if (Interlocked.Increment(ref _listenedTo) > PendingRefusalsMax)
             {
                 context.Abort();
                 return;

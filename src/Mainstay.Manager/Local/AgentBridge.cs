@@ -42,7 +42,7 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
     {
         // The digests of a stop need the meta-data too, but the executor does not fetch it for a stop.
         var known = new Dictionary<AgentId, AgentMetadata>();
-        while (await ArrivesAsync(stopping).ConfigureAwait(false))
+        while (await WaitForResultsAsync(stopping).ConfigureAwait(false))
         {
             while (executor.Results.TryRead(out var result)) _batch.Add(result);
             var inputs = _batch.TakeDue().ConvertAll(result => new ActionResultInput(OutcomeOf(result, known)));
@@ -132,7 +132,7 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
     }
 
     /// <summary>Waits for a result, or for the end of a batch's time. It returns false when no more results can come.</summary>
-    private async Task<bool> ArrivesAsync(CancellationToken stopping)
+    private async Task<bool> WaitForResultsAsync(CancellationToken stopping)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(stopping);
         if (_batch.TimeLeft is { } left)

@@ -142,7 +142,7 @@ internal sealed class FlightRecorder : IAsyncDisposable
 
     private async Task WriteAsync()
     {
-        while (await ArrivesAsync().ConfigureAwait(false))
+        while (await WaitForStepsAsync().ConfigureAwait(false))
         {
             try
             {
@@ -165,7 +165,7 @@ internal sealed class FlightRecorder : IAsyncDisposable
     /// <summary>
     /// Waits for steps. Meanwhile it flushes written data to disk, so that the data survives a power loss.
     /// </summary>
-    private async Task<bool> ArrivesAsync()
+    private async Task<bool> WaitForStepsAsync()
     {
         _arriving ??= _queue.Reader.WaitToReadAsync().AsTask();
         if (!_isFlushed)

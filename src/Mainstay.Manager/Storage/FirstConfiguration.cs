@@ -7,7 +7,7 @@ namespace Mainstay.Manager.Storage;
 /// </summary>
 internal static class FirstConfiguration
 {
-    private const string Pacemakers = "/var/lib/pacemaker/cib/cib.xml";
+    private const string PacemakerCibPath = "/var/lib/pacemaker/cib/cib.xml";
 
     /// <summary>The file to import, or null.</summary>
     public static string? Find(ManagerArguments arguments)
@@ -18,9 +18,10 @@ internal static class FirstConfiguration
 
         // Automation sets options in this file before the first start (spec/automation.md section 1.1). A CIB left by
         // Pacemaker is not imported, because its nodes would be fenced and its resources may be outdated.
-        var isPrepared = arguments.StateDirectory == ManagerArguments.DefaultStateDirectory && File.Exists(Pacemakers)
-            && !File.Exists(Pacemakers + ".sig") && CibDocument.Parse(File.ReadAllBytes(Pacemakers), Pacemakers).Document is { } document
+        var isPrepared = arguments.StateDirectory == ManagerArguments.DefaultStateDirectory && File.Exists(PacemakerCibPath)
+            && !File.Exists(PacemakerCibPath + ".sig")
+            && CibDocument.Parse(File.ReadAllBytes(PacemakerCibPath), PacemakerCibPath).Document is { } document
             && !document.Root.Descendants().Any(element => element.Name.LocalName is "node" or "primitive");
-        return isPrepared ? Pacemakers : null;
+        return isPrepared ? PacemakerCibPath : null;
     }
 }

@@ -19,13 +19,13 @@ internal static class StoredFile
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new IOException($"{path} cannot be read ({exception.Message}). Check the disk, or {GiveUp(path)}", exception);
+            throw new IOException($"{path} cannot be read ({exception.Message}). Check the disk, or {DiscardAdvice(path)}", exception);
         }
     }
 
     /// <summary>The failure for a file that only a later release can read.</summary>
     public static IOException OfLaterFormat(string path) =>
-        new($"{path} has the format of a later version of Mainstay. Install that version again, or {GiveUp(path)}");
+        new($"{path} has the format of a later version of Mainstay. Install that version again, or {DiscardAdvice(path)}");
 
-    private static string GiveUp(string path) => $"give the file up by renaming it to {Path.GetFileName(path)}{DamagedSuffix}";
+    private static string DiscardAdvice(string path) => $"give the file up by renaming it to {Path.GetFileName(path)}{DamagedSuffix}";
 }

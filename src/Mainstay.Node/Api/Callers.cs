@@ -59,7 +59,7 @@ internal sealed class Callers(
             return new Caller(credential, new SessionView(grant.Name, grant.User, role, ApiScopes.Of(role), grant.Expires), source);
         }
 
-        if (Present(credential.Grant) is not { } view) return null;
+        if (WithCurrentRights(credential.Grant) is not { } view) return null;
         return IsAccountUsable(credential, source) ? new Caller(credential, view, source) : null;
     }
 
@@ -79,8 +79,8 @@ internal sealed class Callers(
             "sign-in-throttled", "too many failures from this address: try again in a minute"));
         await Task.WhenAll(CaughtUp, Task.Delay(wait, clock, context.RequestAborted));
         var token = request.Method == "token" ? _credentials.Find(request.Token?.Trim() ?? "") : null;
-        var (grant, verdict) = await ProveAsync(request, token, $"{source}");
-        if (grant is null || Present(grant) is not { } view)
+        var (grant, verdict) = await AuthenticateAsync(request, token, $"{source}");
+        if (grant is null || WithCurrentRights(grant) is not { } view)
         {
             accounts.AuditRefusal(request.User ?? "", $"{source}", $"sign in by {request.Method}", verdict);
             throw Refusal(verdict);
@@ -184,7 +184,7 @@ internal sealed class Callers(
         return accounts.IsUsable(credential.Grant.User, source);
     }
 
-    private async Task<(TokenView? Grant, AccountVerdict Verdict)> ProveAsync(
+    private async Task<(TokenView? Grant, AccountVerdict Verdict)> AuthenticateAsync(
         SignInRequest request, Credential? token, string source)
     {
         switch (request.Method)
@@ -209,7 +209,8 @@ internal sealed class Callers(
     /// <summary>
     /// Limits a session or token to the current rights of its user. Returns null if the user has none.
     /// </summary>
-    private SessionView? Present(TokenView grant) => _credentials.RightsOf(grant.User, accounts.GroupsOf(grant.User)) is var (role, scopes)
+    private SessionView? WithCurrentRights(TokenView grant) =>
+        _credentials.RightsOf(grant.User, accounts.GroupsOf(grant.User)) is var (role, scopes)
         ? new SessionView(
             grant.Name, grant.User, ApiScopes.Roles.First(one => one == role || one == grant.Role),
             [.. grant.Scopes.Intersect(scopes, StringComparer.Ordinal)], grant.Expires)

@@ -138,7 +138,7 @@ internal sealed class DrillSteps(RoutineSession session)
         {
             var isHopeless = Clock.GetElapsedTime(began) > s_grace && session.Cluster.IsSettled();
             if (isRecovered()) return true;
-            return isHopeless ? throw new SurpriseException([new Surprise(null, missing)]) : false;
+            return isHopeless ? throw new UnexpectedStateException([new Surprise(null, missing)]) : false;
         }
     }
 

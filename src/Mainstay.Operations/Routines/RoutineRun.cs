@@ -26,7 +26,7 @@ internal sealed class RoutineRun(RoutineSession session)
             if (Record.IsOpen) successor = handover.Prepare();
         }
         catch (Exception error)
-            when (error is CommandFailure or HostException or SurpriseException or ApiException && !session.IsDismissed)
+            when (error is CommandFailure or HostException or UnexpectedStateException or ApiException && !session.IsDismissed)
         {
             throw Halt(error);
         }
@@ -88,12 +88,12 @@ internal sealed class RoutineRun(RoutineSession session)
 
     private CommandFailure Halt(Exception error)
     {
-        var surprises = (error as SurpriseException)?.Surprises ?? [];
+        var surprises = (error as UnexpectedStateException)?.Surprises ?? [];
         List<Report> reports = error switch
         {
             CommandFailure failure => [.. failure.Reports],
             HostException failure => [new PeerAnswer<bool>(Record.Node, false, failure).Error!],
-            SurpriseException => [.. surprises.Select(surprise => new Report(ReportSeverity.Error, surprise.Reason))],
+            UnexpectedStateException => [.. surprises.Select(surprise => new Report(ReportSeverity.Error, surprise.Reason))],
             _ => [new Report(ReportSeverity.Error, Message.Verbatim(error.Message))],
         };
         List<string> keys = [.. surprises.Select(surprise => surprise.Key).OfType<string>()];

@@ -105,7 +105,7 @@ internal sealed class RoutineSession(
     /// <summary>Stops the routine for all surprises that nobody has accepted.</summary>
     public void Refuse(IEnumerable<Surprise> surprises)
     {
-        if (Unaccepted(surprises) is { Count: > 0 } found) throw new SurpriseException(found);
+        if (Unaccepted(surprises) is { Count: > 0 } found) throw new UnexpectedStateException(found);
         Refresh();
     }
 
@@ -120,7 +120,7 @@ internal sealed class RoutineSession(
             var found = Unaccepted(find());
             if (found.Count == 0) return;
             var waited = context.Clock.GetElapsedTime(began);
-            if (waited >= s_grace || waited >= Record.Limit) throw new SurpriseException(found);
+            if (waited >= s_grace || waited >= Record.Limit) throw new UnexpectedStateException(found);
             foreach (var surprise in found.Where(surprise => reported.Add(surprise.Key ?? surprise.Reason.Code)))
             {
                 context.Emit(Report.Info("routine-waiting", $"Waiting, because {surprise.Reason:reason}"));

@@ -39,12 +39,18 @@ public static class ArbiterText
             ("Heuristics", isVerbose || client.Heuristics != QnetHeuristics.Undefined,
                 client.Heuristics
                     + (isVerbose ? $" (membership: {client.MembershipHeuristics}, regular: {client.RegularHeuristics})" : "")),
-            ("TLS active", isVerbose, !client.IsSecure ? "No" : isCertified ? "Yes (client certificate verified)" : "Yes"),
+            ("TLS active", isVerbose, DescribeTls(client.IsSecure, isCertified)),
             ("Vote", client.LastSent != QnetVote.None, QnetWords.Of(client.LastSent) + decisive),
             ("Vote may still be with", client is { Verdict: QnetVote.Ack, IsTold: false }, Ids([.. client.Cluster!.Obstacles(client)])),
         ];
         return $"    Node ID {client.NodeId}:\n"
             + string.Concat(rows.Where(row => row.IsShown).Select(row => Line("        " + row.Label, row.Value)));
+    }
+
+    private static string DescribeTls(bool isSecure, bool isCertified)
+    {
+        if (!isSecure) return "No";
+        return isCertified ? "Yes (client certificate verified)" : "Yes";
     }
 
     private static string? Ids(uint[] nodes) => nodes.Length > 0 ? string.Join(", ", nodes) : null;

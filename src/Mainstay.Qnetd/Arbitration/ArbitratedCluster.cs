@@ -145,7 +145,7 @@ internal sealed class ArbitratedCluster(string name)
         _ => !client.Members.SequenceEqual(client.Configured),
     };
 
-    private bool AreApart(ArbiterClient client, ArbiterClient other) =>
+    private bool ArePartitioned(ArbiterClient client, ArbiterClient other) =>
         Algorithm != QnetAlgorithm.Test && !other.Members.Any(client.Sees);
 
     private void DecideFiftyFifty(List<ArbiterClient> clients)
@@ -172,7 +172,7 @@ internal sealed class ArbitratedCluster(string name)
         foreach (var other in clients)
         {
             if (other.Ring == client.Ring && other.Verdict == QnetVote.Nack) Set(other, QnetVote.Ack);
-            if ((other.MayCast || other.Verdict == QnetVote.Ack) && other.Verdict != QnetVote.Nack && AreApart(client, other))
+            if ((other.MayCast || other.Verdict == QnetVote.Ack) && other.Verdict != QnetVote.Nack && ArePartitioned(client, other))
             {
                 Set(other, QnetVote.Nack);
             }
@@ -183,7 +183,8 @@ internal sealed class ArbitratedCluster(string name)
     {
         var awaitsRefusals = Algorithm == QnetAlgorithm.FiftyFifty
             && Clients.Exists(other => other is { Verdict: QnetVote.Nack, OwesConfirmation: true });
-        if (awaitsRefusals || Obstacles(client).Any() || Clients.Exists(other => other.MayCast && AreApart(client, other))) return false;
+        if (awaitsRefusals || Obstacles(client).Any()) return false;
+        if (Clients.Exists(other => other.MayCast && ArePartitioned(client, other))) return false;
         client.MayCast = true;
         client.IsTold = true;
         client.OwesConfirmation = false;

@@ -55,7 +55,7 @@ public sealed partial class Voter
         Advance(now);
         if (_phase != Phase.Securing) return;
         IsSecure = true;
-        Apply();
+        SendInit();
     }
 
     /// <summary>The connection has ended, or was not made.</summary>
@@ -79,7 +79,7 @@ public sealed partial class Voter
             case (_, null): Fail("the peer does not speak the arbiter's protocol"); break;
             case (_, { Error: not QnetError.None }): Fail("it refuses: " + QnetWords.Of(message.Error)); break;
             case (Phase.Greeting, { Type: QnetType.PreinitReply }) when message[QnetField.Tls] is { } tls: Negotiate((QnetTls)tls); break;
-            case (Phase.Applying, { Type: QnetType.InitReply }) when message.Sequence == _sequence: Enter(message); break;
+            case (Phase.Applying, { Type: QnetType.InitReply }) when message.Sequence == _sequence: HandleInitReply(message); break;
             case (Phase.Admitted, { Type: QnetType.SetOptionReply }): break;
             case (Phase.Admitted, { Type: QnetType.EchoReply }) when message.Sequence == _echo: Renew(); break;
             case (Phase.Admitted,
@@ -138,18 +138,18 @@ public sealed partial class Voter
         }
         else
         {
-            Apply();
+            SendInit();
         }
     }
 
-    private void Apply()
+    private void SendInit()
     {
         (_phase, _askedAt) = (Phase.Applying, _now);
         Send(Next(QnetType.Init).AddAbilities().Add(QnetField.NodeId, settings.NodeId).Add(QnetField.Algorithm, (ulong)settings.Algorithm)
             .Add(QnetField.Heartbeat, (ulong)settings.HeartbeatMs).Add(settings.TieBreaker).Add(Ring));
     }
 
-    private void Enter(QnetMessage reply)
+    private void HandleInitReply(QnetMessage reply)
     {
         if (!reply.Lists(QnetField.Algorithms, (int)settings.Algorithm)
             || (settings.Commands.Count > 0 && !reply.Lists(QnetField.Options, (int)QnetField.Heuristics)))

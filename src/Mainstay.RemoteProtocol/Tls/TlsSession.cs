@@ -93,7 +93,7 @@ internal sealed unsafe class TlsSession : IDisposable
     }
 
     /// <summary>Tells the peer that nothing more will come.</summary>
-    public void SayGoodbye() => _ = GnuTls.Bye(_session, GnuTls.CloseWriting);
+    public void SendGoodbye() => _ = GnuTls.Bye(_session, GnuTls.CloseWriting);
 
     /// <summary>Removes and returns the bytes that are to be sent.</summary>
     public byte[] TakeOutput()

@@ -249,7 +249,7 @@ internal sealed partial class ConfigurationBuilder
         var found = _environment.Resolve(text);
         var preferred = found.FirstOrDefault(a => IsWanted(a, version, only: false))
             ?? found.FirstOrDefault(a => IsWanted(a, version, only: true));
-        if (preferred is null) RefuseForNow($"the host name {text} does not resolve", line);
+        if (preferred is null) RefuseAsTemporary($"the host name {text} does not resolve", line);
         return preferred;
     }
 
@@ -287,15 +287,15 @@ internal sealed partial class ConfigurationBuilder
             ?? nodes.Find(n => _environment.LocalAddresses.Contains(n.ResolvedAddress));
         if (found is not null) return found;
 
-        var linkLocal = nodes.Select(node => node.ResolvedAddress).FirstOrDefault(IsOwnWithoutInterface);
+        var linkLocal = nodes.Select(node => node.ResolvedAddress).FirstOrDefault(IsLocalAddressWithoutScope);
         var cause = linkLocal is null
             ? $"no node is named {_environment.HostName} or has an address of this host"
             : $"the link-local address {linkLocal} needs its interface, as in {linkLocal}%eth0";
-        RefuseForNow($"No valid name found for local host: {cause}", 0);
+        RefuseAsTemporary($"No valid name found for local host: {cause}", 0);
         return null;
     }
 
-    private bool IsOwnWithoutInterface(IPAddress address) =>
+    private bool IsLocalAddressWithoutScope(IPAddress address) =>
         address is { IsIPv6LinkLocal: true, ScopeId: 0 }
         && _environment.LocalAddresses.Any(own => own.GetAddressBytes().SequenceEqual(address.GetAddressBytes()));
 
@@ -328,7 +328,7 @@ internal sealed partial class ConfigurationBuilder
 
     private void Refuse(string message, int line) => Add(ProblemSeverity.Error, message, line, ConfigurationProblem.FileExitStatus);
 
-    private void RefuseForNow(string message, int line) =>
+    private void RefuseAsTemporary(string message, int line) =>
         _problems.Add(new(ProblemSeverity.Error, _file, line, message, ConfigurationProblem.FileExitStatus) { MayPass = true });
 
     private void Add(ProblemSeverity severity, string message, int line, int exitStatus) =>

@@ -21,10 +21,10 @@ internal sealed class PeerWatch
     /// </summary>
     public const int StallMin = 4;
 
-    /// <summary>How often the token may be late within <see cref="CountPatiences"/> peer timeouts.</summary>
+    /// <summary>How often the token may be late within <see cref="CountingWindowInTimeouts"/> peer timeouts.</summary>
     public const int LateMax = 8;
 
-    private const int CountPatiences = 20;
+    private const int CountingWindowInTimeouts = 20;
 
     /// <summary>
     /// A member that answers this share of pings, in thousandths, is healthy. The margin allows for a reply in flight.
@@ -35,7 +35,7 @@ internal sealed class PeerWatch
     public const int LossyPermille = 800;
 
     /// <summary>A member's pauses count as one stall when they add up to so many periods: a quarter of the counting time.</summary>
-    private const int PausedPeriodsMax = UnansweredMax * CountPatiences / 4;
+    private const int PausedPeriodsMax = UnansweredMax * CountingWindowInTimeouts / 4;
 
     /// <summary>From this probe on, a member is probed more often, so that a network which returns late is still noticed.</summary>
     private const int UrgentFrom = 8;
@@ -63,7 +63,7 @@ internal sealed class PeerWatch
     /// <summary>Whether any member is watched.</summary>
     public bool IsOn => _peers.Length > 0;
 
-    private TimeSpan CountingTime => _period * UnansweredMax * CountPatiences * _leniency;
+    private TimeSpan CountingTime => _period * UnansweredMax * CountingWindowInTimeouts * _leniency;
 
     /// <summary>Applies the configured times.</summary>
     /// <param name="lateAfter">The time since the last token after which probing begins.</param>
@@ -130,7 +130,7 @@ internal sealed class PeerWatch
         if (_countedToken != lastToken && now >= lastToken + _overdueAfter)
         {
             _countedToken = lastToken;
-            if (!isForming) NoteLateness(now, contact);
+            if (!isForming) CountOverdueToken(now, contact);
         }
 
         if (_isLate && now < _nextRound) return;
@@ -195,7 +195,7 @@ internal sealed class PeerWatch
     /// Counts an overdue token. Frequent delays mean that tokens are being lost and retransmitted. A member is blamed
     /// if it misses pings while all other members answer them.
     /// </summary>
-    private void NoteLateness(Instant now, IPeerContact contact)
+    private void CountOverdueToken(Instant now, IPeerContact contact)
     {
         if (_lateCount == 0 || now - _countSince > CountingTime)
         {

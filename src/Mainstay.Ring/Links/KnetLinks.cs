@@ -304,7 +304,7 @@ internal sealed class KnetLinks : IRingLink
         while (_queued < _sent.Count)
         {
             var output = _sent.Outputs[_queued++];
-            if (output.Kind != KnetOutputKind.Send) Tell(output);
+            if (output.Kind != KnetOutputKind.Send) LogEvent(output);
             else if (output.IsProbe) Send(now, output, _sent);
             else if (Find(output) is var (socket, target)) socket.Queue.Add(output.Bytes.Span, target);
         }
@@ -324,13 +324,13 @@ internal sealed class KnetLinks : IRingLink
             var output = _received.Outputs[index];
             if (output.Kind == KnetOutputKind.Deliver) packet = output.Bytes;
             else if (output.Kind == KnetOutputKind.Send) Send(now, output, _received);
-            else Tell(output);
+            else LogEvent(output);
         }
 
         return packet;
     }
 
-    private void Tell(in KnetOutput output)
+    private void LogEvent(in KnetOutput output)
     {
         if (output.Event.Kind == KnetEventKind.CryptoInUse)
         {

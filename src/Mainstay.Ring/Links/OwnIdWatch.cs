@@ -10,7 +10,7 @@ namespace Mainstay.Ring.Links;
 internal sealed class OwnIdWatch(uint self, LinkAddress address, RingLog log)
 {
     /// <summary>Limits the logged addresses, so that forged packets cannot fill the log.</summary>
-    private const int ToldMax = 16;
+    private const int LoggedSourcesMax = 16;
 
     private readonly HashSet<LinkAddress> _told = [];
 
@@ -22,7 +22,7 @@ internal sealed class OwnIdWatch(uint self, LinkAddress address, RingLog log)
     {
         if (source == address || DatagramSender.Of(datagram).Value != self) return false;
         Dropped++;
-        if (_told.Count < ToldMax && _told.Add(source))
+        if (_told.Count < LoggedSourcesMax && _told.Add(source))
         {
             log.Error($"{source} uses this node's id {self}: its packets are dropped; give every node its own nodeid");
         }

@@ -42,7 +42,7 @@ internal sealed class OperationMeta(ClusterState state, ConfigReader config)
 
     private OperationSettings Settings(ClusterResource resource, ActionKey key)
     {
-        var known = resource.Transition.OperationSettings ??= KnownOf(resource.Config);
+        var known = resource.Transition.OperationSettings ??= CachedSettingsOf(resource.Config);
         foreach (var one in known)
         {
             if (one.Key == key) return one;
@@ -95,7 +95,7 @@ internal sealed class OperationMeta(ClusterState state, ConfigReader config)
         foreach (var pair in table.Values) meta[pair.Name] = pair.Value;
     }
 
-    private List<OperationSettings> KnownOf(XElement resource)
+    private List<OperationSettings> CachedSettingsOf(XElement resource)
     {
         if (!_cache.TryGetValue(resource, out var known)) _cache.Add(resource, known = []);
         return known;

@@ -22,7 +22,7 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
     public void Run()
     {
         var candidates = CandidatesOnRemotes();
-        if (state.Options.StartupProbes) state.Actions.EnsureCapacity(state.Actions.Count + ExpectedAtMost());
+        if (state.Options.StartupProbes) state.Actions.EnsureCapacity(state.Actions.Count + EstimateActionCount());
         foreach (var node in state.NodeList)
         {
             if (!node.Online)
@@ -166,7 +166,7 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
     }
 
     // Estimates the number of actions as the probes, a start, a stop and a monitor per primitive.
-    private int ExpectedAtMost()
+    private int EstimateActionCount()
     {
         const int Others = 3;
         int count = 0;

@@ -59,11 +59,11 @@ internal sealed class MergeLoop
     /// </summary>
     public MergeSum SumOfRest(int first)
     {
-        if (!IsHeard(Before(first))) return SumOfAll(first);
-        if (!IsHeard(_entry) || IsHeard(Before(_entry)))
+        if (!IsBeingMerged(Before(first))) return SumOfAll(first);
+        if (!IsBeingMerged(_entry) || IsBeingMerged(Before(_entry)))
         {
             _entry = Before(first);
-            while (IsHeard(Before(_entry))) _entry = Before(_entry);
+            while (IsBeingMerged(Before(_entry))) _entry = Before(_entry);
         }
 
         return Sum(first, _entry);
@@ -71,7 +71,7 @@ internal sealed class MergeLoop
 
     private int Before(int place) => (place == 0 ? _members.Count : place) - 1;
 
-    private bool IsHeard(int place) => _members[place].Resource.Placement.IsMerging;
+    private bool IsBeingMerged(int place) => _members[place].Resource.Placement.IsMerging;
 
     private MergeSum Sum(int first, int end)
     {

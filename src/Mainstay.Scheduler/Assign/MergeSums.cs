@@ -54,7 +54,7 @@ internal sealed class MergeSums(ClusterState state, DependentGraph graph, MergeW
             {
                 _wanted.Pop();
             }
-            else if (!WantDependents(vertex))
+            else if (!PushMissingDependents(vertex))
             {
                 _known[vertex.Resource] = new KnownSum(vertex.Loop is null ? PartOf(vertex).Outward : SumOfLoop(vertex), []);
             }
@@ -62,7 +62,7 @@ internal sealed class MergeSums(ClusterState state, DependentGraph graph, MergeW
     }
 
     /// <summary>Pushes the dependents whose sums are missing. Returns false if there are none.</summary>
-    private bool WantDependents(Vertex vertex)
+    private bool PushMissingDependents(Vertex vertex)
     {
         int before = _wanted.Count;
         foreach (var member in vertex.Loop is null ? [vertex] : LoopOf(vertex).StaleMembers)

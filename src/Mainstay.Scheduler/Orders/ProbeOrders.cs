@@ -5,24 +5,24 @@ internal sealed class ProbeOrders(ClusterState state, Assigner assigner)
 {
     // The stack's initial capacity. Without one, the code for an empty stack of structs must be compiled at every
     // start.
-    private const int StepsAtFirst = 16;
+    private const int InitialStackCapacity = 16;
 
     private readonly List<PlanAction> _probes = [];
     private readonly List<PlanAction> _marked = [];
-    private readonly Stack<Step> _steps = new(StepsAtFirst);
+    private readonly Stack<Step> _steps = new(InitialStackCapacity);
 
     // For each action id, whether the action or any transitive successor may need extra orderings after probes.
     private bool[] _matters = [];
 
     public void Run()
     {
-        FindWhatMatters();
+        MarkActionsLeadingToRestart();
         foreach (var resource in state.ResourceList)
         {
             foreach (var primitive in resource.Primitives()) OrderAfterProbes(primitive);
         }
 
-        foreach (var ordering in state.Orderings) OrderLikeStops(ordering);
+        foreach (var ordering in state.Orderings) CopyStopOrderingToProbes(ordering);
     }
 
     /// <summary>
@@ -30,7 +30,7 @@ internal sealed class ProbeOrders(ClusterState state, Assigner assigner)
     /// needs traversing. The search runs backwards from the restarts, so its cost is proportional to the relations and
     /// not to probes times relations.
     /// </summary>
-    private void FindWhatMatters()
+    private void MarkActionsLeadingToRestart()
     {
         _matters = new bool[state.Actions.Count + 1];
         var open = new Stack<PlanAction>();
@@ -146,7 +146,7 @@ internal sealed class ProbeOrders(ClusterState state, Assigner assigner)
     /// <summary>
     /// Makes an action that waits for a resource's stop also wait for its probes, which show whether a stop is needed.
     /// </summary>
-    private static void OrderLikeStops(Ordering ordering)
+    private static void CopyStopOrderingToProbes(Ordering ordering)
     {
         if (ordering.Flags == OrderFlags.None || ordering.First is not { } first || first == ordering.Then) return;
         var firstTask = ordering.FirstAction?.Key ?? ordering.FirstKey;

@@ -50,7 +50,7 @@ internal sealed class Forecaster(CibDocument start, ForecastOptions options, Pla
         action.Task == "stonith" && action.Attribute("CRM_meta_stonith_action") != "on";
 
     /// <summary>Returns the changes for which at least one action ran. The other changes are planned again.</summary>
-    private static IEnumerable<PlannedResourceChange> Begun(Plan plan, SimulatedExecution execution)
+    private static IEnumerable<PlannedResourceChange> StartedChanges(Plan plan, SimulatedExecution execution)
     {
         var results = execution.Results.ToDictionary(result => result.Action.Id, result => result.IsSuccess);
         var byResource = Actions(plan.Graph)
@@ -86,7 +86,7 @@ internal sealed class Forecaster(CibDocument start, ForecastOptions options, Pla
         _doubts.AddRange(_promotions.Note(done));
         _doubts.AddRange(UnfencingDoubts(plan.State, done));
         _doubts.AddRange(_defects.Doubts(done));
-        if (options.KeepsTransitions) Keep(cib, fencings, Begun(plan, execution));
+        if (options.KeepsTransitions) Keep(cib, fencings, StartedChanges(plan, execution));
 
         // A node that is fenced takes its vote with it.
         if (_fenced.Count > 0 && options.Live?.Votes?.HasQuorumWithout(_fenced) == false)

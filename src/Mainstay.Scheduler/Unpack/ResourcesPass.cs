@@ -159,7 +159,7 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
     /// Whether a primitive or its group sets globally-unique=false. Such a primitive does not force its clone to be
     /// anonymous.
     /// </summary>
-    private bool IsSaidToBeAnonymous(XElement primitive, XElement cloned)
+    private bool IsConfiguredAnonymous(XElement primitive, XElement cloned)
     {
         var meta = new NvTable();
         config.Collect(meta, Templates.Expand(primitive, config.Ids, out _) ?? primitive, "meta_attributes", config.PlainInput);
@@ -191,7 +191,7 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
         clone.Settings.IsOrdered = CibBoolean.IsTrue(meta["ordered"]);
 
         bool isUnique = CibBoolean.Parse(meta["globally-unique"]) ?? settings.NodeMax > 1;
-        if (isUnique && !AllPrimitives(child).All(p => ClassOf(p) is "ocf" or "stonith" || IsSaidToBeAnonymous(p, child)))
+        if (isUnique && !AllPrimitives(child).All(p => ClassOf(p) is "ocf" or "stonith" || IsConfiguredAnonymous(p, child)))
         {
             isUnique = false;
             settings.IsForcedAnonymous = true;

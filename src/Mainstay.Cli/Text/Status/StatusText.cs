@@ -154,9 +154,10 @@ internal sealed class StatusText
     private string LastChange()
     {
         var root = _snapshot.Cib.Root!;
-        var who = string.Concat(new[] { ("by", "update-user"), ("via", "update-client"), ("on", "update-origin") }
-            .Where(p => root.Attribute(p.Item2) is not null).Select(p => $" {p.Item1} {root.Attribute(p.Item2)!.Value}"));
-        return $"Last change:  {root.Attribute("cib-last-written")?.Value}{who}";
+        var author = Part("by", "update-user") + Part("via", "update-client") + Part("on", "update-origin");
+        return $"Last change:  {root.Attribute("cib-last-written")?.Value}{author}";
+
+        string Part(string word, string name) => root.Attribute(name) is { } attribute ? $" {word} {attribute.Value}" : "";
     }
 
     private void Resources(ResourceText resources)

@@ -23,7 +23,7 @@ public static class TransitionSteps
         var actions = plan.State.Actions.FindAll(a => a.Has(ActionFlags.InGraph));
         foreach (var action in actions)
         {
-            if (!action.IsPseudo && !IsTold(action)) Assign(plan.State, action, steps, byAction);
+            if (!action.IsPseudo && !IsMergedMonitor(action)) Assign(plan.State, action, steps, byAction);
         }
 
         foreach (var action in actions)
@@ -43,7 +43,7 @@ public static class TransitionSteps
 
     // Whether the action is a recurring monitor that is shown with the preceding start, promotion or demotion on its
     // node.
-    private static bool IsTold(PlanAction action) =>
+    private static bool IsMergedMonitor(PlanAction action) =>
         action is { Task: TaskKind.Monitor, Key.IntervalMs: > 0 } && Carrier(action) is not null;
 
     private static PlanAction? Carrier(PlanAction monitor) => monitor.Before.Find(r => r.IsGraphed
@@ -54,7 +54,7 @@ public static class TransitionSteps
     private static void Assign(
         ClusterState state, PlanAction action, List<TransitionStep> steps, Dictionary<PlanAction, TransitionStep> byAction)
     {
-        if (IsTold(action) && byAction.TryGetValue(Carrier(action)!, out var carrier))
+        if (IsMergedMonitor(action) && byAction.TryGetValue(Carrier(action)!, out var carrier))
         {
             carrier.Details.Add("then monitor every " + Interval(action.Key.IntervalMs));
             Join(carrier, action, byAction);
