@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using Mainstay.Simulator.Manager;
 
 namespace Mainstay.Manager.Core.Tests;

@@ -69,6 +69,7 @@ public sealed class ProcessRunnerTests : IDisposable
     private ProcessStartInfo Shell(string script) => new("/bin/sh", ["-c", script])
     {
         WorkingDirectory = _folder.FullName,
+        UseShellExecute = false,
         RedirectStandardInput = true,
         RedirectStandardOutput = true,
         RedirectStandardError = true,

@@ -1,6 +1,5 @@
 using System.Text;
 using Mainstay.Api;
-using Mainstay.Operations.Changes;
 using Mainstay.Operations.Definitions;
 
 namespace Mainstay.Cli.Api;

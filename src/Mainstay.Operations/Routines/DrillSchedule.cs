@@ -1,4 +1,3 @@
-using System.Xml.Linq;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Records;

@@ -15,7 +15,7 @@ public sealed class HostFileTests : IDisposable
     public void An_edited_file_keeps_its_owner_and_mode_in_a_public_folder()
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "only root can give a file to another user");
-        _folder.UnixFileMode |= UnixFileMode.OtherWrite | UnixFileMode.StickyBit;
+        HostProgram.Require("chmod", "1777", _folder.FullName);
         var file = Path.Combine(_folder.FullName, "corosync.conf");
         HostFile.Write(file, "old");
         HostProgram.Require("chown", "65534", file);

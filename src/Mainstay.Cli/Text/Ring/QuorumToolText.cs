@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Net;
 using System.Text;
 using Mainstay.Operations.Local;
-using Mainstay.Platform;
 using Mainstay.Ring.Client;
 
 namespace Mainstay.Cli.Text.Ring;
