@@ -83,9 +83,20 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
             .OrFail("'mainstay health inspect'");
     }
 
-    private string RingStatus() => host.Ring.IsRunning
-        ? host.ToolWithin(s_ringTimeout, "ring", "status", "--output-format", "json").OrFail("'mainstay ring status'")
-        : "{}";
+    private string RingStatus()
+    {
+        if (!host.Ring.IsRunning) return "{}";
+        try
+        {
+            return host.ToolWithin(s_ringTimeout, "ring", "status", "--output-format", "json").OrFail("'mainstay ring status'");
+        }
+        catch (HostException failure) when (failure.Detail.Code == "program-timed-out")
+        {
+            throw new HostException(Message.Of(
+                "ring-status-timed-out",
+                $"its ring daemon has not answered within {s_ringTimeout.TotalSeconds:seconds} s: see the log of mainstay-ring there"));
+        }
+    }
 
     private bool IsConfigured()
     {
