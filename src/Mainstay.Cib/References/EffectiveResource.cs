@@ -64,6 +64,8 @@ public sealed class EffectiveResource(XElement element, IdIndex ids)
         }
     }
 
+    private XElement[] Definitions => Template is { } template ? [element, template] : [element];
+
     private NvSets Evaluator => field ??= new NvSets(ids, new RuleEvaluator(ids));
 
     /// <summary>Reads a single resource. A reference makes it index the configuration, so a loop uses <see cref="Primitives"/>.</summary>
@@ -117,11 +119,26 @@ public sealed class EffectiveResource(XElement element, IdIndex ids)
         : Evaluator.InOrder(element, kind);
 
     /// <summary>All pairs of <see cref="Sets"/>, also the overridden ones.</summary>
-    public IEnumerable<ResourceSetting> Settings(string kind) =>
-        from set in Sets(kind)
-        let isConditional = set.Element("rule") is not null
-        from entry in set.Elements("nvpair")
-        select new ResourceSetting(entry, ids.Resolve(entry) ?? entry, isConditional);
+    public IEnumerable<ResourceSetting> Settings(string kind) => SettingsIn(Sets(kind));
+
+    /// <summary>
+    /// The values with which a device fences: its own, and then its template's, whatever their scores. A group or clone gives
+    /// none, because its port or its secrets are not meant for the device.
+    /// </summary>
+    public NvTable FencingValues(string kind, RuleInput input)
+    {
+        var table = new NvTable();
+        foreach (var pair in Definitions.SelectMany(owner => Evaluator.Evaluate(owner, kind, input).Values))
+        {
+            table.TryAdd(pair.Name, pair.Value, pair.Source);
+        }
+
+        return table;
+    }
+
+    /// <summary>A parameter with the precedence of <see cref="FencingValues"/>, for a caller that knows no time.</summary>
+    public string? FencingParameter(string name) =>
+        ToTable(Definitions.SelectMany(owner => WithoutOverridden(SettingsIn(Evaluator.InOrder(owner, ParameterSet)))))[name];
 
     /// <summary>
     /// A copy to show or compare, in which the template and the references are replaced by their content. Its parts keep
@@ -161,6 +178,12 @@ public sealed class EffectiveResource(XElement element, IdIndex ids)
 
         return table;
     }
+
+    private IEnumerable<ResourceSetting> SettingsIn(IEnumerable<XElement> sets) =>
+        from set in sets
+        let isConditional = set.Element("rule") is not null
+        from entry in set.Elements("nvpair")
+        select new ResourceSetting(entry, ids.Resolve(entry) ?? entry, isConditional);
 
     // Members inherit no utilization, and a bundle passes on only its meta attributes.
     private IEnumerable<EffectiveResource> WithContainers(string kind)

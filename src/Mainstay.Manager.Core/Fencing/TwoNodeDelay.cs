@@ -22,7 +22,7 @@ public static class TwoNodeDelay
         if (properties.Any(pair => pair.Value("name") == "priority-fencing-delay")) return true;
         return EffectiveResource.Primitives(configuration.Section("resources"))
             .Where(primitive => primitive.IsFenceDevice)
-            .SelectMany(device => device.Possible(EffectiveResource.ParameterSet))
+            .SelectMany(device => device.Settings(EffectiveResource.ParameterSet))
             .Any(parameter => parameter.Name is "pcmk_delay_base" or "pcmk_delay_max" or "delay");
     }
 

@@ -62,7 +62,7 @@ internal static class SelfFencing
 
     /// <summary>Whether the configuration lets the others count on this node's watchdog.</summary>
     public static bool IsListed(CibDocument configuration, string target) =>
-        Lists(FindDevice(configuration)?.Parameter("pcmk_host_list"), target);
+        Lists(FindDevice(configuration)?.FencingParameter("pcmk_host_list"), target);
 
     /// <summary>The answer of a member of release 0.3.0, which follows no template and no reference.</summary>
     public static bool IsListedLiterally(CibDocument configuration, string target)

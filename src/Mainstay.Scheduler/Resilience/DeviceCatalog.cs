@@ -22,7 +22,7 @@ public static class DeviceCatalog
         foreach (var device in EffectiveResource.Primitives(resources))
         {
             if (device is not { IsFenceDevice: true, Id.Length: > 0, Type: not null }) continue;
-            if (ConfigReader.ParseRole(MetaOf(device, now)["target-role"]) == Role.Stopped) continue;
+            if (IsDisabled(device, now)) continue;
             if (node is not null && !IsAllowed(configuration, device.Element, node, rules, now)) continue;
             devices.Add(Read(device, epochSeconds));
         }
@@ -35,12 +35,13 @@ public static class DeviceCatalog
     {
         var now = new CibDateTime(epochSeconds);
         var parameters = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var pair in device.Values(EffectiveResource.ParameterSet, new RuleInput { Now = now }).Values)
+        foreach (var pair in device.FencingValues(EffectiveResource.ParameterSet, new RuleInput { Now = now }).Values)
         {
             parameters.Add(pair.Name, pair.Value);
         }
 
-        if (MetaOf(device, now)["provides"] is { } provides) parameters["provides"] = provides;
+        var meta = device.FencingValues(EffectiveResource.MetaSet, MetaInput(device, now));
+        if (meta["provides"] is { } provides) parameters["provides"] = provides;
         return new EnabledFenceDevice(device.Id, device.Type ?? "", parameters);
     }
 
@@ -78,8 +79,17 @@ public static class DeviceCatalog
         .Select(element => element.Id())
         .Concat(primitive.Attributes("template").Select(template => template.Value));
 
-    private static NvTable MetaOf(EffectiveResource device, CibDateTime now) =>
-        device.Values(EffectiveResource.MetaSet, new RuleInput { Now = now, ResourceClass = "stonith", ResourceType = device.Type });
+    private static RuleInput MetaInput(EffectiveResource device, CibDateTime now) =>
+        new() { Now = now, ResourceClass = "stonith", ResourceType = device.Type };
+
+    // The role of a group or clone counts only if the device and its template have none.
+    private static bool IsDisabled(EffectiveResource device, CibDateTime now)
+    {
+        var input = MetaInput(device, now);
+        var role = device.FencingValues(EffectiveResource.MetaSet, input)["target-role"]
+            ?? device.Values(EffectiveResource.MetaSet, input)["target-role"];
+        return ConfigReader.ParseRole(role) == Role.Stopped;
+    }
 
     /// <summary>
     /// Whether the location scores of the device, its parents and its template add up to at least 0 on the node.

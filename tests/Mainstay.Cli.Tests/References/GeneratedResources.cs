@@ -66,6 +66,9 @@ internal sealed class GeneratedResources(int seed)
 
             // A value that loses shows whether a reader has the right precedence: a higher score wins, and else the own set.
             if (child.Name == "operations" || choice is 0 or 3) continue;
+
+            // A device fences with its own values, whatever their score.
+            if (choice == 1 && template.Text("class") == "stonith") continue;
             var loser = Set(child.Name.LocalName, [Rival(child.Elements().First())])!;
             if (choice == 1) loser.SetAttributeValue("score", -1);
             (choice == 1 ? primitive : template).Add(loser);
