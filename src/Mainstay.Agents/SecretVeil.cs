@@ -4,7 +4,7 @@ using Mainstay.Agents.Queueing;
 namespace Mainstay.Agents;
 
 /// <summary>Masks secrets in an agent's output, which ends up in logs, the status and error messages.</summary>
-internal sealed class SecretVeil
+public sealed class SecretVeil
 {
     private const string Mask = "***";
 
@@ -27,13 +27,14 @@ internal sealed class SecretVeil
             .OrderByDescending(secret => secret.Length),
     ]);
 
-    public RunOutcome Hide(RunOutcome outcome) => _secrets.Count == 0 ? outcome : outcome with
+    internal RunOutcome Hide(RunOutcome outcome) => _secrets.Count == 0 ? outcome : outcome with
     {
         ExitReason = Hide(outcome.ExitReason),
         StandardOutput = Hide(outcome.StandardOutput),
         StandardError = Hide(outcome.StandardError),
     };
 
+    /// <summary>Masks the reason and the output of a fence agent.</summary>
     public FenceResult Hide(FenceResult result) =>
         _secrets.Count == 0 ? result : result with { Reason = Hide(result.Reason), Output = Hide(result.Output) };
 

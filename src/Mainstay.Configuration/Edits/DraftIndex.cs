@@ -6,7 +6,7 @@ namespace Mainstay.Configuration.Edits;
 
 /// <summary>
 /// The ids and references of a configuration that a tool may edit. The index is attached to the configuration, is filled
-/// on first use, and is dropped at each edit.
+/// on first use, and is dropped at each edit that can change what a reference means.
 /// </summary>
 internal sealed class DraftIndex
 {
@@ -20,13 +20,16 @@ internal sealed class DraftIndex
     {
         _scope = scope;
         scope.AddAnnotation(this);
-        scope.Changed += (_, _) =>
+        scope.Changed += (sender, change) =>
         {
+            if (_ids is null && _references is null) return;
+            if (!AffectsReferences(sender, change.ObjectChange)) return;
             _ids = null;
             _references = null;
         };
     }
 
+    /// <summary>Finds templates and the targets of references. For other ids, it may be out of date.</summary>
     public IdIndex Ids => _ids ??= IdIndex.OnDemand(_scope);
 
     /// <summary>The elements that have an <c>id-ref</c>, by its value.</summary>
@@ -43,4 +46,15 @@ internal sealed class DraftIndex
             return scope.Annotation<DraftIndex>() ?? new DraftIndex(scope);
         }
     }
+
+    private bool AffectsReferences(object? changed, XObjectChange change) => changed switch
+    {
+        XElement element => change == XObjectChange.Name || element.DescendantsAndSelf().Any(IsReferenceOrTarget),
+        XAttribute { Name.LocalName: "id", Parent: { } owner } when change == XObjectChange.Add => IsReferenceOrTarget(owner),
+        XAttribute attribute => attribute.Name.LocalName is "id" or "id-ref",
+        _ => false,
+    };
+
+    private bool IsReferenceOrTarget(XElement element) =>
+        element.Name == "template" || element.Attribute("id-ref") is not null || References.Contains(element.Id());
 }

@@ -37,10 +37,14 @@ public static class OperationEdits
         bool IsMerged(XElement operation) => operation.Parent!.Parent == resource.Template;
     }
 
-    /// <summary>Adds an operation, unless another one has its interval or does the same.</summary>
+    /// <summary>Adds an operation, unless another one has its interval or does the same. It overrides that of a template.</summary>
     public static void Add(ICibDraft draft, XElement primitive, NewOperation operation)
     {
-        CopyInherited(primitive, name => name == operation.Name, draft.Ids.Take);
+        var hasOwnList = primitive.Element("operations") is not null;
+        CopyInherited(primitive, _ => false, draft.Ids.Take);
+
+        // If the template refers to a list, the copies include the operation that is overridden.
+        if (!hasOwnList) All(primitive).Where(copy => HasNameAndRole(copy, operation)).Remove();
         RefuseSameInterval(primitive, operation);
         CheckSameRole(draft, primitive, operation);
         Append(primitive, operation.Write(primitive.Id(), draft.Ids));
@@ -138,12 +142,13 @@ public static class OperationEdits
         }
     }
 
+    private static bool HasNameAndRole(XElement present, NewOperation operation) => present.Text("name") == operation.Name
+        && (CibTree.RoleOf(present) ?? "Started") == operation.Options.GetValueOrDefault("role", "Started");
+
     private static void CheckSameRole(ICibDraft draft, XElement primitive, NewOperation operation)
     {
-        var role = operation.Options.GetValueOrDefault("role", "Started");
         var level = operation.Options.GetValueOrDefault(CheckLevel);
-        var sameRole = Named(primitive, operation.Name)
-            .FindAll(other => (CibTree.RoleOf(other) ?? "Started") == role && LevelOf(other) == level);
+        var sameRole = All(primitive).Where(other => HasNameAndRole(other, operation) && LevelOf(other) == level).ToList();
         if (sameRole.Count == 0) return;
         var present = string.Join("; ", sameRole.Select(Describe));
         var second = Report.Error(

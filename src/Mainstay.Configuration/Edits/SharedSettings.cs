@@ -35,15 +35,17 @@ public static class SharedSettings
     {
         var mustBeExclusive = IsSwitch(kind, name) || value == SecretFiles.Marker;
         if (!IsInvolved(resource, kind, name, mustBeExclusive)) return null;
-        var winner = Named(resource, kind, name).FirstOrDefault();
+        var settings = Named(resource, kind, name);
+        var winner = settings.Find(setting => mustBeExclusive || !setting.IsConditional);
         if (winner is { IsConditional: false } && (mustBeExclusive ? IsExclusive(resource, winner) : winner.IsWrittenIn(resource)))
         {
             return NvPair.Of(winner.Entry) with { Value = value };
         }
 
-        // A new set comes last, and so takes precedence over all sets of the same score.
+        // A new set comes last, and so takes precedence over all sets of the same score. A default keeps its score, so
+        // that it stays below the rules that override it.
         takeId ??= new IdPool(resource.Document!).Take;
-        var top = resource.Effective().Sets(kind)[0];
+        var top = winner is not null && winner != settings[0] ? winner.Set : resource.Effective().Sets(kind)[0];
         var isUsable = top.Parent == resource && top != winner?.Set && top.Element("rule") is null && !IsShared(top);
         var setId = isUsable ? top.Id() : takeId($"{resource.Id()}-{kind}");
         return new NvPair(takeId(NvPair.NewId(setId, name)), setId, name, value) { SetScore = top.Text("score") };

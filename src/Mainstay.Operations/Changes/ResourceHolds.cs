@@ -21,22 +21,16 @@ internal sealed class ResourceHolds(XDocument before, XDocument after)
     public static bool IsSwitch(XElement pair) => PairSets.NameOf(pair) is "maintenance" or "is-managed" or "target-role";
 
     /// <summary>Whether a pair holds a resource back.</summary>
-    public static bool IsHold(XElement pair) => PairSets.NameOf(pair) switch
-    {
-        "maintenance" => CibBoolean.Parse(PairSets.ValueOf(pair)) == true,
-        "is-managed" => CibBoolean.Parse(PairSets.ValueOf(pair)) == false,
-        "target-role" => PairSets.ValueOf(pair).ToUpperInvariant() is "STOPPED" or "UNPROMOTED" or "SLAVE",
-        _ => false,
-    };
+    public static bool IsHold(XElement pair) => IsHold(PairSets.NameOf(pair), PairSets.ValueOf(pair));
 
     /// <summary>
     /// Removes values such as <c>target-role=Started</c> from an export, where they would end a later hold. A value stays if it
-    /// may be an exception from a hold of a container, a template or the defaults.
+    /// may be an exception from a hold of a container, a template, a referenced set or the defaults.
     /// </summary>
     public static void RemoveReleases(XDocument cib)
     {
         var defaults = CibTree.Configuration(cib).Elements("rsc_defaults").ToList();
-        var general = defaults.Concat(Owners(cib).Where(owner => owner.Name == "template")).ToList();
+        var general = HeldNames(defaults.Concat(Owners(cib).Where(owner => owner.Name == "template")));
         var shared = CibTree.Configuration(cib).Descendants().Attributes("id-ref")
             .Select(reference => reference.Value).ToHashSet(StringComparer.Ordinal);
         foreach (var owner in Owners(cib).Concat(defaults).ToList())
@@ -45,7 +39,9 @@ internal sealed class ResourceHolds(XDocument before, XDocument after)
             {
                 var set = pair.Parent!;
                 if (shared.Contains(CibTree.Id(pair)) || shared.Contains(CibTree.Id(set))) continue;
-                if (Holds(general.Append(Family(owner)), PairSets.NameOf(pair)).Any()) continue;
+                var name = PairSets.NameOf(pair);
+                var family = Family(owner).DescendantsAndSelf().Where(CibTree.IsResource);
+                if (general.Contains(name) || HeldNames(family).Contains(name)) continue;
                 pair.Remove();
                 if (!set.Nodes().Any()) set.Remove();
             }
@@ -80,6 +76,21 @@ internal sealed class ResourceHolds(XDocument before, XDocument after)
         var kept = Message.Join(ListStyle.Commas, _kept);
         return [Report.Info("apply-keeps-holds", $"These settings stay unless the definitions name another value: {kept:settings}")];
     }
+
+    private static bool IsHold(string name, string? value) => name switch
+    {
+        "maintenance" => CibBoolean.Parse(value) == true,
+        "is-managed" => CibBoolean.Parse(value) == false,
+        "target-role" => value?.ToUpperInvariant() is "STOPPED" or "UNPROMOTED" or "SLAVE",
+        _ => false,
+    };
+
+    /// <summary>The names of all holds of these objects, including referenced and overridden ones.</summary>
+    private static HashSet<string> HeldNames(IEnumerable<XElement> owners) => owners
+        .SelectMany(owner => owner.Effective().Settings(PairSyntax.Meta))
+        .Where(setting => IsHold(setting.Name, setting.Value))
+        .Select(setting => setting.Name)
+        .ToHashSet(StringComparer.Ordinal);
 
     private static IEnumerable<XElement> Owners(XDocument cib) =>
         CibTree.Resources(cib).Union(CibTree.Configuration(cib).Elements("resources").Elements("template"));

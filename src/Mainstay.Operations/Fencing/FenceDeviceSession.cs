@@ -16,6 +16,7 @@ public sealed class FenceDeviceSession : IAsyncDisposable
     private readonly string _id;
     private readonly int _timeoutMs;
     private readonly List<string> _secrets = [];
+    private readonly SecretVeil _veil;
     private readonly AgentRuntime _runtime;
     private readonly LocalFencer _fencer;
 
@@ -36,6 +37,7 @@ public sealed class FenceDeviceSession : IAsyncDisposable
             _secrets.AddRange(EmbeddedSecrets.Find(value).Select(secret => secret.Text));
         }
 
+        _veil = SecretVeil.Of(device.Parameters, parameters);
         _runtime = new AgentRuntime(options);
         _fencer = new LocalFencer(_runtime);
         Doubts = [.. _fencer.Register(device.Id, device.Agent, parameters, FenceDeviceOrigin.Api)];
@@ -59,7 +61,7 @@ public sealed class FenceDeviceSession : IAsyncDisposable
         }
     }
 
-    /// <summary>Runs an action. The reason in its result shows no secret.</summary>
+    /// <summary>Runs an action. The reason in its result shows no secret, and the output is masked as the manager does it.</summary>
     public async Task<FenceResult> RunAsync(string action, string? node = null)
     {
         var call = new DeviceCall { DeviceId = _id, Action = action, TimeoutMs = _timeoutMs };
@@ -72,7 +74,7 @@ public sealed class FenceDeviceSession : IAsyncDisposable
             reason = reason.Replace(secret, SecretMask.Mask, StringComparison.Ordinal);
         }
 
-        return result with { Reason = reason };
+        return _veil.Hide(result) with { Reason = reason };
     }
 
     /// <summary>Whether a real fencing would use the device for a node.</summary>

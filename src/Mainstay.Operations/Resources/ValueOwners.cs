@@ -12,7 +12,7 @@ internal static class ValueOwners
     /// <summary>The resources on which the value is set.</summary>
     public static List<XElement> ToSet(ResourceSelection selection, ResourceValueTarget target)
     {
-        var owner = ChooseInClone(selection, target, "update");
+        var owner = ChooseInClone(selection, target, "update", target.IsSetOn);
         List<XElement> owners = [owner];
         if (target is { Kind: ResourceValueKind.Meta, IncludesDependents: true })
         {
@@ -25,7 +25,7 @@ internal static class ValueOwners
 
     /// <summary>The resources from which the value is deleted, if they have it.</summary>
     public static List<XElement> ToDelete(ResourceSelection selection, ResourceValueTarget target) =>
-        WithMembers(ChooseInClone(selection, target, "delete"), target);
+        WithMembers(ChooseInClone(selection, target, "delete", resource => target.Find(resource).Count > 0), target);
 
     private static bool ConcernsRelatives(ResourceValueTarget target) =>
         target is { Kind: ResourceValueKind.Meta, IsForced: false };
@@ -38,7 +38,8 @@ internal static class ValueOwners
     }
 
     // A meta attribute belongs to the clone, unless the resource in the clone has it already.
-    private static XElement ChooseInClone(ResourceSelection selection, ResourceValueTarget target, string verb)
+    private static XElement ChooseInClone(
+        ResourceSelection selection, ResourceValueTarget target, string verb, Func<XElement, bool> hasValue)
     {
         var resource = selection.Resource();
         if (!ConcernsRelatives(target)) return resource;
@@ -52,7 +53,7 @@ internal static class ValueOwners
 
         if (resource != clone)
         {
-            if (target.IsSetOn(resource)) return resource;
+            if (hasValue(resource)) return resource;
             selection.Context.Emit(Report.Info(
                 "resource-value-of-clone",
                 $"Performing {verb:_} of '{target.Name:name}' on '{clone.Id():clone}', "
@@ -60,7 +61,7 @@ internal static class ValueOwners
             return clone;
         }
 
-        if (child is null || !target.IsSetOn(child)) return clone;
+        if (child is null || !hasValue(child)) return clone;
         selection.Context.Emit(Report.Info(
             "resource-value-of-child",
             $"A value for '{target.Name:name}' already exists in child '{child.Id():resource}', "

@@ -5,7 +5,7 @@ using Mainstay.Cli.Tools;
 
 namespace Mainstay.Cli.Tests.References;
 
-/// <summary>Runs tools on a file with given resources. The agent <c>fence_mock</c> fails unless it gets <c>account=a</c>.</summary>
+/// <summary>Runs tools on a file with given resources. The agent <c>fence_mock</c> fails unless it knows the account.</summary>
 internal sealed class ReferenceConsole : IDisposable
 {
     private readonly AgentOptions _options;
@@ -21,6 +21,7 @@ internal sealed class ReferenceConsole : IDisposable
             *action=metadata*) echo "<resource-agent name='fence_mock'><parameters/>
                 <actions><action name='status'/></actions></resource-agent>" ;;
             *account=a*) ;;
+            *account=s3cret*) echo "n1 s3cret" ;;
             *) exit 1 ;;
             esac
             """);

@@ -107,7 +107,9 @@ internal static class ResourceSwitches
                 if (!differs || !MayOverride(shell, member, name)) continue;
                 draft.Change(member, () =>
                 {
-                    if (!TrySetShared(member)) Pairs.Remove(member, PairSyntax.Meta, name);
+                    // A member with a value of its own no longer follows its group, so it gets one only if it inherits another.
+                    RemoveExclusive(member, name);
+                    if (CanDiffer(member, name, value)) TrySetShared(member);
                 });
             }
 
@@ -116,6 +118,24 @@ internal static class ResourceSwitches
         }
 
         bool TrySetShared(XElement owner) => SharedSettings.TrySet(owner, PairSyntax.Meta, name, value, draft.Ids.Take) is not null;
+    }
+
+    private static void RemoveExclusive(XElement member, string name)
+    {
+        var settings = SharedSettings.Named(member, PairSyntax.Meta, name);
+        foreach (var setting in settings.FindAll(candidate => SharedSettings.IsExclusive(member, candidate)))
+        {
+            var set = setting.Set;
+            setting.Entry.Remove();
+            if (!set.HasElements) set.Remove();
+        }
+    }
+
+    private static bool CanDiffer(XElement member, string name, string value)
+    {
+        var deciding = SharedSettings.Named(member, PairSyntax.Meta, name)
+            .Find(setting => !setting.IsConditional || setting.Value != value);
+        return deciding is not null && deciding.Value != value;
     }
 
     /// <summary>The resources that ids, patterns and tags name. A clone takes the place of its child.</summary>
