@@ -66,6 +66,7 @@ public sealed class CheckpointTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void So_does_one_that_feeds_a_watchdog_and_dampens_an_attribute()
     {
         const string Option = "<nvpair id=\"o-w\" name=\"stonith-watchdog-timeout\" value=\"-1\"/>";

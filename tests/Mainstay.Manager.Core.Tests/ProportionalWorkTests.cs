@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Manager.Core.Tests.Harness;
 using Mainstay.Simulator.Manager;
+using Mainstay.Testing;
 
 namespace Mainstay.Manager.Core.Tests;
 
@@ -12,6 +13,7 @@ namespace Mainstay.Manager.Core.Tests;
 public sealed class ProportionalWorkTests
 {
     [Fact]
+    [Suite(Suite.Long)]
     public void A_change_of_the_configuration_costs_the_same_on_more_nodes()
     {
         var few = BytesToEvaluate(Start(nodes: 2, resources: 60), scope: "crm_config");

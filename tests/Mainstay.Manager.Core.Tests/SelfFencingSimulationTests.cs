@@ -40,6 +40,7 @@ public sealed class SelfFencingSimulationTests
         AssertFound(ManagerMutation.QuorumDeviceTimesIgnored, "HEALTHY-1", Cluster(2), ManagerFault.PowerLoss);
 
     [Fact]
+    [Suite(Suite.Long)]
     public void A_longer_token_timeout_counts_without_a_restart() =>
         AssertFound(ManagerMutation.ReloadIgnored, "HEALTHY-1", Cluster(3), ManagerFault.RingReload, ManagerFault.PowerLoss);
 
@@ -50,6 +51,7 @@ public sealed class SelfFencingSimulationTests
     [Theory]
     [InlineData(nameof(SimDriver.Null))]
     [InlineData(nameof(SimDriver.DeadTco))]
+    [Suite(Suite.Long)]
     public void A_device_that_resets_nothing_does_not_count(string driver)
     {
         var setup = Cluster(3) with { Drivers = [SimDriver.Exact, Enum.Parse<SimDriver>(driver), Enum.Parse<SimDriver>(driver)] };

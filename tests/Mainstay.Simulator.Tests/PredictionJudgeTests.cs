@@ -68,6 +68,7 @@ public sealed class PredictionJudgeTests
     [InlineData("agents", 1)]
     [InlineData("device-checks", 5)]
     [InlineData("unchecked-nodes", 31)]
+    [Suite(Suite.Long)]
     public void The_judge_catches_a_predictor_that_is_blind_to_one_kind_of_fact(string blindness, int firstSeed)
     {
         var verdicts = Seeds(firstSeed, count: 500, blindness).Select(comparison => comparison.Verdict);

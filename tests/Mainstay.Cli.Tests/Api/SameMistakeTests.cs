@@ -2,6 +2,7 @@ using Mainstay.Agents;
 using Mainstay.Api;
 using Mainstay.Cli.Tests.Pcs;
 using Mainstay.Cli.Tools;
+using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Api;
 
@@ -103,6 +104,7 @@ public sealed class SameMistakeTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Mistakes))]
+    [Suite(Suite.Long)]
     public void A_mistake_has_one_code_in_every_tool(string code, string step, string text, string refusing)
     {
         var command = step.Split('|')[0];

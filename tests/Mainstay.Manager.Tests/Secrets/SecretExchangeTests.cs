@@ -1,5 +1,6 @@
 using Mainstay.Agents;
 using Mainstay.Manager.Secrets;
+using Mainstay.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Mainstay.Manager.Tests.Secrets;
@@ -89,6 +90,7 @@ public sealed class SecretExchangeTests : IDisposable
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task Secrets_that_are_too_much_for_one_message_come_one_after_the_other()
     {
         // Six bytes each in a message.

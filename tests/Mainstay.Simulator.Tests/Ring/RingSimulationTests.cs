@@ -64,6 +64,7 @@ public sealed class RingSimulationTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public void How_many_run_side_by_side_changes_nothing()
     {
         var one = RingCampaign.Run(RingProfile.Storm, 100, 12, jobs: 1, finished: null, TestContext.Current.CancellationToken);
