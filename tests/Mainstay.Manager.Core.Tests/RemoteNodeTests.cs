@@ -390,6 +390,7 @@ public sealed class RemoteNodeTests
     [InlineData(1188UL)] // A change of the configuration waits while the donor of the state is lost.
     [InlineData(1213UL)] // The load of the members changes during the live migration of a guest.
     [InlineData(1647UL)] // A failed migration has no fail count, and its reconnect_interval must end all the same.
+    [InlineData(5520024UL)] // A service leaves a node whose connection migrates, for a guest that has yet to start.
     [InlineData(7300063UL)] // A probe finds a connection that has a reconnect_interval.
     [InlineData(7300157UL)] // The machine of a guest counts as active on two nodes, and one of them is fenced.
     [InlineData(7300196UL)] // A result from a guest arrives between a refresh and the probe of its machine.

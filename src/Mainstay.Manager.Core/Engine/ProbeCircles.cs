@@ -1,3 +1,5 @@
+using Mainstay.Cib;
+
 namespace Mainstay.Manager.Core;
 
 /// <summary>
@@ -11,12 +13,27 @@ internal static class ProbeCircles
     /// <param name="steps">The plan's steps by their numbers.</param>
     public static void Break(IReadOnlyDictionary<int, Step> steps)
     {
+        DropCircularInputs(steps, (input, _) => input is { IsProbe: true, Action.RouterNode: not null });
+
+        // A service that moves to a guest stops only when that guest is connected. The guest's machine can wait for a
+        // probe on the service's present node, whose connection migrates only after that stop.
+        DropCircularInputs(steps, ConnectsAnotherNode);
+    }
+
+    private static void DropCircularInputs(IReadOnlyDictionary<int, Step> steps, Func<Step, Step, bool> isDispensable)
+    {
         foreach (var step in steps.Values.Where(step => step.Action.Task is "stop" or "demote"))
         {
             step.Inputs = [.. step.Inputs.Where(input => !IsCircular(steps.GetValueOrDefault(input), step))];
         }
 
         bool IsCircular(Step? input, Step step) =>
-            input is { IsProbe: true, Action.RouterNode: not null } && ProbeDependencies.WaitsFor(input, step, steps);
+            input is not null && isDispensable(input, step) && ProbeDependencies.WaitsFor(input, step, steps);
     }
+
+    private static bool ConnectsAnotherNode(Step input, Step stop) =>
+        stop.Action.RouterNode is not null
+        && input.Action is { Task: "start", Resource: { } agent }
+        && RemoteNodeList.IsConnectionAgent(agent.Class, agent.Provider, agent.Type)
+        && agent.Id != stop.Action.NodeName;
 }
