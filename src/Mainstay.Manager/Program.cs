@@ -71,6 +71,13 @@ void OnSignal(PosixSignalContext context)
 using var term = PosixSignalRegistration.Create(PosixSignal.SIGTERM, OnSignal);
 using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, OnSignal);
 
+var socket = Environment.GetEnvironmentVariable(RingClient.SocketVariable) is { Length: > 0 } named
+    ? named
+    : Path.Combine(arguments.RunDirectory, "ring.sock");
+Func<CancellationToken, Task<IRing>> connect = arguments.UsesCorosync
+    ? async cancellationToken => await CorosyncRing.ConnectAsync(cancellationToken)
+    : async cancellationToken => await RingClient.ConnectAsync(socket, cancellationToken);
+
 var retry = new StartRetry(reason => logger.Broken("start", reason), TimeProvider.System);
 try
 {
@@ -113,12 +120,6 @@ try
         }
     }
 
-    var socket = Environment.GetEnvironmentVariable(RingClient.SocketVariable) is { Length: > 0 } named
-        ? named
-        : Path.Combine(arguments.RunDirectory, "ring.sock");
-    Func<CancellationToken, Task<IRing>> connect = arguments.UsesCorosync
-        ? async cancellationToken => await CorosyncRing.ConnectAsync(cancellationToken)
-        : async cancellationToken => await RingClient.ConnectAsync(socket, cancellationToken);
     var ring = await RingStart.InsistAsync(connect, logger, starting.Token);
     var nodeLockFile = arguments.UsesCorosync ? "/run/corosync.manager" : ManagerLock.OfRing(socket);
     await using var nodeLock = await retry.InsistAsync(nodeLockFile, () => ManagerLock.TryLock(nodeLockFile), starting.Token);

@@ -19,6 +19,7 @@ public sealed partial class CibEditTests
         "Status/ConfigCheckpoints.cs: XNode.ReplaceWith",
 
         // These change XML that is only printed or examined, and never stored.
+        "Resources/ResourceConfig.cs: Extensions.Remove",
         "Resources/ResourceUpkeep.cs: NvSetEditor.Set",
         "Resources/SecretValues.cs: XElement.SetAttributeValue",
         "Stonith/FencingGuard.cs: Extensions.Remove",

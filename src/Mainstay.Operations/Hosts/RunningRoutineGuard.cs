@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Client;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Records;
 
@@ -11,9 +10,7 @@ namespace Mainstay.Operations.Hosts;
 /// </summary>
 internal sealed class RunningRoutineGuard(HostSession session)
 {
-    // A manager that hangs must not hold up the command that is to stop it.
-    private static readonly TimeSpan s_managerTimeout = TimeSpan.FromSeconds(5);
-
+    private readonly ManagerProbe _manager = new(session.Paths.ManagerSocket);
     private readonly HashSet<string> _warned = new(StringComparer.Ordinal);
 
     /// <summary>The systemd unit in which a host runs a shell command of rolling work.</summary>
@@ -23,7 +20,7 @@ internal sealed class RunningRoutineGuard(HostSession session)
     public void Check()
     {
         if (session.Options.WorksOnCibFile) return;
-        var live = AskManager(client => client.GetCibAsync("crm_config"));
+        var live = _manager.ReadProperties();
         if (ReadRecord(live) is not { IsOpen: true } record || IsStepOf(record) || IsHostShuttingDown()) return;
 
         var command = RoutinePlan.Command(record.Kind);
@@ -72,7 +69,7 @@ internal sealed class RunningRoutineGuard(HostSession session)
     private bool IsRunning(RoutineRecord record)
     {
         if (record is not { State: RoutineState.Running, Driver: { } driver }) return false;
-        var isOnline = AskManager(client => client.GetStatusAsync())?.Nodes.Any(node => node.Name == driver.Node && node.Online);
+        var isOnline = _manager.IsOnline(driver.Node);
         if (isOnline == false) return false;
 
         var shell = new HostShell(session);
@@ -80,19 +77,6 @@ internal sealed class RunningRoutineGuard(HostSession session)
 
         // A member whose agent is silent may well be driving. The record on a stopped node may be years old, and proves nothing.
         return birth.Failure is null ? birth.Value == driver.Birth : isOnline == true;
-    }
-
-    private T? AskManager<T>(Func<ManagerClient, Task<T>> request)
-        where T : class
-    {
-        try
-        {
-            return request(new ManagerClient(session.Paths.ManagerSocket)).WaitAsync(s_managerTimeout).GetAwaiter().GetResult();
-        }
-        catch (Exception error) when (error is ManagerException or TimeoutException)
-        {
-            return null;
-        }
     }
 
     private void WarnOnce(Report report)
