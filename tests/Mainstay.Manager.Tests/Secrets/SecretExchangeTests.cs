@@ -51,6 +51,9 @@ public sealed class SecretExchangeTests : IDisposable
     {
         await using var one = await StartAsync(1);
         await using var two = await StartAsync(2);
+
+        // Only an answer of the first node proves that it has seen the second one join.
+        await two.Exchange.SpreadAsync(TestContext.Current.CancellationToken);
         var spread = await one.SetAsync("sekret");
         Assert.Equal([1u, 2u], spread.Nodes.Keys);
         Assert.All(spread.Nodes.Values, Assert.Null);
@@ -122,6 +125,9 @@ public sealed class SecretExchangeTests : IDisposable
     {
         await using var one = await StartAsync(1);
         await using var two = await StartAsync(2);
+
+        // Only an answer of the first node proves that it has seen the second one join.
+        await two.Exchange.SpreadAsync(TestContext.Current.CancellationToken);
         Directory.CreateDirectory(_folder["2"]);
         await File.WriteAllTextAsync(_folder["2/secrets"], "in the way", TestContext.Current.CancellationToken);
         var spread = await one.SetAsync("sekret");
