@@ -1,0 +1,142 @@
+"""What faults and the work of administrators have in common, and the registry of their kinds."""
+import importlib
+import pkgutil
+from dataclasses import dataclass
+from enum import Enum, auto
+from random import Random
+from typing import ClassVar, Self
+
+from . import kinds
+from .shell import Shell
+from .timeline import Role
+from .world import World
+
+
+class Family(Enum):
+    FAULT = "faults"
+    WORK = "work"           # An administrator changes the CIB, the hosts or the ring.
+    RELOAD = "reloads"      # An administrator changes the ring's timeouts, or switches self-fencing.
+
+
+class Harm(Enum):
+    """What an event does to its victims, as far as fencing is concerned."""
+
+    NONE = auto()       # The victims stay healthy members.
+    LEAVES = auto()     # The victims leave in order. Their votes are gone, but nobody has a reason to fence them.
+    FAILS = auto()      # The victims may be fenced.
+    CONTEST = auto()    # Two nodes lose each other, and one of them wins. The other one may be fenced.
+    UNKNOWN = auto()    # The network is partly connected, so the ring may leave out any node.
+
+
+@dataclass(frozen=True)
+class Licence:
+    """Allows instances to end. A field that is None does not narrow it. Services that need them may follow."""
+
+    resource: str | None = None     # The id of a primitive, group, clone or bundle.
+    host: str | None = None
+    role: Role | None = None
+    stays_down: bool = False        # They need not run anywhere until the repair.
+
+
+@dataclass(frozen=True)
+class Impact:
+    """What an event may do, from its begin until the cluster is whole again."""
+
+    harm: Harm = Harm.NONE
+    victims: tuple[str, ...] = ()           # Unless the harm is NONE, all instances on them may end.
+    licences: tuple[Licence, ...] = ()
+    unreachable: tuple[str, ...] = ()       # Clients may get no answer from these hosts, although their services stay.
+    blocks_recovery: bool = False           # Until the repair, the cluster may be unable to start services elsewhere.
+    blocks_changes: bool = False            # Until the repair, healthy nodes may refuse changes or let them wait.
+    alarms: bool = False                    # Until the repair, `health` must not say that all is well.
+
+
+class Verb(Enum):
+    START = "start"
+    STOP = "stop"
+    PROMOTE = "promote"
+    DEMOTE = "demote"
+
+
+@dataclass(frozen=True)
+class Change:
+    """A part of a preview. A move or a restart is a stop and a start, and a promoted copy is demoted before a stop."""
+
+    verb: Verb
+    service: str
+    host: str
+
+
+class FalseWord(Exception):
+    """A command has reported success, and what it promises for the moment of its return is not so."""
+
+
+_KINDS: dict[str, type["Event"]] = {}
+
+
+@dataclass
+class Event:
+    """A fault, or a piece of an administrator's work.
+
+    A kind is a dataclass that derives from this one and sets `kind`. Its fields are the arguments that a script shows.
+    What it must remember between its methods goes into fields with init=False. The campaign calls the methods in the
+    order in which they stand here.
+    """
+
+    kind: ClassVar[str]
+    family: ClassVar[Family] = Family.FAULT
+    weight: ClassVar[float] = 1                 # How often it is drawn, compared with the others of its family.
+    covers: ClassVar[tuple[str, ...]] = ()      # The commands that it plays, such as "resource move".
+    alone: ClassVar[bool] = False               # It gets a round of its own, which begins with a whole cluster.
+    interruptible: ClassVar[bool] = False       # Its repair copes with a signal to the command of `Shell.administer`.
+    may_be_refused: ClassVar[bool] = False      # Otherwise a refusal by an undisturbed cluster is a violation.
+    pauses_writer: ClassVar[bool] = False       # The nemesis makes no changes of its own from here to the repair's end.
+
+    def __init_subclass__(cls) -> None:
+        if "kind" not in vars(cls):
+            return
+        if cls.kind in _KINDS:
+            raise TypeError(f"two kinds of event are named {cls.kind}")
+        _KINDS[cls.kind] = cls
+
+    @classmethod
+    def draw(cls, world: World, chance: Random) -> Self | None:
+        """Chooses arguments, or returns None if the kind does not fit the cluster now. It changes nothing."""
+        raise NotImplementedError
+
+    def claims(self, world: World) -> set[str]:
+        """Names what no other event of the round may claim, because one would undo the effect of the other."""
+        return set()
+
+    def impact(self, world: World) -> Impact:
+        """Says what the event and its repair may do, as narrowly as is known without asking the cluster."""
+        return Impact()
+
+    def preview(self, world: World, shell: Shell) -> set[Change] | None:
+        """Asks the cluster what the event would do. Returns None if the kind has no preview."""
+        return None
+
+    def play(self, world: World, shell: Shell) -> None:
+        """Returns if the event has reported success, and raises Refused or FalseWord otherwise."""
+        raise NotImplementedError
+
+    def check(self, world: World, undisturbed: bool) -> str:
+        """Returns what is missing of the effect of a successful play, or an empty text. It is asked repeatedly.
+
+        The event is undisturbed if no other event of the round has any impact. Only then can it know where services
+        must run.
+        """
+        return ""
+
+    def repair(self, world: World, shell: Shell) -> None:
+        """Ends whatever keeps the cluster from being whole, also after a play that was refused or interrupted.
+
+        It is called again if it raises Refused.
+        """
+
+
+def all_kinds() -> dict[str, type[Event]]:
+    for module in pkgutil.iter_modules(kinds.__path__):
+        if not module.name.startswith("test_"):
+            importlib.import_module(f"{kinds.__name__}.{module.name}")
+    return dict(sorted(_KINDS.items()))
