@@ -28,31 +28,35 @@ def start_default_cluster(lab: Lab, package: Path, options: str = "") -> None:
     add_fence_device(lab)
 
 
-def install(lab: Lab, hosts: Sequence[str], package: Path) -> None:
-    """Installs the package on fresh hosts. Their journals go to the disk, so that they survive a power cut."""
-    script = shlex.quote(str(HOST_SCRIPT))
+def prepare(lab: Lab, hosts: Sequence[str]) -> None:
+    """Removes what hosts have inherited. Their journals go to the disk, so that they survive a power cut."""
     lab.run_on(hosts, f"""
-        {script} prepare
+        {shlex.quote(str(HOST_SCRIPT))} prepare
         rm -rf /etc/corosync/qnetd/nssdb
         mkdir -p /var/log/journal
-        journalctl --flush
-        {script} install-package {shlex.quote(str(package.resolve()))}""")
+        journalctl --flush""")
+
+
+def install(lab: Lab, hosts: Sequence[str], package: Path) -> None:
+    """Installs the package on fresh hosts."""
+    prepare(lab, hosts)
+    lab.run_on(hosts, shlex.join([str(HOST_SCRIPT), "install-package", str(package.resolve())]))
 
 
 def await_systemd(lab: Lab, host: str) -> None:
     lab.execute(host, HOST_SCRIPT, "await-systemd").require(f"the wait for systemd on {host}")
 
 
-def invite(lab: Lab, hosts: Sequence[str]) -> None:
-    """Lets n1 manage these hosts, through invitations."""
+def invite(lab: Lab, hosts: Sequence[str], by: str = "n1") -> None:
+    """Lets one host manage these hosts, through invitations."""
     for printed in lab.run_on(hosts, "mainstay host invite"):
-        lab.run("n1", printed.splitlines()[-1])
+        lab.run(by, printed.splitlines()[-1])
 
 
-def authenticate(lab: Lab, hosts: Sequence[str]) -> None:
-    """Lets n1 manage these hosts in the way of pcs, with a password."""
+def authenticate(lab: Lab, hosts: Sequence[str], by: str = "n1") -> None:
+    """Lets one host manage these hosts in the way of pcs, with a password."""
     lab.run_on(hosts, f"echo hacluster:{PASSWORD} | chpasswd; systemctl start pcsd")
-    lab.until("n1", f"pcs host auth {' '.join(hosts)} -u hacluster -p {PASSWORD}")
+    lab.until(by, f"pcs host auth {' '.join(hosts)} -u hacluster -p {PASSWORD}")
 
 
 def set_up(lab: Lab, nodes: Sequence[str], options: str = "", program: str = "mainstay") -> None:

@@ -10,19 +10,25 @@
 #   takeover-host.sh remote_node                     on one node, after that, if n3 runs a remote daemon
 #   takeover-host.sh fingerprint                     prints what a restart or a change of role would alter
 #
+# The nemesis builds its cluster with pcs, and takes only 'share_tools SHARE PACKAGE' and 'set_up_ssh SHARE' from here.
 # MAINSTAY_SSHD names the ssh server; eng/install-lab-packages.sh provides the default.
 set -eu
 [ -e /run/lab/node ] || { echo 'takeover-host.sh: runs only inside a lab host' >&2; exit 1; }
 device_db=/etc/corosync/qdevice/net/nssdb
 arbiter_db=/etc/corosync/qnetd/nssdb
 
-share() {
-    mkdir -p "$1/archive"
+share_tools() {
+    mkdir -p "$1"
     cp "$2" "$1/mainstay.deb"
     cd "$1"
     dpkg-deb --extract mainstay.deb unpacked
     cp "${MAINSTAY_SSHD:-/opt/mainstay-lab/usr/sbin/sshd}" sshd
     ssh-keygen -q -t ed25519 -N '' -f key
+}
+
+share() {
+    share_tools "$1" "$2"
+    mkdir -p archive
     head -c 256 /dev/urandom >authkey
 
     rm -rf "$arbiter_db"
