@@ -1,193 +1,171 @@
-"""Rounds of faults on one cluster, and their verdicts."""
-import itertools
-import os
-import random
-import threading
+"""The rounds on one cluster, their verdicts, and what is kept of them."""
+import shutil
 import time
-from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator
 
-from labkit import Lab, LabError, Result
+from labkit import LabError
+from labkit.logs import keep_logs
 
-from . import faults, reloads
-from .cluster import Cluster
+from .cluster import Cluster, lasting
 from .counts import Counts
-from .judge import Judge, Verdict, parse_reset
-
-WRITE_SECONDS = 2
-
-
-@dataclass(frozen=True)
-class Plan:
-    name: str
-    seed: int
-    minutes: float
-    settle_seconds: float
-    fault_kinds: list[str]
-    most_faults: int
-    tokens: list[int]
-    reload_share: float
-
-
-class Writer:
-    """Changes the configuration through random nodes, and remembers what was acknowledged."""
-
-    def __init__(self, lab: Lab, nodes: tuple[str, ...], seed: int) -> None:
-        self.acknowledged: list[str] = []
-        self._lab = lab
-        self._nodes = nodes
-        self._chance = random.Random(seed)
-
-    def run(self) -> None:
-        for number in itertools.count():
-            name = f"w{number}"
-            command = f"timeout 8 crm_attribute -N n1 -l forever -n {name} -v 1"
-            if self._lab.try_run(self._chance.choice(self._nodes), command, 10).succeeded:
-                self.acknowledged.append(name)
-            time.sleep(WRITE_SECONDS)
+from .findings import Rule, Violation
+from .growth import Growth
+from .resets import Verdict, judge_resets, parse_reset
+from .rounds import WORD_SECONDS, Round
+from .script import END_OF_ROUND, Step, cluster_line
+from .service_rules import doubles, needless_interruptions
+from .shell import clock
+from .situation import Situation
+from .starvation import StrainMeter
+from .timeline import Gap, Instance
+from .world import World
+from .writer import Writer
 
 
 class Campaign:
-    def __init__(self, cluster: Cluster, plan: Plan) -> None:
-        self.counts = Counts()
-        self._cluster = cluster
-        self._lab = cluster.lab
-        self._layout = cluster.layout
-        self._plan = plan
-        self._chance = random.Random(plan.seed)
-        self._judge = Judge(self._layout)
-        self._events_judged = 0
-        self._writer = Writer(self._lab, self._layout.nodes, plan.seed)
-        token = plan.tokens[0]
-        self._settings = reloads.Settings(reloads.Timeouts(token, token * 12 // 10), self._layout.has_watchdog)
-        self._lost: set[str] = set()
-        self._doubles_reported = 0
+    def __init__(self, world: World, counts: Counts, seed: int, settle_seconds: float) -> None:
+        self._world = world
+        self._counts = counts
+        self._settle_seconds = settle_seconds
+        self._writer = Writer(world, seed)
+        self._cluster = Cluster(world, self._writer, seed)
+        self._growth = Growth(world)
+        self._meter = StrainMeter()
+        layout = world.layout
+        self._name = f"{len(layout.nodes)}{'+arbiter' if layout.arbiter else ''}:{layout.fencing.value}"
+        # This also keeps the services that have been deleted.
+        self._services = dict(world.services)
+        self._judged: set[Instance | Gap] = set()
+        self._lab_events_judged = 0
+        self._false_alarms: set[Violation] = set()
 
-    def run(self) -> None:
-        trouble = self._cluster.settle(self._plan.settle_seconds)
-        if trouble:
-            raise LabError(f"the new cluster does not settle: {trouble}")
-        threading.Thread(target=self._writer.run, daemon=True).start()
-        begin = time.monotonic()
-        while time.monotonic() - begin < 60 * self._plan.minutes:
-            self.counts.add("rounds")
-            can_go_on = self._play_round(self.counts.numbers["rounds"])
-            self.counts.numbers[f"seconds/{self._plan.name}"] = round(time.monotonic() - begin)
-            self.counts.numbers["changes"] = len(self._writer.acknowledged)
-            self.counts.save(self._cluster.folder / "counts.json")
-            if not can_go_on:
-                print("The cluster does not recover even after a reboot of all hosts, so the run ends.")
-                return
+    def run(self, rounds: Iterable[Iterable[Step]]) -> None:
+        self._write(cluster_line(self._world.layout))
+        if troubles := lasting(self._cluster.look_whole, max(self._settle_seconds, 180)):
+            raise LabError(f"the new cluster does not settle: {'; '.join(map(str, troubles))}")
+        self._forget_the_past()
+        self._meter.start()
+        self._writer.start()
+        try:
+            for steps in rounds:
+                if not self._play_round(steps) and not self._start_over():
+                    self._comment("The cluster does not recover even after a reboot of all hosts, so the run ends.")
+                    break
+        finally:
+            self._writer.stop()
+        self._report([Violation(Rule.GROWTH, finding) for finding in self._growth.findings()], "growth")
 
-    def _play_round(self, number: int) -> bool:
+    def _play_round(self, steps: Iterable[Step]) -> bool:
         """Returns whether the cluster is whole after the round."""
-        steps, reform_seconds = self._disturb()
-        repaired = time.monotonic()
-        # A takeover by watchdog waits for a multiple of the time that the ring needs to form again.
-        limit = self._plan.settle_seconds + 4 * reform_seconds
-        trouble = self._cluster.settle(limit)
-        settled = time.monotonic()
-        findings = self._judge_resets() + self._new_doubles()
-        if trouble:
-            findings.append(self._violation("stuck", trouble))
-        else:
-            self._judge.recovered(time.time())
-            findings += self._new_losses()
-        print(f"{time.strftime('%T')} round {number}: {' '.join(steps)}: {'; '.join(findings) or 'ok'}, "
-              f"settled in {settled - repaired:.0f} s, load {os.getloadavg()[0]:.0f}", flush=True)
-        if findings:
-            self._cluster.keep_journals(number)
-        return not trouble or self._start_over(limit)
+        begin = time.time()
+        self._counts.add("rounds")
+        number = self._counts.numbers["rounds"]
+        self._write(f"\n# round {number} at {clock(begin)}")
+        current = Round(self._cluster, self._counts, self._settle_seconds)
+        for step in steps:
+            self._write(str(step))
+            current.take(step)
+            self._services.update(self._world.services)
+        if current.violations:
+            self._keep_evidence(f"round{number}-before-repair")
+        self._write(END_OF_ROUND)
+        is_whole = current.repair()
 
-    def _disturb(self) -> tuple[list[str], float]:
-        """Applies and repairs the faults of a round. Returns them, and the longest time the ring may need to form."""
-        reform_seconds = self._settings.timeouts.seconds_to_reform
-        if self._chance.random() >= self._plan.reload_share:
-            return self._apply_faults(reform_seconds), reform_seconds
+        violations = list(current.violations)
+        if is_whole:
+            violations += self._judge_whole_cluster()
+        violations += self._judge_resets(current.situation)
+        violations += self._judge_timelines(current.situation)
+        for refusal in current.refusals:
+            self._comment(f"refused: {' '.join(refusal.split())[:300]}")
+        self._sum_up("FAILED" if violations else "ok", time.time() - begin)
+        self._report(violations, f"round{number}")
+        return is_whole
 
-        reload = reloads.choose(self._layout, self._settings, self._plan.tokens, self._chance)
-        reform_seconds = max(reform_seconds, reload.outcome.timeouts.seconds_to_reform)
-        with ThreadPoolExecutor() as pool:
-            pending = pool.submit(self._lab.try_run, self._chance.choice(self._layout.nodes), reload.command, 180)
-            # Most faults follow the reload. Some hit the cluster while the reload is under way.
-            if self._chance.random() < 0.75:
-                pending.result()
-            time.sleep(self._chance.choice([0, 0.2, 1, 5]))
-            steps = self._apply_faults(reform_seconds)
-        return [self._note_reload(reload, pending.result()), *steps], reform_seconds
+    def _judge_whole_cluster(self) -> list[Violation]:
+        losses = list(self._writer.losses())
+        self._cluster.clean_up()
+        alarms = lasting(self._new_false_alarms, WORD_SECONDS)
+        self._false_alarms.update(alarms)
+        self._counts.add("judged/whole clusters")
+        self._growth.sample()
+        return losses + alarms
 
-    def _note_reload(self, reload: reloads.Reload, result: Result) -> str:
-        step = f"{reload.kind}({reload.outcome.timeouts.token}/{reload.outcome.timeouts.consensus})"
-        if not result.succeeded:
-            self.counts.add(f"refused/{reload.kind}")
-            return f"{step}[refused: {' '.join(result.errors.split())[:120]}]"
-        self.counts.add(f"reloads/{reload.kind}")
-        self._settings = reload.outcome
-        return step
+    def _new_false_alarms(self) -> Iterator[Violation]:
+        return (alarm for alarm in self._cluster.look_at_health() if alarm not in self._false_alarms)
 
-    def _apply_faults(self, reform_seconds: float) -> list[str]:
-        steps = []
-        for _ in range(self._chance.randint(1, self._plan.most_faults)):
-            steps.append(self._apply_fault())
-            time.sleep(self._chance.choice([0, 0.3, 1, 3, 6]))
-        time.sleep(self._chance.choice([2, 15, 25 + reform_seconds]))
-        self._cluster.repair()
-        return steps
-
-    def _apply_fault(self) -> str:
-        kind = self._chance.choice(self._plan.fault_kinds)
-        fault = faults.candidates(self._layout, self._chance)[kind]
-        self._judge.note(fault, time.time())
-        results = [self._lab.try_command(*command.split()) for command in fault.lab_commands]
-        if fault.script:
-            results.append(self._lab.try_run(fault.victims[0], fault.script, 15))
-        step = f"{kind}({','.join(fault.victims)})"
-        if all(result.succeeded for result in results):
-            self.counts.add(f"faults/{kind}")
-            return step
-        # An earlier fault of the round may have switched the victim off.
-        self.counts.add(f"refused/{kind}")
-        return step + "[refused]"
-
-    def _start_over(self, limit: float) -> bool:
-        self._judge.note(faults.Fault(faults.Harm.FAILS, self._layout.hosts), time.time())
-        self._lab.try_command("reboot", "all")
-        trouble = self._cluster.settle(limit)
-        self._judge_resets()
-        self._judge.recovered(time.time())
-        return not trouble
-
-    def _violation(self, rule: str, detail: str) -> str:
-        self.counts.add(f"violations/{rule}")
-        return f"{rule.upper()} {detail}"
-
-    def _judge_resets(self) -> list[str]:
-        findings = []
-        events = self._lab.events()[self._events_judged:]
-        self._events_judged += len(events)
-        for line in map(str, events):
-            reset = parse_reset(line)
-            if reset is None:
-                continue
-            verdict = self._judge.judge(reset)
-            self.counts.add(f"resets/{verdict.value}")
+    def _judge_resets(self, situation: Situation) -> Iterator[Violation]:
+        events = self._world.lab.events()[self._lab_events_judged:]
+        self._lab_events_judged += len(events)
+        resets = [reset for event in events if (reset := parse_reset(str(event)))]
+        for reset, verdict in zip(resets, judge_resets(situation, resets)):
+            self._counts.add(f"resets/{verdict.value}")
             if verdict is Verdict.HEALTHY:
-                findings.append(self._violation("healthy-reset", line))
-        return findings
+                yield Violation(Rule.HEALTHY_RESET, f"{reset.cause} {reset.host} at {clock(reset.time)}")
 
-    def _new_doubles(self) -> list[str]:
-        record = self._cluster.folder / "twice"
-        doubles = record.read_text().splitlines() if record.exists() else []
-        new = doubles[self._doubles_reported:]
-        self._doubles_reported = len(doubles)
-        return [self._violation("twice", line) for line in new]
+    def _judge_timelines(self, situation: Situation) -> list[Violation]:
+        self._services.update(self._world.services)
+        instances, gaps = self._take_timelines()
+        self._counts.add("judged/ends of instances", sum(instance.end is not None for instance in instances))
+        self._counts.add("judged/gaps of clients", len(gaps))
+        needless = needless_interruptions(situation, self._services, instances, gaps)
+        return [*doubles(self._services, instances), *needless]
 
-    def _new_losses(self) -> list[str]:
-        expected = set(self._writer.acknowledged) - self._lost
-        missing = self._cluster.missing_attributes(expected)
-        if missing:
-            # One node may acknowledge a change a moment before another node has applied it.
-            time.sleep(5)
-            missing = self._cluster.missing_attributes(missing)
-        self._lost |= missing
-        return [self._violation("lost", name) for name in sorted(missing)]
+    def _take_timelines(self) -> tuple[list[Instance], list[Gap]]:
+        """Returns what still lasts, and what has ended since the last call."""
+        instances = [instance for instance in self._world.observer.instances()
+                     if instance not in self._judged and instance.service in self._services]
+        gaps = [gap for gap in self._world.observer.gaps() if gap not in self._judged]
+        self._judged.update(instance for instance in instances if instance.end is not None)
+        self._judged.update(gap for gap in gaps if gap.end is not None)
+        return instances, gaps
+
+    def _forget_the_past(self) -> None:
+        self._take_timelines()
+        self._lab_events_judged = len(self._world.lab.events())
+
+    def _start_over(self) -> bool:
+        self._comment("All hosts are rebooted.")
+        for command in ("heal", "fencemode all ok", "poweroff all", "poweron all"):
+            self._world.lab.try_command(*command.split())
+        troubles = lasting(self._cluster.look_whole, self._settle_seconds + 4 * self._world.reform_seconds)
+        self._forget_the_past()
+        return not troubles
+
+    def _sum_up(self, verdict: str, seconds: float) -> None:
+        strain = self._meter.take()
+        self._counts.add("stalled rounds", int(strain.has_stalled))
+        self._counts.add(f"seconds/{self._name}", round(seconds))
+        self._counts.numbers["changes"] = self._writer.count
+        self._comment(f"{verdict} after {seconds:.0f} s, {strain}")
+
+    def _report(self, violations: list[Violation], name: str) -> None:
+        for violation in dict.fromkeys(violations):
+            self._counts.add(f"violations/{violation.rule.value}")
+            self._comment(str(violation))
+        self._counts.save(self._world.folder / "counts.json")
+        if violations:
+            self._keep_evidence(name)
+
+    def _keep_evidence(self, name: str) -> None:
+        folder = self._world.folder / name
+        keep_logs(self._world.lab, folder)
+        health = self._world.folder / "health.json"
+        if health.exists():
+            shutil.copy(health, folder)
+        observer = self._world.observer
+        spans = [(each.first_seen, each.end, f"{each.service} {each.role.value} on {each.host}")
+                 for each in observer.instances()]
+        spans += [(gap.begin, gap.end, f"{gap.service} gives no answer") for gap in observer.gaps()]
+        spans.sort(key=lambda span: span[0])
+        lines = [f"{clock(begin)} to {clock(end) if end else 'now':12} {text}\n" for begin, end, text in spans]
+        (folder / "timeline.txt").write_text("".join(lines))
+
+    def _comment(self, text: str) -> None:
+        self._write(f"# {text}")
+
+    def _write(self, line: str) -> None:
+        """The output of a run is its script."""
+        print(line, flush=True)
+        with (self._world.folder / "script.txt").open("a") as script:
+            print(line, file=script)

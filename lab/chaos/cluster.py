@@ -1,160 +1,170 @@
-"""The cluster under test: how it is set up, repaired and inspected."""
+"""Looks at the cluster under test. Each look yields what is wrong now, and asks its cheapest questions first."""
 import re
-import shlex
 import time
-from pathlib import Path
-from xml.etree import ElementTree
+from collections.abc import Callable, Iterable, Iterator
+from random import Random
 
-from labkit import Lab, LabError, packaged
-from labkit.logs import keep_logs
+from labkit import Result
 
-from .faults import Layout
+from .findings import Rule, Violation
+from .reports import Health, Status, false_alarms, false_comfort, false_status
+from .service_rules import missing_services
+from .shell import Shell
+from .situation import Situation
+from .world import World
+from .writer import Writer
 
-SERVICES = [f"s{number}" for number in range(1, 9)]
-AGENT = Path(__file__).resolve().parent / "Holder"
-POLL_SECONDS = 3
-REVIVE_SECONDS = 15
-PLAIN_MEMBER = {"online": "true", "standby": "false", "unclean": "false", "shutdown": "false"}
+ASK_SECONDS = 20
+QUIET_SECONDS = 1
+
+# The cluster keeps these findings until an administrator has run the command.
+REMEDIES = {
+    "operation-failed": "pcs resource cleanup",
+    "fence-device-fails": "mainstay health check-devices",
+}
+
+
+def lasting(look: Callable[[], Iterator[Violation]], limit: float) -> list[Violation]:
+    """Looks until nothing is wrong. Returns all that is still wrong after the limit."""
+    begin = time.monotonic()
+    while next(look(), None):
+        waited = time.monotonic() - begin
+        if waited >= limit:
+            return list(look())
+        time.sleep(min(3, 0.4 + waited / 10))
+    return []
 
 
 class Cluster:
-    def __init__(self, lab: Lab, layout: Layout, folder: Path) -> None:
-        self.lab = lab
-        self.layout = layout
-        self.folder = folder
+    def __init__(self, world: World, writer: Writer, seed: int) -> None:
+        self.world = world
+        self.writer = writer
+        self.transcript = world.folder / "commands.log"
+        self.shell = Shell(world.lab, self.transcript)
+        self._chance = Random(seed)
 
-    def set_up(self, package: Path, token: int) -> None:
-        packaged.install(self.lab, self.layout.hosts, package)
-        self.lab.run_on(self.layout.hosts, f"""
-            install -D {shlex.quote(str(AGENT))} /usr/lib/ocf/resource.d/nemesis/Holder
-            mkdir -p /etc/lab
-            echo {shlex.quote(str(self.folder))} >/etc/lab/nemesis-folder""")
-        self._form(token)
-        self._create_services()
-        for host in self.layout.hosts:
-            self.lab.set_boot_script(host, f"systemctl start --no-block {self._units(host)}")
+    @property
+    def powerless(self) -> set[str]:
+        return {host for host in self.world.layout.hosts if self.world.lab.process_of(host) is None}
 
-    def repair(self) -> None:
-        # A step may fail while a host is being fenced. The wait for the cluster shows whether that matters.
-        for step in ("heal", "fencemode all ok", "thaw all", "poweron all"):
-            self.lab.try_command(*step.split())
+    def revive(self, victims: Iterable[str]) -> None:
+        """Switches hosts on, and starts the victims' daemons as an administrator would. It cleans up no failure."""
+        powerless = self.powerless
+        for host in sorted(powerless):
+            self.world.lab.try_command("poweron", host)
+        for host in sorted(set(victims) - powerless):
+            stopped = " ".join(unit for unit, state in self._units(host).items() if state in ("inactive", "failed"))
+            if stopped:
+                script = f"systemctl reset-failed {stopped} || true; systemctl start --no-block {stopped}"
+                self.shell.try_run(host, script, ASK_SECONDS)
 
-    def settle(self, limit: float) -> str:
-        """Waits until the cluster is whole. Returns what is still wrong after the limit, or an empty text."""
-        deadline = time.monotonic() + limit
-        next_revival = 0.0
-        while True:
-            if time.monotonic() >= next_revival:
-                self._revive()
-                next_revival = time.monotonic() + REVIVE_SECONDS
-            trouble = self._trouble_seen_by(self.layout.nodes[0]) or self._confirm()
-            if not trouble or time.monotonic() > deadline:
-                return trouble
-            time.sleep(POLL_SECONDS)
+    def look_under_faults(self, situation: Situation) -> Iterator[Violation]:
+        witnesses = self.world.healthy_nodes
+        if situation.must_recover:
+            yield from missing_services(self.world, situation)
+            yield from self._motion()
+        if situation.must_recover and witnesses:
+            asked = self._chance.choice(witnesses)
+            yield from self._unfinished_actions(asked)
+            yield from self._look_at_status(asked, members=())
+        if situation.must_take_changes and not self.writer.is_paused:
+            yield from self._refusals(witnesses)
 
-    def missing_attributes(self, expected: set[str]) -> set[str]:
-        """Returns those of the node attributes that some node's CIB lacks."""
-        missing: set[str] = set()
-        for node in self.layout.nodes:
-            answer = self.lab.try_run(node, "cibadmin -Q -o nodes")
-            if answer.succeeded:
-                missing |= expected - set(re.findall(r'name="(w\d+)"', answer.output))
-        return missing
+    def look_whole(self) -> Iterator[Violation]:
+        layout = self.world.layout
+        for host in sorted(self.powerless):
+            yield Violation(Rule.STUCK, f"{host} has no power")
+        yield from missing_services(self.world, Situation(layout))
+        yield from self._motion()
+        yield from self._look_at_status(layout.nodes[0], layout.workers)
+        for host in layout.hosts:
+            for unit, state in self._units(host).items():
+                if state != "active":
+                    yield Violation(Rule.STUCK, f"{unit} is {state} on {host}")
+        # A node that takes a change is a member, so its status is not out of date.
+        yield from self._refusals(layout.nodes)
+        yield from self._missing_votes()
+        yield from self._unfinished_actions(layout.nodes[0])
+        for node in layout.nodes[1:]:
+            yield from self._look_at_status(node, layout.workers)
+        yield from missing_services(self.world, Situation(layout))
 
-    def keep_journals(self, round_number: int) -> None:
-        keep_logs(self.lab, self.folder / f"round{round_number}")
+    def look_at_health(self, trouble: str = "") -> Iterator[Violation]:
+        """Health must not be OK if there is trouble. Without trouble the cluster is whole, and it must find nothing."""
+        witnesses = [node for node in self.world.healthy_nodes if node in self.world.versions]
+        if not witnesses:
+            return
+        asked = self._chance.choice(witnesses)
+        answer = self._ask(asked, "mainstay health --output-format json", 60)
+        try:
+            health = Health.parse(answer.output)
+        except ValueError:
+            if not trouble:
+                yield Violation(Rule.STUCK, f"{asked} gives no health report: {answer.text}")
+            return
+        (self.world.folder / "health.json").write_text(answer.output)
+        if trouble:
+            yield from false_comfort(health, trouble)
+            return
+        for code in sorted(REMEDIES.keys() & health.findings.keys()):
+            self.shell.try_run(asked, REMEDIES[code])
+        yield from false_alarms(self.world, health)
 
-    def _form(self, token: int) -> None:
-        layout = self.layout
-        first = layout.nodes[0]
-        watchdog = "" if layout.has_watchdog else "--without-watchdog"
-        packaged.authenticate(self.lab, layout.hosts)
-        packaged.set_up(self.lab, layout.nodes, f"totem token={token} {watchdog}")
-        if layout.arbiter is not None:
-            packaged.add_arbiter(self.lab, layout.arbiter)
-        if layout.has_fence_device:
-            packaged.add_fence_device(self.lab, "fence")
-        if layout.has_watchdog:
-            # A run in which no watchdog is armed would prove nothing about self-fencing.
-            self.lab.run(first, "pcs property set stonith-watchdog-timeout=-1")
-            self.lab.until(first, "crm_attribute -n have-watchdog -Gq | grep -x true", 120)
+    def clean_up(self) -> None:
+        """Forgets the failures of a round, so that they do not decide where services run in later rounds."""
+        node = self.world.layout.nodes[0]
+        status = self._status(node)
+        if status and status.has_failures:
+            self.shell.try_run(node, f"crm_resource --cleanup; crm_resource --wait -T {ASK_SECONDS}")
 
-    def _create_services(self) -> None:
-        self.lab.run(self.layout.nodes[0], f"""
-            pcs resource defaults update resource-stickiness=1 failure-timeout=20s
-            for service in {" ".join(SERVICES)}; do
-                pcs resource create $service ocf:nemesis:Holder op monitor interval=10s timeout=60s
-            done
-            pcs resource group add g s1 s2 s3
-            pcs constraint order s4 then s5
-            pcs constraint colocation add s6 with s5
-            pcs resource create db ocf:nemesis:Holder op monitor interval=10s role=Promoted timeout=60s \\
-                op monitor interval=11s role=Unpromoted timeout=60s promotable
-            for node in {" ".join(self.layout.nodes)}; do pcs node attribute $node master-db=10; done
-            pcs constraint colocation add s7 with promoted db-clone
-            pcs constraint order promote db-clone then s7""")
+    def _motion(self) -> Iterator[Violation]:
+        recently = time.time() - QUIET_SECONDS
+        instances = self.world.observer.instances()
+        for name in sorted({each.service for each in instances if (each.end or each.first_seen) > recently}):
+            yield Violation(Rule.STUCK, f"{name} still starts or stops")
 
-    def _units(self, host: str) -> str:
-        if host == self.layout.arbiter:
-            return "mainstay-node mainstay-qnetd"
-        units = "mainstay-node mainstay-ring mainstay-manager"
-        return units if self.layout.arbiter is None else units + " mainstay-qdevice"
-
-    def _revive(self) -> None:
-        """Wakes and starts the daemons as an administrator would. It cleans up no failure."""
-        for host in self.layout.hosts:
-            units = self._units(host)
-            self.lab.try_run(host, f"""
-                systemctl kill --kill-whom=main -s CONT {units}
-                for unit in {units}; do
-                    case $(systemctl is-active $unit) in
-                    inactive | failed) systemctl reset-failed $unit; systemctl start --no-block $unit ;;
-                    esac
-                done""", 20)
-
-    def _confirm(self) -> str:
-        """Makes sure that the first node's picture is not out of date: all nodes must take a change and agree."""
-        for host in self.layout.hosts:
-            states = self.lab.try_run(host, f"systemctl is-active {self._units(host)}", 20).output.split()
-            if set(states) != {"active"}:
-                return f"the daemons of {host} are {states}"
-        for node in self.layout.nodes:
-            change = f"timeout 10 crm_attribute -N {node} -l forever -n seen -v $EPOCHSECONDS"
-            if not self.lab.try_run(node, change, 15).succeeded:
-                return f"{node} takes no change"
-            if self.layout.arbiter is not None:
-                votes = self.lab.try_run(node, "corosync-quorumtool -s", 15).output
-                if not re.search(rf"Total votes: +{len(self.layout.hosts)}\b", votes):
-                    return f"{node} lacks the arbiter's vote"
-            trouble = self._trouble_seen_by(node)
-            if trouble:
-                return trouble
-        return ""
-
-    def _trouble_seen_by(self, asked: str) -> str:
-        answer = self.lab.try_run(asked, "timeout 10 crm_mon --output-as=xml", 15)
+    def _unfinished_actions(self, node: str) -> Iterator[Violation]:
+        answer = self._ask(node, "crm_resource --wait -T 5")
         if not answer.succeeded:
-            return f"{asked} gives no status"
-        status = ElementTree.fromstring(answer.output)
-        for node in status.findall("nodes/node"):
-            name = node.get("name")
-            if node.get("standby") == "true":
-                self.lab.try_run(asked, f"timeout 10 crm_attribute -N {name} -l forever -n standby -D", 15)
-            if any(node.get(fact) != value for fact, value in PLAIN_MEMBER.items()):
-                return f"{name} is not online"
-        for service in [*SERVICES, "db"]:
-            shown = [node.get("name") for resource in status.iterfind(f"resources//resource[@id='{service}']")
-                     if resource.get("role") in ("Started", "Promoted") for node in resource.findall("node")]
-            holders = [node for node in self.layout.nodes if _holds(self.lab, node, service)]
-            if not shown or shown != holders:
-                return f"{service}: the status says {shown}, it runs on {holders}"
-        return ""
+            yield Violation(Rule.STUCK, f"the cluster does not come to rest: {answer.text}")
 
+    def _look_at_status(self, asked: str, members: Iterable[str]) -> Iterator[Violation]:
+        status = self._status(asked)
+        if status is None:
+            yield Violation(Rule.STUCK, f"{asked} gives no status")
+            return
+        for node in members:
+            if oddities := status.oddities(node):
+                yield Violation(Rule.STUCK, f"{asked} shows {node} as {', '.join(oddities)}")
+        if status.is_fencing:
+            yield Violation(Rule.STUCK, f"{asked} shows a pending fencing")
+        yield from false_status(self.world, status, self.powerless)
 
-def _holds(lab: Lab, node: str, service: str) -> bool:
-    """Says whether the service's process lives on the node."""
-    try:
-        process = lab.path_in(node, f"/run/holder-{service}").read_text().strip()
-        return lab.path_in(node, f"/proc/{process}/fd/9").is_symlink()
-    except (OSError, LabError):
-        return False
+    def _refusals(self, nodes: Iterable[str]) -> Iterator[Violation]:
+        for node in nodes:
+            answer = self.writer.write(node)
+            if not answer.succeeded:
+                yield Violation(Rule.STUCK, f"the healthy {node} takes no change (code {answer.code}): {answer.text}")
+
+    def _missing_votes(self) -> Iterator[Violation]:
+        layout = self.world.layout
+        if layout.arbiter is None:
+            return
+        for node in layout.nodes:
+            votes = self._ask(node, "corosync-quorumtool -s").output
+            if not re.search(rf"Total votes: +{len(layout.voters)}\b", votes):
+                yield Violation(Rule.STUCK, f"{node} lacks the arbiter's vote")
+
+    def _status(self, node: str) -> Status | None:
+        answer = self._ask(node, "crm_mon --output-as=xml")
+        return Status(node, answer.output) if answer.succeeded else None
+
+    def _units(self, host: str) -> dict[str, str]:
+        units = self.world.layout.units(host)
+        if not units or host not in self.world.versions:
+            return {}
+        states = self._ask(host, f"systemctl is-active {' '.join(units)}").output.split()
+        return dict(zip(units, states or ["unknown"] * len(units)))
+
+    def _ask(self, host: str, command: str, limit: float = ASK_SECONDS) -> Result:
+        return self.world.lab.execute(host, "timeout", limit, *command.split(), limit=limit + 5)

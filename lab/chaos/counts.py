@@ -3,14 +3,15 @@ import json
 from collections import Counter
 from pathlib import Path
 
-VIOLATIONS = ("twice", "lost", "stuck", "healthy-reset")
+from .event import Family
+from .findings import Rule
 
 
 class Counts:
     """Numbers by name. A name such as "faults/cut" belongs to the group before the slash."""
 
     def __init__(self) -> None:
-        self.numbers: Counter[str] = Counter({f"violations/{rule}": 0 for rule in VIOLATIONS})
+        self.numbers: Counter[str] = Counter({f"violations/{rule.value}": 0 for rule in Rule})
 
     def add(self, name: str, amount: int = 1) -> None:
         self.numbers[name] += amount
@@ -30,15 +31,26 @@ class Counts:
     def violations(self) -> int:
         return sum(self.group("violations").values())
 
+    def events(self) -> int:
+        """Counts the events that took place. A refused event did not."""
+        groups = [*(family.value for family in Family), "interrupted"]
+        return sum(sum(self.group(name).values()) for name in groups)
+
     def report(self) -> str:
         seconds = self.group("seconds")
         minutes = ", ".join(f"{layout} {number / 60:.1f}" for layout, number in seconds.items())
         lines = [
+            f"packages: {', '.join(self.group('packages'))}",
+            f"seeds: {', '.join(self.group('seeds'))}",
+            f"clusters: {self.numbers['clusters']}",
+            f"hours: {sum(seconds.values()) / 3600:.2f}",
             f"minutes: {sum(seconds.values()) / 60:.1f} ({minutes})",
             f"rounds: {self.numbers['rounds']}",
+            f"rounds in which the machine stalled: {self.numbers['stalled rounds']}",
+            f"events: {self.events()}",
             f"acknowledged changes: {self.numbers['changes']}",
         ]
-        for name in ("faults", "reloads", "refused", "resets", "violations"):
+        for name in ("faults", "work", "reloads", "interrupted", "refused", "judged", "resets", "violations"):
             group = self.group(name)
             kinds = ", ".join(f"{kind} {number}" for kind, number in group.items())
             lines.append(f"{name}: {sum(group.values())}" + (f" ({kinds})" if group else ""))

@@ -1,0 +1,94 @@
+"""What `status` and `health` say, and where that contradicts what the nemesis knows."""
+import json
+from collections.abc import Iterator
+from dataclasses import dataclass
+from xml.etree import ElementTree
+
+from .findings import Rule, Violation
+from .timeline import Role
+from .world import World
+
+_PLAIN_MEMBER = {"online": "true", "standby": "false", "unclean": "false", "shutdown": "false", "pending": "false"}
+_SHOWN_ROLES = {Role.STARTED: ("Started", "Unpromoted", "Promoted"), Role.PROMOTED: ("Promoted",)}
+
+# These findings rest on times that the cluster has measured. They can be true of a whole cluster.
+_MEASURED = {"pause-nearly-used", "failover-too-slow", "two-node-delay-short"}
+
+
+class Status:
+    """The output of `crm_mon --output-as=xml` on one node."""
+
+    def __init__(self, asked: str, text: str) -> None:
+        self.asked = asked
+        self._root = ElementTree.fromstring(text)
+
+    @property
+    def has_failures(self) -> bool:
+        paths = ("failures/failure", "node_history//resource_history[@fail-count]")
+        return any(self._root.find(path) is not None for path in paths)
+
+    @property
+    def is_fencing(self) -> bool:
+        return self._root.find("fence_history/fence_event[@status='pending']") is not None
+
+    def is_online(self, node: str) -> bool:
+        return self._root.find(f"nodes/node[@name='{node}'][@online='true']") is not None
+
+    def oddities(self, node: str) -> list[str]:
+        """Returns what distinguishes a node from a plain member."""
+        element = self._root.find(f"nodes/node[@name='{node}']")
+        if element is None:
+            return ["unknown"]
+        return [f"{fact}={element.get(fact)}" for fact, value in _PLAIN_MEMBER.items() if element.get(fact) != value]
+
+    def hosts_of(self, service: str, role: Role) -> list[str]:
+        return sorted({node.attrib["name"] for resource in self._root.iterfind("resources//resource")
+                       if resource.attrib["id"].partition(":")[0] == service
+                       and resource.get("role") in _SHOWN_ROLES[role]
+                       for node in resource.iterfind("node")})
+
+
+def false_status(world: World, status: Status, powerless: set[str]) -> Iterator[Violation]:
+    prefix = f"the status of {status.asked} shows"
+    for node in world.layout.workers:
+        if node in powerless and status.is_online(node):
+            yield Violation(Rule.FALSE_WORD, f"{prefix} {node} online, but it has no power")
+    for node in world.healthy_nodes:
+        if node not in powerless and not status.is_online(node):
+            yield Violation(Rule.FALSE_WORD, f"{prefix} the healthy {node} offline")
+    for name in list(world.services):
+        for role in Role:
+            shown = status.hosts_of(name, role)
+            seen = world.hosts_of(name, role)
+            if shown != seen:
+                yield Violation(Rule.FALSE_WORD, f"{prefix} {name} {role.value} on {shown}, but it is so on {seen}")
+
+
+@dataclass(frozen=True)
+class Health:
+    """The verdict of `mainstay health`, and the summaries of its findings by their codes. Notices are left out."""
+
+    verdict: str
+    findings: dict[str, str]
+
+    @staticmethod
+    def parse(text: str) -> "Health":
+        report = json.loads(text)
+        findings = {finding["code"]: finding["summary"]["text"] for finding in report["findings"]
+                    if finding["severity"] != "notice"}
+        return Health(report["verdict"], findings)
+
+
+def false_alarms(world: World, health: Health) -> Iterator[Violation]:
+    """Finds what `health` has against a whole cluster."""
+    possible = set(_MEASURED)
+    if len(set(world.versions.values())) > 1:
+        possible.add("version-differs")
+    for code, summary in health.findings.items():
+        if code not in possible:
+            yield Violation(Rule.FALSE_WORD, f"the cluster is whole, but health reports {code}: {summary}")
+
+
+def false_comfort(health: Health, trouble: str) -> Iterator[Violation]:
+    if health.verdict == "ok":
+        yield Violation(Rule.FALSE_WORD, f"health says OK, although {trouble}")

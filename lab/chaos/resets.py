@@ -1,0 +1,69 @@
+"""The rule that a node which is healthy and in the quorate partition is never reset or fenced.
+
+The judge never asks the cluster. It knows which faults were applied, and derives from them who must survive.
+"""
+import re
+from dataclasses import dataclass
+from enum import Enum
+
+from .event import Harm
+from .situation import Situation, has_quorum
+
+_RESET = re.compile(r"(\d+\.\d+) (watchdog resets|self-reboot|sysrq [boc]|fence reboot|fence off) (n\d+)(?! done)\b")
+
+
+@dataclass(frozen=True)
+class Reset:
+    """A reset of a host, or an attempt to fence it."""
+
+    time: float
+    host: str
+    cause: str
+
+
+def parse_reset(line: str) -> Reset | None:
+    """Reads a line of the lab's event log."""
+    match = _RESET.match(line)
+    if match is None:
+        return None
+    return Reset(float(match[1]), match[3], match[2])
+
+
+class Verdict(Enum):
+    VICTIM = "of a failed node"
+    NO_QUORUM = "without quorum"
+    UNKNOWN = "not judged"
+    HEALTHY = "of a healthy node"
+
+
+def judge_resets(situation: Situation, resets: list[Reset]) -> list[Verdict]:
+    """Judges the resets of a round, which must be in the order of their times."""
+    verdicts = []
+    down: set[str] = set()
+    for reset in resets:
+        verdicts.append(_verdict(situation.at(reset.time), down, reset.host))
+        # The host is down now, rightly or not, and its vote is missing for the others.
+        down.add(reset.host)
+    return verdicts
+
+
+def _verdict(situation: Situation, down: set[str], host: str) -> Verdict:
+    failed = situation.victims(Harm.FAILS) | down
+    leaving = situation.victims(Harm.LEAVES)
+    contestants = situation.victims(Harm.CONTEST)
+    if host in failed:
+        return Verdict.VICTIM
+    if situation.victims(Harm.UNKNOWN):
+        return Verdict.UNKNOWN
+    if host in contestants and not failed & contestants:
+        return Verdict.VICTIM
+    if host in leaving:
+        # A node that leaves while another host is gone may lose quorum before it has stopped its resources.
+        others = (failed | leaving) - {host}
+        return Verdict.NO_QUORUM if others else Verdict.HEALTHY
+    if not has_quorum(situation.layout, failed | leaving):
+        return Verdict.NO_QUORUM
+    if contestants & situation.victims(Harm.FAILS):
+        # The failed node may have won the contest before it failed.
+        return Verdict.UNKNOWN
+    return Verdict.HEALTHY

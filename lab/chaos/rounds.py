@@ -1,0 +1,233 @@
+"""One round: its events are played, judged while they are in place, and repaired."""
+import math
+import time
+from collections.abc import Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
+from dataclasses import dataclass
+
+from labkit import LabError
+
+from .cluster import Cluster, lasting
+from .counts import Counts
+from .event import Change, Event, FalseWord, Family, Harm, Impact
+from .findings import Rule, Violation
+from .script import Play, Sleep, Step
+from .service_rules import false_preview, missing_services
+from .shell import Interrupted, Shell
+from .situation import Situation
+
+REVIVE_SECONDS = 10
+
+# A cluster at rest has this long to correct its health report, or to show the effect of a command.
+WORD_SECONDS = 45
+
+
+@dataclass
+class _Act:
+    """An event that has begun."""
+
+    event: Event
+    impact: Impact
+    begin: float
+    end: float = math.inf
+    preview: set[Change] | None = None
+    failure: LabError | FalseWord | None = None
+    is_checked: bool = False
+
+
+class Round:
+    def __init__(self, cluster: Cluster, counts: Counts, settle_seconds: float) -> None:
+        self.situation = Situation(cluster.world.layout)
+        self.violations: list[Violation] = []
+        self.refusals: list[str] = []
+        self._cluster = cluster
+        self._world = cluster.world
+        self._counts = counts
+        self._settle_seconds = settle_seconds
+        self._first_reform_seconds = self._world.reform_seconds
+        self._acts: list[_Act] = []
+        self._pool = ThreadPoolExecutor(16)
+        self._playing: list[Future[None]] = []
+        self._next_revival = 0.0
+
+    def take(self, step: Step) -> None:
+        if isinstance(step, Play):
+            self._begin(step)
+        elif isinstance(step, Sleep):
+            time.sleep(step.seconds)
+        else:
+            self._rest()
+
+    def repair(self) -> bool:
+        """Ends the round. Returns whether the cluster is whole again."""
+        self._await_events()
+        self._pool.shutdown()
+        for act in self._acts:
+            self._judge_outcome(act)
+        faults = [act for act in reversed(self._acts) if act.event.family is Family.FAULT]
+        work = [act for act in reversed(self._acts) if act.event.family is not Family.FAULT]
+        for act in faults:
+            self.violations += lasting(lambda: self._try_repair(act.event), self._limit)
+        for act in work:
+            self.violations += lasting(lambda: self._try_repair(act.event, revived=faults), self._limit)
+        self._world.harmed = frozenset()
+        self._cluster.writer.resume()
+        self._next_revival = 0
+        troubles = lasting(self._look_whole, self._limit)
+        self.violations += troubles
+        if troubles:
+            self._judge_health_without_services(Situation(self._world.layout))
+        return not troubles
+
+    @property
+    def _reform_seconds(self) -> float:
+        return max(self._first_reform_seconds, self._world.reform_seconds)
+
+    @property
+    def _limit(self) -> float:
+        # A takeover by watchdog waits for a multiple of the time that the ring needs to form again.
+        return self._settle_seconds + 4 * self._reform_seconds
+
+    def _begin(self, step: Play) -> None:
+        if step.event.pauses_writer:
+            self._cluster.writer.pause()
+        impact = step.event.impact(self._world)
+        preview = None if self._acts else self._ask_preview(step.event)
+        act = _Act(step.event, impact, time.time(), preview=preview)
+        self._acts.append(act)
+        self.situation = self.situation.after(impact, act.begin)
+        self._world.harmed = frozenset(self.situation.harmed)
+        shell = Shell(self._world.lab, self._cluster.transcript, step.interruption)
+        self._playing.append(self._pool.submit(self._play, act, shell))
+        if not step.in_background:
+            self._playing[-1].result()
+
+    def _ask_preview(self, event: Event) -> set[Change] | None:
+        try:
+            return event.preview(self._world, self._cluster.shell)
+        except (LabError, FalseWord) as failure:
+            if not event.may_be_refused:
+                self.violations.append(Violation(Rule.FALSE_PREVIEW, f"{event.kind} got no preview: {failure}"))
+            return None
+
+    def _play(self, act: _Act, shell: Shell) -> None:
+        try:
+            act.event.play(self._world, shell)
+        except (LabError, FalseWord) as failure:
+            act.failure = failure
+        act.end = time.time()
+
+    def _await_events(self) -> None:
+        for playing in self._playing:
+            playing.result()
+
+    def _is_undisturbed(self, act: _Act) -> bool:
+        return all(other.impact == Impact() for other in self._acts if other is not act)
+
+    def _must_succeed(self, act: _Act) -> bool:
+        if act.event.family is Family.FAULT or act.event.may_be_refused:
+            return False
+        earlier = [other for other in self._acts if other is not act and other.begin < act.end]
+        return all(other.event.family is not Family.FAULT and other.impact == Impact() and other.end <= act.begin
+                   and other.failure is None for other in earlier)
+
+    def _judge_outcome(self, act: _Act) -> None:
+        kind = act.event.kind
+        if isinstance(act.failure, Interrupted):
+            self._counts.add(f"interrupted/{kind}")
+        elif isinstance(act.failure, LabError):
+            self._counts.add(f"refused/{kind}")
+            self.refusals.append(f"{kind}: {act.failure}")
+            if self._must_succeed(act):
+                self.violations.append(Violation(Rule.STUCK, f"an undisturbed cluster refused {kind}: {act.failure}"))
+        else:
+            self._counts.add(f"{act.event.family.value}/{kind}")
+            if act.failure:
+                self.violations.append(Violation(Rule.FALSE_WORD, f"{kind}: {act.failure}"))
+
+    def _rest(self) -> None:
+        self._await_events()
+        self._await_detection()
+        troubles = lasting(lambda: self._cluster.look_under_faults(self.situation), self._limit)
+        if troubles:
+            self.violations += troubles
+            self._judge_health_without_services(self.situation)
+            return
+        if self.situation.must_recover:
+            self._counts.add("judged/recoveries before the repair")
+        for act in self._acts:
+            if act.failure is None and not act.is_checked:
+                act.is_checked = True
+                self._judge_effect(act)
+                self._judge_preview(act)
+        if self._known_trouble():
+            self._counts.add("judged/health under faults")
+            self.violations += lasting(self._look_for_alarm, WORD_SECONDS)
+
+    def _await_detection(self) -> None:
+        """A cluster that has not yet noticed a failure would seem to be at rest."""
+        seconds = self._reform_seconds if self.situation.must_recover else 2 * self._reform_seconds
+        for act in self._acts:
+            if act.impact.harm not in (Harm.NONE, Harm.LEAVES):
+                time.sleep(max(0, act.begin + seconds - time.time()))
+
+    def _judge_effect(self, act: _Act) -> None:
+        undisturbed = self._is_undisturbed(act)
+        can_ask = self.situation.must_take_changes and self._world.healthy_nodes
+        if type(act.event).check is Event.check or not (undisturbed or can_ask):
+            return
+
+        def look() -> Iterator[Violation]:
+            try:
+                missing = act.event.check(self._world, undisturbed)
+            except (LabError, FalseWord) as failure:
+                missing = f"its check fails: {failure}"
+            if missing:
+                yield Violation(Rule.FALSE_WORD, f"{act.event.kind} reported success, but {missing}")
+
+        self._counts.add("judged/effects")
+        self.violations += lasting(look, WORD_SECONDS)
+
+    def _judge_preview(self, act: _Act) -> None:
+        if act.preview is None or not self._is_undisturbed(act):
+            return
+        observer = self._world.observer
+        observed = {instance.service for instance in observer.instances()} | set(self._world.services)
+        preview = {change for change in act.preview if change.service in observed}
+        self._counts.add("judged/previews")
+        self.violations += lasting(
+            lambda: false_preview(act.event.kind, preview, observer.instances(), act.begin), WORD_SECONDS)
+
+    def _known_trouble(self) -> str:
+        if powerless := self._cluster.powerless & set(self._world.layout.workers):
+            return f"{min(powerless)} has no power"
+        # Another event may have ended the trouble, for example by a reboot.
+        alarming = [act for act in self._acts if act.impact.alarms and not act.failure and self._is_undisturbed(act)]
+        return f"{alarming[0].event.kind} is in place" if alarming else ""
+
+    def _look_for_alarm(self) -> Iterator[Violation]:
+        if trouble := self._known_trouble():
+            yield from self._cluster.look_at_health(trouble)
+
+    def _judge_health_without_services(self, situation: Situation) -> None:
+        if missing := next(missing_services(self._world, situation), None):
+            self.violations += self._cluster.look_at_health(missing.detail)
+
+    def _try_repair(self, event: Event, revived: list[_Act] | None = None) -> Iterator[Violation]:
+        if revived:
+            self._revive(revived)
+        try:
+            event.repair(self._world, self._cluster.shell)
+        except FalseWord as failure:
+            self.violations.append(Violation(Rule.FALSE_WORD, f"the repair of {event.kind}: {failure}"))
+        except LabError as failure:
+            yield Violation(Rule.STUCK, f"the repair of {event.kind} fails: {failure}")
+
+    def _look_whole(self) -> Iterator[Violation]:
+        self._revive(self._acts)
+        return self._cluster.look_whole()
+
+    def _revive(self, acts: list[_Act]) -> None:
+        if time.monotonic() >= self._next_revival:
+            self._cluster.revive(host for act in acts for host in act.impact.victims)
+            self._next_revival = time.monotonic() + REVIVE_SECONDS

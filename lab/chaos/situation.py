@@ -1,0 +1,67 @@
+"""What follows from the events of a round. The nemesis derives it from their impacts, and never asks the cluster."""
+from dataclasses import dataclass
+
+from .event import Harm, Impact, Licence
+from .layout import Layout
+
+
+@dataclass(frozen=True)
+class Situation:
+    layout: Layout
+    history: tuple[tuple[float, Impact], ...] = ()
+
+    def after(self, impact: Impact, time: float) -> "Situation":
+        return Situation(self.layout, (*self.history, (time, impact)))
+
+    def at(self, time: float) -> "Situation":
+        """Leaves out the events that began later, because they excuse nothing."""
+        return Situation(self.layout, tuple((begin, impact) for begin, impact in self.history if begin <= time))
+
+    @property
+    def impacts(self) -> list[Impact]:
+        return [impact for _, impact in self.history]
+
+    def victims(self, *harms: Harm) -> set[str]:
+        return {host for impact in self.impacts if impact.harm in harms for host in impact.victims}
+
+    @property
+    def harmed(self) -> set[str]:
+        return self.victims(Harm.LEAVES, Harm.FAILS, Harm.CONTEST, Harm.UNKNOWN)
+
+    @property
+    def unreachable(self) -> set[str]:
+        return {host for impact in self.impacts for host in impact.unreachable}
+
+    @property
+    def outcomes(self) -> list[set[str]]:
+        """The hosts that may be gone. A contest has one such set for each possible loser."""
+        gone = self.victims(Harm.LEAVES, Harm.FAILS)
+        return [gone | {loser} for loser in sorted(self.victims(Harm.CONTEST))] or [gone]
+
+    @property
+    def keeps_quorum(self) -> bool:
+        """Whether the unharmed hosts are certain to have quorum throughout."""
+        return not self.victims(Harm.UNKNOWN) and all(has_quorum(self.layout, gone) for gone in self.outcomes)
+
+    @property
+    def must_recover(self) -> bool:
+        return self.keeps_quorum and not any(impact.blocks_recovery for impact in self.impacts)
+
+    @property
+    def must_take_changes(self) -> bool:
+        if any(impact.blocks_changes for impact in self.impacts):
+            return False
+        return self.must_recover or not self.harmed
+
+    @property
+    def licences(self) -> list[Licence]:
+        """The licences that the events have named. Those for their victims come on top."""
+        return [licence for impact in self.impacts for licence in impact.licences]
+
+
+def has_quorum(layout: Layout, gone: set[str]) -> bool:
+    votes = len(set(layout.voters) - gone)
+    if len(layout.voters) == 2 and layout.has_fence_device:
+        # Such a cluster has the option two_node.
+        return votes > 0
+    return 2 * votes > len(layout.voters)

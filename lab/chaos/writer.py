@@ -1,0 +1,90 @@
+"""A client that changes the configuration all the time, and the rule that no acknowledged change is lost."""
+import itertools
+import re
+import threading
+import time
+from collections import deque
+from collections.abc import Iterator
+from random import Random
+
+from labkit import Result
+
+from .findings import Rule, Violation
+from .world import World
+
+WRITE_SECONDS = 4
+KEPT_ATTRIBUTES = 20
+
+
+class Writer:
+    def __init__(self, world: World, seed: int) -> None:
+        self.count = 0
+        self.is_paused = False
+        self._world = world
+        self._chance = Random(seed)
+        # A run that resumes on a kept lab must not use a name again.
+        self._numbers = itertools.count(int(time.time()) * 10)
+        self._obsolete: deque[str] = deque()
+        self._turn = threading.Lock()
+        self._stopped = threading.Event()
+
+    def start(self) -> None:
+        threading.Thread(target=self._run, daemon=True).start()
+
+    def stop(self) -> None:
+        self._stopped.set()
+
+    def pause(self) -> None:
+        """Returns when no change is under way any more."""
+        with self._turn:
+            self.is_paused = True
+
+    def resume(self) -> None:
+        self.is_paused = False
+
+    def write(self, node: str) -> Result:
+        name = f"w{next(self._numbers)}"
+        result = self._change(node, name, "--update=1")
+        if result.succeeded:
+            self._world.acknowledged.add(name)
+            self.count += 1
+        return result
+
+    def losses(self) -> Iterator[Violation]:
+        """Reads the CIB of each node of a whole cluster."""
+        expected = set(self._world.acknowledged)
+        seen: set[str] = set()
+        for node in self._world.layout.nodes:
+            present = self._read(node)
+            if not expected <= present:
+                # One node may acknowledge a change a moment before another node has applied it.
+                time.sleep(5)
+                present = self._read(node)
+            if missing := expected - present:
+                self._world.acknowledged.difference_update(missing)
+                yield Violation(Rule.LOST, f"{node} lacks the acknowledged attributes {', '.join(sorted(missing))}")
+            seen |= present
+        # The CIB must not grow, or the daemons would rightly grow with it.
+        obsolete = sorted(seen)[:-KEPT_ATTRIBUTES]
+        self._world.acknowledged.difference_update(obsolete)
+        self._obsolete = deque(obsolete)
+
+    def _run(self) -> None:
+        while not self._stopped.wait(WRITE_SECONDS):
+            with self._turn:
+                node = self._chance.choice(self._world.layout.nodes)
+                if not self.is_paused and self.write(node).succeeded:
+                    self._delete_some(node)
+
+    def _delete_some(self, node: str) -> None:
+        obsolete = self._obsolete
+        for _ in range(min(3, len(obsolete))):
+            self._change(node, obsolete.popleft(), "--delete")
+
+    def _change(self, node: str, name: str, action: str) -> Result:
+        words = ("crm_attribute", "-N", self._world.layout.nodes[0], "-l", "forever", "-n", name, action)
+        return self._world.lab.execute(node, "timeout", 8, *words, limit=10)
+
+    def _read(self, node: str) -> set[str]:
+        answer = self._world.lab.execute(node, "cibadmin", "-Q", "-o", "nodes", limit=60)
+        return set(re.findall(r'name="(w\d+)"', answer.output))
