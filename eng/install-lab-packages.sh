@@ -25,6 +25,7 @@ packages=(
     chromium fonts-dejavu-core                                                     # the browser of the interface's tests
     sqlite3 libcbor0.8 libconfig9 libhoel1.4 libiddawc1.1 liboath0 libulfius2.7    # what the OpenID Connect provider loads
     podman crun containernetworking-plugins iptables libgnutls30                   # bundles, and the TLS of remote nodes
+    e2fsprogs mount psmisc libatomic1                                              # the nemesis's shared disk, and what Redis loads
     strace                                                                         # failing system calls
     shellcheck flake8 mypy                                                         # eng/lint.sh
 )
@@ -33,7 +34,8 @@ missing=()
 for package in "${packages[@]}"; do
     [ "$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing+=("$package")
 done
-[ ${#missing[@]} -gt 0 ] || [ ! -e /opt/mainstay-lab/packages/sbd.deb ] || [ ! -e /opt/mainstay-lab/usr/bin/glewlwyd ] || exit 0
+[ ${#missing[@]} -gt 0 ] || [ ! -e /opt/mainstay-lab/packages/redis-server.deb ] ||
+    [ ! -e /opt/mainstay-lab/usr/bin/glewlwyd ] || exit 0
 
 # Debian starts services on installation unless this policy says no.
 if [ ! -e /usr/sbin/policy-rc.d ]; then
@@ -56,7 +58,7 @@ dpkg-deb --extract "$download"/glewlwyd_*.deb /opt/mainstay-lab
 
 # These would change what every lab host looks like, so only the tests that need them install them on their hosts.
 mkdir -p /opt/mainstay-lab/packages
-for package in booth booth-pacemaker dlm-controld sbd; do
+for package in booth booth-pacemaker dlm-controld sbd libjemalloc2 liblzf1 redis-tools redis-server; do
     (cd "$download" && apt-get download -qq "$package")
     mv "$download/${package}"_*.deb "/opt/mainstay-lab/packages/$package.deb"
 done

@@ -53,6 +53,8 @@ class Campaign:
                     break
         finally:
             self._writer.stop()
+        for verdict, number in self._growth.verdicts().items():
+            self._counts.add(f"growth/{verdict.value}", number)
         self._report([Violation(Rule.GROWTH, finding) for finding in self._growth.findings()], "growth")
 
     def _play_round(self, steps: Iterable[Step]) -> bool:

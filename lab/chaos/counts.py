@@ -50,7 +50,7 @@ class Counts:
             f"events: {self.events()}",
             f"acknowledged changes: {self.numbers['changes']}",
         ]
-        for name in ("faults", "work", "reloads", "interrupted", "refused", "judged", "resets", "violations"):
+        for name in ("faults", "work", "reloads", "interrupted", "refused", "judged", "growth", "resets", "violations"):
             group = self.group(name)
             kinds = ", ".join(f"{kind} {number}" for kind, number in group.items())
             lines.append(f"{name}: {sum(group.values())}" + (f" ({kinds})" if group else ""))

@@ -15,6 +15,7 @@ from . import building, layouts, observer, services
 from .campaign import Campaign
 from .counts import Counts
 from .drawing import Menu, RoundDrawer
+from .kinds.service_creation import CreateServices
 from .layout import Layout, Wishes
 from .script import Play, Rest, Script, Step
 from .timeline import Recording
@@ -47,7 +48,8 @@ def play_new(world: World, plan: Plan, keep: bool) -> Counts:
     with scenario.running(world.lab, building.hardware(world.layout), keep):
         building.build(world)
         services.create(world)
-        return _play(world, plan, [[Play(event), Rest()] for event in building.opening(world)])
+        opening = [*building.opening(world), *map(CreateServices, services.missing_sets(world))]
+        return _play(world, plan, [[Play(event), Rest()] for event in opening])
 
 
 def play_kept(lab: Lab, plan: Plan) -> Counts:

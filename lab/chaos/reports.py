@@ -42,10 +42,15 @@ class Status:
         return [f"{fact}={element.get(fact)}" for fact, value in _PLAIN_MEMBER.items() if element.get(fact) != value]
 
     def hosts_of(self, service: str, role: Role) -> list[str]:
-        return sorted({node.attrib["name"] for resource in self._root.iterfind("resources//resource")
+        return sorted({host for resource in self._root.iterfind("resources//resource")
                        if resource.attrib["id"].partition(":")[0] == service
                        and resource.get("role") in _SHOWN_ROLES[role]
-                       for node in resource.iterfind("node")})
+                       for node in resource.iterfind("node") for host in self._hosts_under(node.attrib["name"])})
+
+    def _hosts_under(self, node: str) -> list[str]:
+        """The node of a bundle stands for the host of its container."""
+        guest = self._root.find(f"nodes/node[@name='{node}'][@id_as_resource]")
+        return [node] if guest is None else self.hosts_of(guest.attrib["id_as_resource"], Role.STARTED) or [node]
 
 
 def false_status(world: World, status: Status, powerless: set[str]) -> Iterator[Violation]:

@@ -16,6 +16,7 @@ class Service:
     name: str                               # The id of the resource, as the status shows it.
     parent: str | None = None               # The id of its group, clone or bundle.
     needs: tuple[str, ...] = ()             # It may be interrupted whenever the leading role of one of these is.
+    partners: tuple[str, ...] = ()          # Their leading roles share its host, so they move when it must move.
     is_clone: bool = False                  # Each of its possible hosts runs a copy.
     is_promotable: bool = False             # Exactly one copy is promoted.
     runs_on_remote: bool = False            # The remote node is among its possible hosts.

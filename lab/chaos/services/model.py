@@ -1,0 +1,55 @@
+"""The kinds of real service, and how each is recognised on a host."""
+from dataclasses import dataclass
+
+from ..timeline import Role, Service
+from ..watching.clients import Request
+from ..watching.history import Sighting
+from ..watching.host import HostView
+
+
+@dataclass(frozen=True, kw_only=True)
+class RealService(Service):
+    request: Request | None = None      # What its client sends. It uses only this service and those that it needs.
+
+    def find(self, host: HostView) -> set[Sighting]:
+        raise NotImplementedError
+
+
+@dataclass(frozen=True, kw_only=True)
+class Address(RealService):
+    ip: str
+    agent: str
+
+    def find(self, host: HostView) -> set[Sighting]:
+        return {Sighting(self.name, Role.STARTED, address) for address in host.addresses if address.ip == self.ip}
+
+
+@dataclass(frozen=True, kw_only=True)
+class FileSystem(RealService):
+    directory: str
+
+    def find(self, host: HostView) -> set[Sighting]:
+        mount_id = host.mount_ids.get(self.directory)
+        return set() if mount_id is None else {Sighting(self.name, Role.STARTED, mount_id)}
+
+
+@dataclass(frozen=True, kw_only=True)
+class Daemon(RealService):
+    process: str                        # The kernel's name of its main process, which no other service has.
+    is_container: bool = False
+    unit: str | None = None
+    configuration: str | None = None    # It cannot start while this file is wrong.
+
+    def find(self, host: HostView) -> set[Sighting]:
+        return {Sighting(self.name, Role.STARTED, daemon) for daemon in host.daemons if daemon.name == self.process}
+
+
+@dataclass(frozen=True, kw_only=True)
+class Redis(Daemon):
+    def find(self, host: HostView) -> set[Sighting]:
+        found = super().find(host)
+        for daemon in host.daemons:
+            promotion = host.redis.promotion_of(daemon.pid) if daemon.name == self.process else None
+            if promotion is not None:
+                found.add(Sighting(self.name, Role.PROMOTED, (daemon, promotion)))
+        return found
