@@ -10,7 +10,7 @@ packages=(
     resource-agents resource-agents-paf fence-agents nginx-light                   # what the cluster manages
     apache2 postgresql                                                             # the services of the tutorials
     corosync pacemaker pacemaker-cli-utils                                         # the reference, as peer and oracle
-    gcc libc6-dev libcpg-dev                                                       # the C client on the reference's side
+    gcc libc6-dev libcpg-dev                                                       # lab/sick, and the reference's C client
     libquorum-dev libvotequorum-dev libcmap-dev libcfg-dev                         # its other libraries, on our ring
     corosync-qdevice corosync-qnetd                                                # its quorum device
     faketime                                                                       # recorded command lines at their time

@@ -38,7 +38,7 @@ class LiveLab(Lab):
         else:
             self.install_mainstay(NODES)
         self.command("exec", "all", "sh", "-c", """set -e; cd %s; mkdir -p /etc/lab /usr/lib/ocf/resource.d/judge /usr/local/sbin
-            printf 'JUDGE=%s BOOT=4\\n' >/etc/judge.conf
+            printf 'JUDGE=%s BOOT=4 SICK=%%s\\n' "$PWD/../sick/sick" >/etc/judge.conf
             cp agents/Thing agents/Machine /usr/lib/ocf/resource.d/judge/; cp agents/judge_alert agents/judge_power /usr/local/sbin/
             cp agents/Thing /usr/lib/ocf/resource.d/judge/OldThing
             cp agents/fence_judge /usr/sbin/fence_judge; cp agents/fence_judge /usr/sbin/fence_judge_fabric
