@@ -4,6 +4,7 @@
 #   host.sh await-systemd                         waits until systemd answers
 #   host.sh prepare                               also removes what the host has inherited from the machine
 #   host.sh remove-peer [PACKAGE...]              removes Corosync, Pacemaker, their tools, and these packages
+#   host.sh purge-peer                            also removes their libraries, files and accounts ('lab up --fresh')
 #   host.sh install-package FILE                  installs the Debian package in their place
 #   host.sh install-programs BIN [TOKEN_MS NODES] links loose programs; with the numbers, also writes a corosync.conf
 #   host.sh link-tools PROGRAM NAME...            makes PROGRAM available under these names
@@ -28,6 +29,26 @@ prepare() {
 
 remove_peer() {
     dpkg --force-depends --remove pacemaker pacemaker-cli-utils corosync corosync-qdevice pcs crmsh "$@"
+}
+
+# pacemaker-resource-agents stays, because Mainstay's package depends on it.
+purge_peer() {
+    programs='pacemaker(-cli-utils|-common|-remote|-dev)?|corosync.*|pcs|crmsh|resource-agents-paf|mainstay'
+    libraries='cfg|cmap|cpg|quorum|votequorum|corosync-common|knet|qb|cib|crm[a-z]+|lrmd|pacemaker|pe-[a-z]+|stonithd'
+    rm -f /var/lib/man-db/auto-update
+    dpkg-query --show --showformat '${Package}\n' | grep -Ex "$programs|lib($libraries)([0-9]+(t64)?|-dev)" |
+        xargs -r dpkg --force-depends --force-unsafe-io --purge
+    for name in pacemaker corosync pcs pcsd crmsh mainstay; do
+        rm -rf "/etc/${name:?}" "/var/lib/${name:?}" "/var/log/${name:?}" "/usr/lib/${name:?}" "/usr/share/${name:?}"
+    done
+    rm -rf /usr/sbin/policy-rc.d /var/lib/heartbeat/cores/hacluster
+    sed -Ei '/^(hacluster|coroqnetd) | haclient /d' /var/lib/dpkg/statoverride
+    for user in hacluster coroqnetd; do
+        if getent passwd $user >/dev/null; then userdel $user; fi
+    done
+    for group in haclient coroqnetd; do
+        if getent group $group >/dev/null; then groupdel $group; fi
+    done
 }
 
 install_package() {
@@ -101,6 +122,7 @@ case $step in
 await-systemd) await_systemd ;;
 prepare) prepare ;;
 remove-peer) remove_peer "$@" ;;
+purge-peer) purge_peer ;;
 install-package) install_package "$@" ;;
 install-programs) install_programs "$@" ;;
 link-tools) link_tools "$@" ;;

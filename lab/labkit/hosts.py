@@ -7,6 +7,7 @@ from collections.abc import Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from pathlib import Path
+from typing import Any
 
 from .checks import WAIT_SECONDS, LabError, poll
 
@@ -14,6 +15,7 @@ ROOT = Path(__file__).resolve().parents[2]
 TOOL = ROOT / "lab" / "lab"
 HOST_SCRIPT = ROOT / "lab" / "labkit" / "host.sh"
 SWITCH = "sw"
+SWITCH_NUMBER = 254
 COMMAND_SECONDS = 900
 
 # The exit codes of commands that have no code of their own.
@@ -55,13 +57,22 @@ class Event:
 
 @dataclass(frozen=True)
 class Hardware:
-    """The hosts of a lab. The package needs systemd."""
+    """The hosts of a lab. The package needs systemd. README.md describes the options of `lab up`."""
 
     hosts: int = 3
     systemd: bool = True
     links: int = 1
     boot_seconds: float = 0
     watchdog_seconds: float = 5
+    watchdog_kind: str = "softdog"
+    ipv6: bool = False
+    fresh: bool = False
+    enabled_units: bool = False
+    fence_network: bool = False
+
+
+def _option(name: str, value: int | None) -> list[object]:
+    return [] if value is None else [name, value]
 
 
 class Lab:
@@ -74,20 +85,34 @@ class Lab:
     @property
     def hosts(self) -> list[str]:
         """The names of all hosts, with or without power."""
-        try:
-            count = json.loads((self.folder / "lab.json").read_text())["hosts"]
-        except FileNotFoundError:
-            return []
-        return [f"n{number + 1}" for number in range(count)]
+        return [f"n{number + 1}" for number in range(self._settings().get("hosts", 0))]
+
+    @property
+    def has_ipv6(self) -> bool:
+        return bool(self._settings().get("ipv6"))
+
+    @property
+    def prefix_length(self) -> int:
+        return 64 if self.has_ipv6 else 24
+
+    def address(self, number: int, link: int = 0) -> str:
+        """Returns an address in the network of a link. Services use the numbers from 100 to 253."""
+        return f"fd{77 + link}::{number}" if self.has_ipv6 else f"10.{77 + link}.0.{number}"
+
+    def address_of(self, host: str, link: int = 0) -> str:
+        return self.address(SWITCH_NUMBER if host == SWITCH else int(host[1:]), link)
 
     @property
     def is_up(self) -> bool:
         return self.process_of(SWITCH) is not None
 
     def up(self, hardware: Hardware = Hardware()) -> None:
+        flags = {"--ipv6": hardware.ipv6, "--fresh": hardware.fresh, "--enabled-units": hardware.enabled_units,
+                 "--fence-network": hardware.fence_network}
         self.command("up", hardware.hosts, "--init", "systemd" if hardware.systemd else "mini",
                      "--links", hardware.links, "--boot-delay", hardware.boot_seconds,
-                     "--watchdog", hardware.watchdog_seconds)
+                     "--watchdog", hardware.watchdog_seconds, "--watchdog-kind", hardware.watchdog_kind,
+                     *(flag for flag, is_set in flags.items() if is_set))
 
     def down(self) -> None:
         self.try_command("down")
@@ -151,6 +176,9 @@ class Lab:
         process = self.process_of(host)
         if process is None:
             raise LabError(f"{path} cannot be reached, because {host} is powered off")
+        if not os.path.exists(process / "root/run/lab/node"):
+            # Until the host has mounted its own folders, the path would lead to a file of the machine.
+            self.run(host, "true")
         return process / "root" / path.lstrip("/")
 
     def path_on_disk(self, host: str, path: str) -> Path:
@@ -184,20 +212,37 @@ class Lab:
     def thaw(self, hosts: str) -> None:
         self.command("thaw", hosts)
 
-    def cut(self, hosts: str, peer: str | None = None) -> None:
+    def cut(self, hosts: str, peer: str | None = None, link: int | None = None) -> None:
         """Drops all packets of the hosts, or only those to and from the peer."""
-        self.command("cut", hosts, *([peer] if peer else []))
+        self.command("cut", hosts, *([peer] if peer else []), *_option("--link", link))
 
     def lose_packets(self, hosts: str, percent: float) -> None:
         self.command("loss", hosts, percent)
+
+    def drop_large_packets(self, hosts: str, mtu: int, link: int | None = None) -> None:
+        self.command("mtu", hosts, mtu, *_option("--link", link))
+
+    def lose_carrier(self, hosts: str, seconds: float, link: int | None = None) -> None:
+        """Returns when the carrier is back."""
+        self.command("blink", hosts, "carrier", seconds, *_option("--link", link))
+
+    def lose_address(self, hosts: str, seconds: float, link: int | None = None) -> None:
+        """Returns when the hosts have their own addresses again. The addresses of services stay."""
+        self.command("blink", hosts, "address", seconds, *_option("--link", link))
 
     def heal(self) -> None:
         """Removes all faults of the network."""
         self.command("heal")
 
-    def set_fence_mode(self, hosts: str, mode: str) -> None:
-        """The mode is "ok", "fail", "hang" or "slow SECONDS"."""
-        self.command("fencemode", hosts, mode)
+    def set_fence_mode(self, hosts: str, mode: str, device: int | None = None) -> None:
+        """The mode is "ok", "fail", "hang" or "slow SECONDS". It applies to device 1 or 2, or else to both."""
+        self.command("fencemode", hosts, mode, *_option("--device", device))
+
+    def _settings(self) -> dict[str, Any]:
+        try:
+            return dict(json.loads((self.folder / "lab.json").read_text()))
+        except FileNotFoundError:
+            return {}
 
     def _enter(self, host: str) -> list[str]:
         # This script saves the 60 ms that the lab tool needs to start.
