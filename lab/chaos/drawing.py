@@ -3,7 +3,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from random import Random
 
-from .event import Event, Family, Harm, Impact
+from .event import Event, Family
 from .script import Play, Rest, Sleep, Step
 from .shell import Interruption
 from .situation import Situation
@@ -61,10 +61,10 @@ class RoundDrawer:
     def _has_only_dormant_faults(self) -> bool:
         """A sickness may show only when the cluster has to act."""
         has_fault = any(event.family is Family.FAULT for event in self._events)
-        return has_fault and not any(map(_interrupts, self._situation.impacts))
+        return has_fault and not any(impact.interrupts for impact in self._situation.impacts)
 
     def _demands_action(self, event: Event) -> bool:
-        return _interrupts(event.impact(self._world))
+        return event.impact(self._world).interrupts
 
     def _play(self, event: Event, is_last: bool) -> Iterator[Step]:
         chance = self._chance("manner")
@@ -128,7 +128,3 @@ class RoundDrawer:
 
     def _chance(self, purpose: str) -> Random:
         return Random(f"{self._seed}/{len(self._events)}/{purpose}")
-
-
-def _interrupts(impact: Impact) -> bool:
-    return bool(impact.licences) or impact.harm is not Harm.NONE

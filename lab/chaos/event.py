@@ -49,6 +49,17 @@ class Impact:
     blocks_recovery: bool = False           # Until the repair, the cluster may be unable to start services elsewhere.
     blocks_changes: bool = False            # Until the repair, healthy nodes may refuse changes or let them wait.
     alarms: bool = False                    # Until the repair, `health` must not say that all is well.
+    bad_disks: tuple[str, ...] = ()         # These nodes do not count for the majority that must store a change.
+    fragile: tuple[str, ...] = ()           # These hosts may fail if another event disturbs a host too.
+    further_licences: tuple[Licence, ...] = ()      # They apply only if another event may interrupt a service.
+
+    @property
+    def interrupts(self) -> bool:
+        return bool(self.licences) or self.harm is not Harm.NONE
+
+    @property
+    def disturbs_host(self) -> bool:
+        return bool(self.unreachable or self.bad_disks or self.fragile) or self.harm is not Harm.NONE
 
 
 class Verb(Enum):

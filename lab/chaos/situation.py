@@ -22,7 +22,10 @@ class Situation:
         return [impact for _, impact in self.history]
 
     def victims(self, *harms: Harm) -> set[str]:
-        return {host for impact in self.impacts if impact.harm in harms for host in impact.victims}
+        hosts = {host for impact in self.impacts if impact.harm in harms for host in impact.victims}
+        if Harm.FAILS in harms and sum(impact.disturbs_host for impact in self.impacts) > 1:
+            hosts.update(host for impact in self.impacts for host in impact.fragile)
+        return hosts
 
     @property
     def harmed(self) -> set[str]:
@@ -51,12 +54,18 @@ class Situation:
     def must_take_changes(self) -> bool:
         if any(impact.blocks_changes for impact in self.impacts):
             return False
+        bad_disks = {node for impact in self.impacts for node in impact.bad_disks}
+        if bad_disks and 2 * len(set(self.layout.nodes) - bad_disks - self.harmed) <= len(self.layout.nodes):
+            return False
         return self.must_recover or not self.harmed
 
     @property
     def licences(self) -> list[Licence]:
         """The licences that the events have named. Those for their victims come on top."""
-        return [licence for impact in self.impacts for licence in impact.licences]
+        licences = [licence for impact in self.impacts for licence in impact.licences]
+        if any(impact.interrupts for impact in self.impacts):
+            licences += [licence for impact in self.impacts for licence in impact.further_licences]
+        return licences
 
 
 def has_quorum(layout: Layout, gone: set[str]) -> bool:

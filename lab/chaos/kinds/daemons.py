@@ -1,0 +1,150 @@
+"""Daemons that crash, hang or are stopped with systemctl."""
+from typing import ClassVar
+
+from ..event import Harm, Impact, Licence
+from ..shell import Shell
+from ..targets import HostFault, OfArbiter, OfRemote, forget_stalls
+from ..timeline import Role
+from ..world import World
+
+# An earlier fault of the round may have frozen the host, or may keep its services from stopping.
+SIGNAL_SECONDS = 10
+STOP_SECONDS = 30
+
+
+class Kill(HostFault):
+    unit: ClassVar[str]
+
+    def play(self, world: World, shell: Shell) -> None:
+        shell.run(self.host, _signal("KILL", self.unit), SIGNAL_SECONDS)
+
+
+class Hang(HostFault):
+    unit: ClassVar[str]
+
+    def play(self, world: World, shell: Shell) -> None:
+        shell.run(self.host, _signal("STOP", self.unit), SIGNAL_SECONDS)
+
+    def repair(self, world: World, shell: Shell) -> None:
+        # This fails if the host has been fenced, and then the daemon no longer hangs.
+        shell.try_run(self.host, _signal("CONT", self.unit), SIGNAL_SECONDS)
+
+
+class KillManager(Kill):
+    kind = "kill-manager"
+    unit = "mainstay-manager"
+
+    def impact(self, world: World) -> Impact:
+        return _new_manager(self.host)
+
+
+class HangManager(Hang):
+    kind = "hang-manager"
+    unit = "mainstay-manager"
+
+    def impact(self, world: World) -> Impact:
+        # The manager feeds the watchdog, which does not wait until systemd has replaced it.
+        return super().impact(world) if world.layout.has_watchdog else _new_manager(self.host)
+
+    def claims(self, world: World) -> set[str]:
+        return {"fencing"}
+
+
+class KillRing(Kill):
+    kind = "kill-ring"
+    unit = "mainstay-ring"
+
+
+class HangRing(Hang):
+    kind = "hang-ring"
+    unit = "mainstay-ring"
+
+    def repair(self, world: World, shell: Shell) -> None:
+        super().repair(world, shell)
+        forget_stalls(world, shell, self.host)
+
+
+class KillNodeAgent(Kill):
+    kind = "kill-node-agent"
+    unit = "mainstay-node"
+    harm = Harm.NONE
+    weight = 0.5
+
+
+class HangNodeAgent(Hang):
+    kind = "hang-node-agent"
+    unit = "mainstay-node"
+    harm = Harm.NONE
+    weight = 0.3
+
+
+class KillArbiter(OfArbiter, Kill):
+    kind = "kill-arbiter"
+    unit = "mainstay-qnetd"
+
+
+class HangArbiter(OfArbiter, Hang):
+    kind = "hang-arbiter"
+    unit = "mainstay-qnetd"
+
+
+class KillQuorumDevice(Kill):
+    """The node stays a member, but lacks the arbiter's vote for a moment."""
+
+    kind = "kill-qdevice"
+    unit = "mainstay-qdevice"
+
+    @classmethod
+    def targets(cls, world: World) -> tuple[str, ...]:
+        return world.layout.nodes if world.layout.arbiter else ()
+
+    def impact(self, world: World) -> Impact:
+        return Impact(Harm.FAILS, OfArbiter.targets(world))
+
+
+class KillRemote(OfRemote, Kill):
+    kind = "kill-remote"
+    unit = "mainstay-remote"
+
+
+class HangRemote(OfRemote, Hang):
+    kind = "hang-remote"
+    unit = "mainstay-remote"
+
+
+class Leave(HostFault):
+    harm = Harm.LEAVES
+    command: ClassVar[str]
+
+    def play(self, world: World, shell: Shell) -> None:
+        shell.run(self.host, self.command, STOP_SECONDS)
+
+
+class Stop(Leave):
+    kind = "stop"
+    command = "systemctl stop pacemaker corosync"
+
+
+class StopManager(Leave):
+    kind = "stop-manager"
+    weight = 2
+    command = "systemctl stop pacemaker"
+
+
+class Restart(Leave):
+    kind = "restart"
+    command = "systemctl restart pacemaker"
+
+
+class StopRemote(OfRemote, Leave):
+    kind = "stop-remote"
+    command = "systemctl stop mainstay-remote"
+
+
+def _signal(name: str, unit: str) -> str:
+    return f"systemctl kill --kill-whom=main --signal={name} {unit}"
+
+
+def _new_manager(node: str) -> Impact:
+    """The next manager takes the services over, if nothing delays its return. The promotion scores are lost."""
+    return Impact(victims=(node,), fragile=(node,), licences=(Licence(host=node, role=Role.PROMOTED),))

@@ -1,0 +1,185 @@
+"""Lasting faults of the network."""
+from dataclasses import dataclass, replace
+from random import Random
+from typing import Self
+
+from ..event import Event, Harm, Impact, Licence
+from ..shell import Shell
+from ..targets import HostFault, Lingering, OfArbiter, OfRemote, has_two_votes, other_nodes, replicated_services
+from ..world import World
+
+
+class Healed(Event):
+    def repair(self, world: World, shell: Shell) -> None:
+        shell.lab("heal")
+
+
+class Cut(HostFault, Healed):
+    """The host reaches nobody, but keeps its carrier."""
+
+    kind = "cut"
+
+    def impact(self, world: World) -> Impact:
+        layout = world.layout
+        if self.host not in layout.nodes or not has_two_votes(world):
+            return super().impact(world)
+        if layout.remote and not layout.fence_over_network:
+            # The node may win the race, and then fence the remote node too, because it does not reach that either.
+            return Impact(Harm.UNKNOWN, layout.workers)
+        # If the fence device needs the network, the node can only win at the moment of the repair.
+        return Impact(Harm.CONTEST, layout.nodes, unreachable=(self.host,),
+                      blocks_recovery=not layout.fence_over_network)
+
+    def play(self, world: World, shell: Shell) -> None:
+        shell.lab("cut", self.host)
+
+
+class CutArbiter(OfArbiter, Cut):
+    kind = "cut-arbiter"
+
+
+class CutRemote(OfRemote, Cut):
+    kind = "cut-remote"
+
+
+class CutOneWay(Cut):
+    """The host hears the others, but nobody hears it."""
+
+    kind = "cut-oneway"
+    weight = 0.7
+
+    def play(self, world: World, shell: Shell) -> None:
+        shell.lab("cut", self.host, "--oneway")
+
+
+class Unplug(Cut):
+    """The host loses the carrier of each link."""
+
+    kind = "unplug"
+    weight = 0.7
+
+    def impact(self, world: World) -> Impact:
+        # Its addresses fail even if it wins the race of two nodes.
+        return replace(super().impact(world), licences=(Licence(host=self.host),))
+
+    def play(self, world: World, shell: Shell) -> None:
+        for link in range(world.layout.links):
+            shell.lab("link", self.host, link, "down")
+
+    def claims(self, world: World) -> set[str]:
+        return {"ring"}
+
+
+class HeavyLoss(HostFault, Healed):
+    kind = "loss"
+    weight = 0.5
+    harm = Harm.UNKNOWN
+
+    def play(self, world: World, shell: Shell) -> None:
+        shell.lab("loss", self.host, 30)
+
+
+@dataclass
+class CutPair(Healed):
+    """Two nodes lose only each other."""
+
+    kind = "cut-pair"
+
+    nodes: tuple[str, ...]
+
+    @classmethod
+    def draw(cls, world: World, chance: Random) -> Self | None:
+        return cls(tuple(chance.sample(world.layout.nodes, 2)))
+
+    def impact(self, world: World) -> Impact:
+        return Impact(Harm.CONTEST if len(world.layout.nodes) == 2 else Harm.UNKNOWN, self.nodes)
+
+    def play(self, world: World, shell: Shell) -> None:
+        shell.lab("cut", *self.nodes)
+
+
+@dataclass
+class Split(Healed):
+    """The largest possible minority loses the other nodes. Clients and fence devices still reach both sides."""
+
+    kind = "split"
+
+    minority: tuple[str, ...]
+
+    @classmethod
+    def draw(cls, world: World, chance: Random) -> Self | None:
+        nodes = world.layout.nodes
+        return cls(tuple(chance.sample(nodes, (len(nodes) - 1) // 2))) if len(nodes) > 2 else None
+
+    def impact(self, world: World) -> Impact:
+        return Impact(Harm.FAILS, self.minority)
+
+    def play(self, world: World, shell: Shell) -> None:
+        # The cuts are made one after the other, but within far less than a token timeout.
+        shell.lab("cut", ",".join(self.minority), other_nodes(world, *self.minority))
+
+
+class PoorPath(HostFault, Lingering):
+    """The ring must cope with the fault, so no service may be interrupted."""
+
+    def claims(self, world: World) -> set[str]:
+        return {"ring"}
+
+    def end(self, world: World, shell: Shell) -> None:
+        shell.lab("heal")
+
+
+class LightLoss(PoorPath):
+    kind = "light-loss"
+    weight = 0.5
+
+    def impact(self, world: World) -> Impact:
+        return Impact(unreachable=(self.host,))
+
+    def begin(self, world: World, shell: Shell) -> None:
+        shell.lab("loss", self.host, 2)
+
+
+class LargePackets(PoorPath):
+    """The path to the other nodes silently drops large packets, and the node sends a large message."""
+
+    kind = "large-packets"
+
+    def impact(self, world: World) -> Impact:
+        return Impact(further_licences=replicated_services(world))
+
+    def begin(self, world: World, shell: Shell) -> None:
+        # IPv6 demands 1280 bytes of every path.
+        shell.lab("mtu", self.host, 1300, "--peers", other_nodes(world, self.host))
+        shell.try_run(self.host, 'attrd_updater -n large -p -U "$(head -c 6000 /dev/urandom | base64 -w 0)"', limit=5)
+
+
+class LinkFault(PoorPath):
+    @classmethod
+    def targets(cls, world: World) -> tuple[str, ...]:
+        return world.layout.nodes if world.layout.links > 1 else ()
+
+
+class CutFirstLink(LinkFault):
+    """The node loses the others on the link that the ring prefers. Clients still reach it there."""
+
+    kind = "cut-link"
+    weight = 2
+
+    def impact(self, world: World) -> Impact:
+        return Impact(alarms=True, further_licences=replicated_services(world))
+
+    def begin(self, world: World, shell: Shell) -> None:
+        shell.lab("cut", self.host, other_nodes(world, self.host), "--link", 0)
+
+
+class UnplugSecondLink(LinkFault):
+    """The node loses the carrier of the link that only the ring uses."""
+
+    kind = "unplug-link"
+
+    def impact(self, world: World) -> Impact:
+        return Impact(alarms=True)
+
+    def begin(self, world: World, shell: Shell) -> None:
+        shell.lab("link", self.host, 1, "down")
