@@ -1,10 +1,14 @@
 """Builds the cluster of a layout as the tutorials do: from the package, with host names and default settings."""
 from pathlib import Path
+from random import Random
 
 from labkit import Hardware, LabError, packaged, sick, wait_for
 
 from .event import Event
 from .hostwork import facts, pacemaker, steps
+from .hostwork.terminal import Tool
+from .kinds.cluster_rolling import RollingRestart, RollingUpgrade
+from .kinds.cluster_upgrades import TakeOver, UpgradeInPlace, UpgradeOtherHost
 from .layout import Fencing, Layout, Origin
 from .world import World
 
@@ -43,7 +47,18 @@ def build(world: World) -> None:
 
 def opening(world: World) -> list[Event]:
     """Returns the events that bring a cluster with running services to the package under test."""
-    return []
+    layout = world.layout
+    if layout.origin is Origin.NEW:
+        return []
+    chance = Random(repr(layout))
+    via = chance.choice(layout.nodes)
+    if layout.origin is Origin.PACEMAKER:
+        return [TakeOver(via, Tool.MAINSTAY)]
+    others: list[Event] = [UpgradeOtherHost(host) for host in layout.hosts if host not in layout.nodes]
+    if chance.random() < 0.5:
+        return [RollingUpgrade(via, Tool.MAINSTAY, layout.nodes), *others]
+    # The package leaves the old ring daemons running, with the faults of their release.
+    return [UpgradeInPlace(layout.nodes), RollingRestart(via, Tool.MAINSTAY, layout.nodes), *others]
 
 
 def _first_package(world: World) -> Path:

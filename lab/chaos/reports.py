@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from xml.etree import ElementTree
 
 from .findings import Rule, Violation
+from .hostwork.facts import is_outdated
 from .timeline import Role
 from .world import World
 
@@ -89,6 +90,8 @@ def false_alarms(world: World, health: Health) -> Iterator[Violation]:
     possible = set(_MEASURED)
     if len(set(world.versions.values())) > 1:
         possible.add("version-differs")
+    if any(is_outdated(world.lab, node, unit) for node in world.layout.nodes for unit in world.layout.units(node)):
+        possible.add("daemon-outdated")
     for code, summary in health.findings.items():
         if code not in possible:
             yield Violation(Rule.FALSE_WORD, f"the cluster is whole, but health reports {code}: {summary}")

@@ -29,6 +29,9 @@ class World:
     # A silence that is shorter than this many seconds must change nothing.
     tolerated_pause: float = 3
 
+    # While the cluster has a failover goal, an administrator leaves the ring's timeouts to it.
+    has_failover_goal: bool = False
+
     # The ring needs at most this long to form again after it has lost a node.
     reform_seconds: float = 8
 

@@ -8,12 +8,14 @@ from labkit import Lab, LabError, processes
 CONF = "/etc/corosync/corosync.conf"
 RING_KEY = "/etc/corosync/authkey"
 REMOTE_KEY = "/etc/pacemaker/authkey"
-FIRST_PORT = 5405
+RING_PORTS = range(5405, 5413)
 RING = "mainstay-ring"
 MANAGER = "mainstay-manager"
 
 # The kernel shortens the name of a process to this length.
 _NAME_LENGTH = 15
+
+_NO_SUCH_OBJECT = 105
 
 
 def lacking(hosts: Iterable[str], what: str, holds: Callable[[str], object]) -> str:
@@ -45,19 +47,24 @@ def process(lab: Lab, host: str, program: str) -> int | None:
 
 
 def runs_installed(lab: Lab, host: str, program: str) -> bool:
-    """Says whether a daemon runs, and no package has replaced its file since its start."""
+    return process(lab, host, program) is not None and not is_outdated(lab, host, program)
+
+
+def is_outdated(lab: Lab, host: str, program: str) -> bool:
+    """Says whether a package has replaced the file of a running daemon."""
     try:
-        return not os.readlink(f"/proc/{process(lab, host, program)}/exe").endswith(" (deleted)")
+        return os.readlink(f"/proc/{process(lab, host, program)}/exe").endswith(" (deleted)")
     except OSError:
         return False
 
 
-def is_stopped(lab: Lab, host: str) -> bool:
-    return process(lab, host, RING) is None and process(lab, host, MANAGER) is None
+def daemons(lab: Lab, host: str) -> set[int]:
+    """Returns the pids of the ring daemon and the manager, as far as they run."""
+    return {pid for program in (RING, MANAGER) if (pid := process(lab, host, program))}
 
 
 def starts_at_boot(lab: Lab, host: str, unit: str) -> bool:
-    return any(lab.path_on_disk(host, "/etc/systemd/system").glob(f"*.wants/{unit}.*"))
+    return lab.path_on_disk(host, f"/etc/systemd/system/multi-user.target.wants/{unit}.service").is_symlink()
 
 
 def holds_watchdog(lab: Lab, host: str) -> bool:
@@ -68,9 +75,14 @@ def holds_watchdog(lab: Lab, host: str) -> bool:
         return False
 
 
-def udp_ports(lab: Lab, host: str) -> set[int]:
+def ring_ports(lab: Lab, host: str) -> set[int]:
     tables = content(lab, host, "/proc/1/net/udp") + content(lab, host, "/proc/1/net/udp6")
-    return {int(port, 16) for port in re.findall(r"^ *\d+: \w+:(\w+)", tables.decode(), re.MULTILINE)}
+    ports = re.findall(r"^ *\d+: \w+:(\w+)", tables.decode(), re.MULTILINE)
+    return {int(port, 16) for port in ports} & set(RING_PORTS)
+
+
+def connected_links(lab: Lab, host: str) -> int:
+    return lab.try_run(host, "mainstay ring status --output-format json").output.count('"connected": true')
 
 
 def runtime_key(lab: Lab, host: str, key: str) -> str:
@@ -85,3 +97,16 @@ def has_all_votes(lab: Lab, host: str, votes: int) -> bool:
 
 def version(lab: Lab, host: str) -> str:
     return lab.run(host, "dpkg-query --show --showformat '${Version}' mainstay")
+
+
+def resets_since(lab: Lab, host: str, moment: float) -> int:
+    """Counts how often a fence device, the watchdog or a daemon has brought a host down."""
+    pattern = rf"fence (reboot|off) {host} \((ok|slow).*|watchdog resets {host}\b.*|sysrq.* {host}\b.*"
+    return sum(1 for event in lab.events() if event.time >= moment and re.fullmatch(pattern, event.text))
+
+
+def is_in_cib(lab: Lab, host: str, xpath: str) -> bool:
+    result = lab.execute(host, "cibadmin", "--query", "--xpath", xpath, limit=60)
+    if result.code != _NO_SUCH_OBJECT:
+        result.require(f"on {host}, the query for {xpath}")
+    return result.succeeded

@@ -26,6 +26,10 @@ def install(world: World, hosts: Sequence[str], package: Path) -> None:
     note_versions(world, hosts)
 
 
+def upgrade_command(world: World) -> str:
+    return f"dpkg --install {quoted(world.package.resolve())}"
+
+
 def note_versions(world: World, hosts: Sequence[str]) -> None:
     world.versions.update({host: facts.version(world.lab, host) for host in hosts})
 

@@ -1,0 +1,67 @@
+"""An administrator's commands, and the tools through which they are given."""
+from dataclasses import dataclass
+from enum import Enum
+
+from ..api import Api
+from ..shell import Shell
+
+# Rolling work on five busy hosts takes minutes.
+COMMAND_SECONDS = 600
+
+
+class Tool(Enum):
+    MAINSTAY = "mainstay"
+    PCS = "pcs"
+    CRM = "crm"
+    API = "api"
+    NATIVE = "native"       # The tools of Corosync and Pacemaker.
+    RING = "ring"           # `mainstay ring`, which talks to the ring daemon directly.
+
+
+@dataclass(frozen=True)
+class Command:
+    """The words that follow `mainstay` or `pcs`, and whole lines for the other tools. All may have {fields}."""
+
+    words: str
+    crm: str | None = None
+    native: str | None = None
+    ring: str | None = None
+    has_api: bool = True
+
+    @property
+    def tools(self) -> list[Tool]:
+        return list(self.lines)
+
+    @property
+    def lines(self) -> dict[Tool, str]:
+        plain = f"mainstay {self.words}"
+        lines = {Tool.MAINSTAY: plain, Tool.PCS: f"pcs {self.words}", Tool.CRM: self.crm,
+                 Tool.API: plain if self.has_api else None, Tool.NATIVE: self.native, Tool.RING: self.ring}
+        return {tool: line for tool, line in lines.items() if line}
+
+    def line(self, tool: Tool) -> str:
+        """A tool that lacks the command leaves it to `mainstay`."""
+        return self.lines.get(tool, self.lines[Tool.MAINSTAY])
+
+
+@dataclass(frozen=True)
+class Terminal:
+    """An administrator who works on one host with one tool."""
+
+    shell: Shell
+    host: str
+    tool: Tool = Tool.MAINSTAY
+    may_be_interrupted: bool = False
+
+    def on(self, host: str) -> "Terminal":
+        return Terminal(self.shell, host)
+
+    def run(self, command: Command, **fields: object) -> str:
+        script = command.line(self.tool).format(**fields)
+        if self.tool is Tool.API and command.has_api:
+            script = f"{Api(self.shell, self.host).environment()}{script}"
+        return self.run_script(script)
+
+    def run_script(self, script: str) -> str:
+        run = self.shell.administer if self.may_be_interrupted else self.shell.run
+        return run(self.host, script, COMMAND_SECONDS)

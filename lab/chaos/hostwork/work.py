@@ -1,0 +1,166 @@
+"""The course of an administrator's work on hosts or the ring."""
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass, field
+from random import Random
+from typing import Any, ClassVar, Self
+
+from labkit import poll
+
+from ..event import Event, FalseWord, Family, Harm, Impact
+from ..shell import Interrupted, Refused, Shell
+from ..world import World
+from . import commands
+from .terminal import Command, Terminal, Tool
+
+# The lock of a killed command lasts for 30 s, and a task of the API goes on without its client.
+RETRY_SECONDS = 240
+EFFECT_SECONDS = 120
+
+
+@dataclass
+class HostWork(Event):
+    """Kinds fill in `prepare`, `work`, `note`, `missing` and `finish`, which are called in this order."""
+
+    family = Family.WORK
+    interruptible = True
+    command: ClassVar[Command]
+
+    via: str
+    tool: Tool
+    _is_prepared: bool = field(init=False, default=False)
+    _is_done: bool = field(init=False, default=False)
+
+    @classmethod
+    def draw(cls, world: World, chance: Random) -> Self | None:
+        return cls.drawn(world, chance)
+
+    @classmethod
+    def drawn(cls, world: World, chance: Random, *arguments: Any, not_on: Sequence[str] = ()) -> Self | None:
+        """Adds a node and a tool to the kind's own arguments."""
+        nodes = [node for node in world.healthy_nodes if node not in not_on]
+        return cls(chance.choice(nodes), chance.choice(cls.command.tools), *arguments) if nodes else None
+
+    def claims(self, world: World) -> set[str]:
+        return {"ring"}
+
+    def prepare(self, world: World, terminal: Terminal) -> None:
+        """Takes the steps before the main command, and remembers what the check needs. No signal interrupts it."""
+
+    def work(self, world: World, terminal: Terminal) -> None:
+        terminal.run(self.command)
+
+    def go_on(self, world: World, terminal: Terminal) -> None:
+        """Follows the manual after the main command was interrupted or refused."""
+        self.work(world, terminal)
+
+    def note(self, world: World, terminal: Terminal) -> None:
+        """Takes the steps after the main command, and tells the world what has changed for good."""
+
+    def missing(self, world: World) -> str:
+        """Returns what the hosts lack of the effect, or an empty text."""
+        raise NotImplementedError
+
+    def finish(self, world: World, terminal: Terminal) -> None:
+        """Makes the cluster whole again."""
+
+    def play(self, world: World, shell: Shell) -> None:
+        terminal = Terminal(shell, self.via, self.tool)
+        self.prepare(world, terminal)
+        self._is_prepared = True
+        try:
+            self.work(world, Terminal(shell, self.via, self.tool, may_be_interrupted=True))
+        except Interrupted:
+            if self.alone:
+                # The judges cannot know the members of a cluster while such work is half done.
+                retry(lambda: self._complete(world, terminal))
+            raise
+        self.note(world, terminal)
+        self._is_done = True
+
+    def check(self, world: World, undisturbed: bool) -> str:
+        return self.missing(world)
+
+    def repair(self, world: World, shell: Shell) -> None:
+        terminal = Terminal(shell, self.via, self.tool)
+        if self._is_prepared and not self._is_done:
+            self._complete(world, terminal)
+        self.finish(world, terminal)
+
+    def _complete(self, world: World, terminal: Terminal) -> None:
+        self.go_on(world, terminal)
+        self.note(world, terminal)
+        self._is_done = True
+        if not self.may_be_refused:
+            await_effect(lambda: self.missing(world))
+
+
+@dataclass
+class RingChange(HostWork):
+    """It changes corosync.conf or the key on all nodes, and must interrupt nothing."""
+
+    def go_on(self, world: World, terminal: Terminal) -> None:
+        level_files(terminal)
+        if not self.is_written(world):
+            self.work(world, terminal)
+
+    def is_written(self, world: World) -> bool:
+        """Only a command that cannot be given twice needs to say whether the file has its change."""
+        return False
+
+
+@dataclass
+class NodeWork(HostWork):
+    """Work on one node, which the administrator does from another."""
+
+    harm: ClassVar[Harm] = Harm.LEAVES
+    node: str
+
+    @classmethod
+    def draw(cls, world: World, chance: Random) -> Self | None:
+        nodes = cls.candidates(world)
+        if not nodes:
+            return None
+        node = chance.choice(nodes)
+        return cls.drawn(world, chance, node, not_on=[node])
+
+    @classmethod
+    def candidates(cls, world: World) -> Sequence[str]:
+        return world.healthy_nodes
+
+    def claims(self, world: World) -> set[str]:
+        return {"ring", f"node:{self.node}"}
+
+    def impact(self, world: World) -> Impact:
+        return Impact(self.harm, (self.node,))
+
+    def work(self, world: World, terminal: Terminal) -> None:
+        terminal.run(self.command, node=self.node, nodes=self.node)
+
+
+def level_files(terminal: Terminal) -> None:
+    """Makes all nodes use the files of the administrator's node."""
+    terminal.run(commands.SYNC)
+    terminal.run(commands.RELOAD)
+
+
+def retry(step: Callable[[], object]) -> None:
+    deadline = time.monotonic() + RETRY_SECONDS
+    while True:
+        try:
+            step()
+            return
+        except Refused:
+            if time.monotonic() > deadline:
+                raise
+            time.sleep(5)
+
+
+def require(missing: str) -> None:
+    if missing:
+        raise FalseWord(missing)
+
+
+def await_effect(missing: Callable[[], str]) -> None:
+    if not poll(lambda: not missing(), EFFECT_SECONDS, pause=1):
+        require(missing())
