@@ -18,10 +18,10 @@ SHORTEST_SECONDS = 240
 _PERIODS = 4
 _LEAST_SAMPLES_IN_PERIOD = 2
 
-# The kernel keeps 15 characters of a name. In a bundle, the remote daemon runs under Pacemaker's name.
+# The kernel keeps 15 characters of a name.
 _DAEMONS = {name[:15]: name for name in (
     "mainstay-ring", "mainstay-manager", "mainstay-node", "mainstay-web", "mainstay-remote", "mainstay-qdevice",
-    "mainstay-qnetd", "pacemaker-remoted")}
+    "mainstay-qnetd")}
 _FOLDERS = ("/var/lib/mainstay", "/var/lib/pcsd", "/var/lib/pacemaker", "/run/mainstay", "/dev/shm")
 
 

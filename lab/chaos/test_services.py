@@ -89,7 +89,7 @@ class HostTests(unittest.TestCase):
         self.assertEqual(Process(7, 500, "(a) b)", True), parse_stat(stat(7, "(a) b)", 7)))
 
     def test_workers_and_zombies_are_no_daemons(self) -> None:
-        for text in (stat(7, "nginx", 7), stat(8, "nginx", 7), stat(9, "nginx", 9, state="Z"), stat(10, "sh", 10)):
+        for text in (stat(7, "nginx", 7), stat(8, "nginx", 7), stat(9, "nginx", 9, state="Z"), stat(10, "cron", 10)):
             self.show(text)
         self.assertEqual([7], [daemon.pid for daemon in DaemonTable(str(self.folder)).look({"nginx"})])
 

@@ -137,7 +137,7 @@ class EndService(_Damage):
 
     @classmethod
     def fits(cls, service: Service) -> bool:
-        return isinstance(service, Daemon) and not service.is_container
+        return isinstance(service, Daemon) and service.process != daemons.CONTAINER
 
     def _script(self, world: World, host: str) -> str:
         unit = self._daemon(world).unit

@@ -36,7 +36,6 @@ class FileSystem(RealService):
 @dataclass(frozen=True, kw_only=True)
 class Daemon(RealService):
     process: str                        # The kernel's name of its main process, which no other service has.
-    is_container: bool = False
     unit: str | None = None
     configuration: str | None = None    # It cannot start while this file is wrong.
 

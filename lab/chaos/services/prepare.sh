@@ -30,6 +30,8 @@ END
 
 prepare_web() {
     rm -f /etc/systemd/system/multi-user.target.wants/nginx.service
+    # The agent Filesystem demands modprobe, even if it has no module to load.
+    command -v modprobe >/dev/null || ln -s /bin/false /usr/sbin/modprobe
     mknod /var/lib/shared-disk b "$1" "$2"
     mkdir -p /var/www/shared
     print_nginx_conf nginx 80 'root /var/www/shared' >/etc/nginx/nginx.conf

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from labkit import Lab
 
 from ..watching.clients import fetch_page, write_to_redis
+from ..watching.daemons import CONTAINER
 from . import supplies
 from .model import Address, Daemon, FileSystem, RealService, Redis
 
@@ -118,7 +119,7 @@ def _redis(site: Site) -> Definition:
 def _bundle(site: Site) -> Definition:
     ip = site.address(105)
     services = (
-        Daemon(name="box-podman-0", parent="box", process="pacemaker-remot", is_container=True),
+        Daemon(name="box-podman-0", parent="box", process=CONTAINER),
         Daemon(name="box-server", parent="box", needs=("box-podman-0",), process="box-server"),
         Address(name="box-ip", needs=("box-podman-0", "box-server"), ip=ip, agent=BUILT_IN_ADDRESS,
                 request=fetch_page(ip, _BOX_PORT)))

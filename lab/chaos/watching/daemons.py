@@ -1,9 +1,12 @@
 """The daemons of a host, from its /proc."""
 import os
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from labkit import Lab
+
+# The table gives this name to the first process of a container. In a bundle, that is a shell around the remote daemon.
+CONTAINER = "(container)"
 
 # A new process may still become a daemon or change its name. Older ones rarely do, so they are read less often.
 _LOOKS_WHILE_NEW = 25
@@ -64,6 +67,17 @@ class DaemonTable:
         self._looks = {pid: self._looks.get(pid, 0) + 1 for pid in os.listdir(self._proc) if pid.isdigit()}
         processes = (read_process(f"{self._proc}/{pid}") for pid, looks in self._looks.items()
                      if pid in self._found or looks <= _LOOKS_WHILE_NEW or looks % _LOOKS_BETWEEN_READS == 0)
-        daemons = [process for process in processes if process and process.leads_session and process.name in names]
+        leaders = (replace(process, name=CONTAINER) if self._is_container(process) else process
+                   for process in processes if process and process.leads_session)
+        daemons = [leader for leader in leaders if leader.name in names]
         self._found = {str(daemon.pid) for daemon in daemons}
         return daemons
+
+    def _is_container(self, process: Process) -> bool:
+        if process.name != "sh":
+            return False
+        try:
+            with open(f"{self._proc}/{process.pid}/status") as status:
+                return f"NSpid:\t{process.pid}\t1\n" in status
+        except (FileNotFoundError, ProcessLookupError):
+            return False
