@@ -27,6 +27,7 @@ class Command:
     native: str | None = None
     ring: str | None = None
     has_api: bool = True
+    takes_file: bool = False    # A client of the API must then say that it means the files of the node.
 
     @property
     def tools(self) -> list[Tool]:
@@ -35,8 +36,9 @@ class Command:
     @property
     def lines(self) -> dict[Tool, str]:
         plain = f"mainstay {self.words}"
+        remote = f"mainstay api run {self.words}" if self.takes_file else plain
         lines = {Tool.MAINSTAY: plain, Tool.PCS: f"pcs {self.words}", Tool.CRM: self.crm,
-                 Tool.API: plain if self.has_api else None, Tool.NATIVE: self.native, Tool.RING: self.ring}
+                 Tool.API: remote if self.has_api else None, Tool.NATIVE: self.native, Tool.RING: self.ring}
         return {tool: line for tool, line in lines.items() if line}
 
     def line(self, tool: Tool) -> str:
