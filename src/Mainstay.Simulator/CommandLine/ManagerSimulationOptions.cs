@@ -8,7 +8,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
 {
     public const string Usage =
         """
-        usage: mainstay sim [--profile storm|endurance|failover|self-fencing|remote] [--nodes N] [--time T] [--seed N]
+        usage: mainstay sim [--profile storm|endurance|failover|self-fencing|remote|combined] [--nodes N] [--time T] [--seed N]
                             [--count N] [--jobs N] [--coverage] [--json] [--progress] [--trace] [--record DIR]
 
         Runs whole clusters in one process under virtual time: the managers as they are, with simulated ring, agents, fence devices,
@@ -19,6 +19,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
                              failover: one failover after the other
                              self-fencing: watchdog drivers, a quorum device and reloads of the ring
                              remote: services on remote nodes and guests, whose hosts, daemons and owners fail
+                             combined: each seed switches features and kinds of fault on or off
           --nodes N          number of nodes, 1 to 32 (default: drawn)
           --time T           virtual time of each run, as 90s, 10m, 12h or 30d (default: the profile's)
           --seed N           first seed (default 1)
@@ -78,6 +79,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
         ManagerProfile.Failover => "failover",
         ManagerProfile.SelfFencing => "self-fencing",
         ManagerProfile.Remote => "remote",
+        ManagerProfile.Combined => "combined",
         _ => "storm",
     };
 
@@ -88,6 +90,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
         "failover" => ManagerProfile.Failover,
         "self-fencing" => ManagerProfile.SelfFencing,
         "remote" => ManagerProfile.Remote,
+        "combined" => ManagerProfile.Combined,
         _ => null,
     };
 

@@ -97,6 +97,8 @@ internal static class ManagerSimulationTool
 
         void Finished(ManagerCampaign sofar, ManagerSimulationResult result)
         {
+            var isDescribed = result.SwitchedOn is not null && (options.Count == 1 || result.Violations.Count > 0);
+            if (isDescribed) terminal.Error.WriteLine($"seed {result.Seed}: {result.SwitchedOn}");
             if (result.Violations.Count > 0)
             {
                 terminal.Error.WriteLine($"seed {result.Seed} FAILED: {result.Violations[0]}");

@@ -33,10 +33,16 @@ internal sealed class ManagerFaults
             _kinds.AddRange(scenario.Faults.Where(SelfFencingFaults.Kinds.Contains));
         }
 
-        if (scenario.Remote is { } remotes)
+        if (scenario.Remote is not null)
         {
-            Remote = new RemoteFaults(cluster, remotes, people, random);
+            Remote = new RemoteFaults(cluster, people, random);
             _kinds.AddRange(scenario.Faults.Where(RemoteFaults.Kinds.Contains));
+        }
+
+        if (scenario.Combined is not null)
+        {
+            Combined = new CombinedFaults(cluster, people, random);
+            _kinds.AddRange(scenario.Faults.Where(CombinedFaults.Kinds.Contains));
         }
 
         // A killed manager moves no service: enough of them to come in between.
@@ -49,6 +55,9 @@ internal sealed class ManagerFaults
     /// <summary>The faults of a cluster with remote nodes; null in any other.</summary>
     public RemoteFaults? Remote { get; }
 
+    /// <summary>The faults of the profile <c>combined</c>; null in any other.</summary>
+    public CombinedFaults? Combined { get; }
+
     /// <summary>How many of each kind there were.</summary>
     public long[] Counts { get; } = new long[Enum.GetValues<ManagerFault>().Length];
 
@@ -58,7 +67,8 @@ internal sealed class ManagerFaults
         if (_kinds.Count == 0) return;
         var kind = _kinds[_random.Below(_kinds.Count)];
         Counts[(int)kind]++;
-        var node = Remote?.AnyOwner() ?? _cluster.Nodes[_random.Below(_cluster.Nodes.Count)];
+        var owner = Combined is null || _random.Below(2) == 0 ? Remote?.AnyOwner() : null;
+        var node = owner ?? _cluster.Nodes[_random.Below(_cluster.Nodes.Count)];
         if (kind != ManagerFault.Changes) _cluster.Disturb();
         switch (kind)
         {
@@ -78,6 +88,7 @@ internal sealed class ManagerFaults
             case ManagerFault.Shutdown: ShutDown(node); break;
             case ManagerFault.Changes: _operator.Change(); break;
             case var _ when RemoteFaults.Kinds.Contains(kind): Remote?.Make(kind, node); break;
+            case var _ when CombinedFaults.Kinds.Contains(kind): Combined?.Make(kind, node); break;
             default: SelfFencing?.Make(kind, node); break;
         }
     }
@@ -92,6 +103,7 @@ internal sealed class ManagerFaults
         _planner.Heal();
         SelfFencing?.Heal();
         Remote?.Heal();
+        Combined?.Heal();
         _isolated.Clear();
         _sides.Clear();
         foreach (var node in _cluster.Nodes)
@@ -222,7 +234,9 @@ internal sealed class ManagerFaults
 
     private void SpoilDevices()
     {
-        _cluster.Devices.Mood = (DeviceMood)_random.Between(1, _random.Below(5) == 0 ? 5 : 4);
+        // After a device has lied, no interruption could be called needless.
+        var mayLie = Combined is null && _random.Below(5) == 0;
+        _cluster.Devices.Mood = (DeviceMood)_random.Between(1, mayLie ? 5 : 4);
         _cluster.Note($"DEVICES {_cluster.Devices.Mood}");
         _cluster.At(_random.Between(1000, 600_000), () => _cluster.Devices.Mood = DeviceMood.Works);
     }

@@ -89,4 +89,16 @@ internal enum ManagerMutation
 
     /// <summary>A remote node counts as reset after half the time that it has promised.</summary>
     RemoteResetAwaitedTooBriefly,
+
+    /// <summary>A plan ignores the default stickiness, so services move to a node that has returned.</summary>
+    StickinessIgnored,
+
+    /// <summary>The executor does not record which parameters need a restart, so every change causes one.</summary>
+    ReloadRestarts,
+
+    /// <summary>A plan ignores <c>interleave</c>, so the failure of one copy restarts its dependents on all nodes.</summary>
+    InterleaveIgnored,
+
+    /// <summary>A node is fenced at once when its manager is killed, although the next manager is about to start.</summary>
+    KilledManagerNotAwaited,
 }

@@ -17,6 +17,9 @@ public enum ManagerProfile
 
     /// <summary>Services on remote nodes and guests, whose hosts, daemons, networks and owners fail.</summary>
     Remote,
+
+    /// <summary>Each seed switches features and kinds of fault on or off.</summary>
+    Combined,
 }
 
 /// <summary>Kinds of trouble a simulated cluster may have.</summary>
@@ -111,6 +114,30 @@ public enum ManagerFault
 
     /// <summary>The cluster or a remote node enters or leaves maintenance.</summary>
     Maintenance,
+
+    /// <summary>One member, or all, cannot use the disks of sbd.</summary>
+    SbdDiskLoss,
+
+    /// <summary>One member, or all, cannot reach some fence devices.</summary>
+    DeviceUnreachable,
+
+    /// <summary>A parameter changes that agents take up without a restart.</summary>
+    AgentReload,
+
+    /// <summary>A host's wall clock steps.</summary>
+    ClockStep,
+
+    /// <summary>Writes to a disk take up to 40 seconds.</summary>
+    DiskHang,
+
+    /// <summary>A member reboots, and finds its newest revisions damaged.</summary>
+    DiskDamage,
+
+    /// <summary>One member, or all but one, return from snapshots.</summary>
+    DiskRollback,
+
+    /// <summary>All managers, or all but one, are stopped in order.</summary>
+    ManagersStop,
 }
 
 /// <summary>A simulated cluster's size, services and trouble; drawn from a seed.</summary>
@@ -152,6 +179,15 @@ public sealed record ManagerScenario
     /// <summary>The remote hosts and guests, whose resources replace <see cref="Services"/>; null for a cluster without any.</summary>
     internal RemoteSetup? Remote { get; init; }
 
+    /// <summary>The features of the profile <c>combined</c>, which adds them to <see cref="Services"/>; null in any other.</summary>
+    internal CombinedSetup? Combined { get; init; }
+
+    /// <summary>What the seed has switched on, as one line; null in a profile that draws no features.</summary>
+    internal string? SwitchedOn => Combined is null
+        ? null
+        : $"{Nodes} nodes; features: {(Combined.Features.Count == 0 ? "none" : string.Join(' ', Combined.Features))}; "
+            + $"faults: {string.Join(' ', Faults)}";
+
     /// <summary>The protocol of the managers; null for that of this release.</summary>
     internal int? Protocol { get; init; }
 
@@ -165,6 +201,7 @@ public sealed record ManagerScenario
         var random = new Prng(seed, stream: 1);
         if (profile == ManagerProfile.SelfFencing) return DrawSelfFencing(random, nodes, length);
         if (profile == ManagerProfile.Remote) return DrawRemote(random, nodes, length);
+        if (profile == ManagerProfile.Combined) return CombinedSetup.Draw(random, nodes, length);
         var count = nodes > 0 ? nodes : DrawNodes(random, profile);
         var isStorm = profile == ManagerProfile.Storm;
         var scenario = new ManagerScenario
@@ -251,7 +288,7 @@ public sealed record ManagerScenario
     {
         if (profile == ManagerProfile.Failover) return [ManagerFault.ServiceCrash, ManagerFault.PowerLoss, ManagerFault.ManagerKill];
         var share = random.Between(1, 6);
-        var kinds = Enum.GetValues<ManagerFault>().Except(SelfFencingFaults.Kinds).Except(RemoteFaults.Kinds);
+        var kinds = Enum.GetValues<ManagerFault>().Except(SelfFencingFaults.Kinds).Except(RemoteFaults.Kinds).Except(CombinedFaults.Kinds);
         return [.. kinds.Where(_ => random.Below(10) < share)];
     }
 

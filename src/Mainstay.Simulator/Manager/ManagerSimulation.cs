@@ -29,7 +29,6 @@ public sealed class ManagerSimulation
     private readonly RestChecker _rest;
     private readonly FailoverCounter _failovers;
     private readonly HistoryDigest _history;
-    private readonly HealthyNodeChecker _healthy;
     private readonly Prng _random;
     private long _slowest;
 
@@ -38,8 +37,9 @@ public sealed class ManagerSimulation
         _scenario = scenario;
         _random = new Prng(seed, stream: 2);
         _planner = new TroubledPlanner(new RealPlanner(), scenario.Mutation);
-        _plans = scenario.Remote?.Compose(scenario.Nodes) ?? Compose(scenario);
-        var xml = _plans.ToXml(scenario.Nodes);
+        _plans = scenario is { Remote: { } remote, Combined: null } ? remote.Compose(scenario.Nodes) : Compose(scenario);
+        var combined = scenario.Combined is { } features ? new CombinedConfiguration(scenario, features, _plans) : null;
+        var xml = combined?.Xml ?? _plans.ToXml(scenario.Nodes);
         _cluster = new SimCluster(scenario.Nodes, xml, (int)seed, _planner)
         {
             IsLogging = isLogging,
@@ -62,17 +62,28 @@ public sealed class ManagerSimulation
         }
 
         var settings = scenario.Remote is null ? Settings.For(_plans, scenario.Nodes) : Settings.ForRemotes(_cluster.Remotes);
-        _operator = new SimOperator(_cluster, settings, xml, new Prng(seed, stream: 5));
+        _operator = new SimOperator(_cluster, combined?.Edits ?? settings, xml, new Prng(seed, stream: 5));
         _faults = new ManagerFaults(_cluster, scenario, _operator, _planner, new Prng(seed, stream: 6));
         _rest = _cluster.Add(new RestChecker(_planner));
         _failovers = _cluster.Add(new FailoverCounter());
         _history = _cluster.Add(new HistoryDigest());
         _cluster.Add(new MigrationChecker());
-        _healthy = _cluster.Add(new HealthyNodeChecker());
+        _cluster.Add(new HealthyNodeChecker());
         if (scenario.SelfFencing is { } setup)
         {
             setup.Equip(_cluster);
             _cluster.Add(new WokenNodeChecker());
+        }
+
+        if (scenario.Combined is not null)
+        {
+            scenario.Combined.Equip(_cluster);
+            _cluster.Add(new InterruptionChecker(_plans, _cluster.Add(new HostTroubles())));
+            _cluster.Note($"SWITCHED ON {scenario.SwitchedOn}");
+        }
+        else if (scenario.Remote is not null)
+        {
+            _cluster.Add(new HealthyRemoteChecker(scenario.Remote.ProbesMachinesOnRemotes));
         }
     }
 
@@ -92,6 +103,7 @@ public sealed class ManagerSimulation
         return new ManagerSimulationResult
         {
             Seed = seed,
+            SwitchedOn = scenario.SwitchedOn,
             Violations = simulation._cluster.Violations,
             SimulatedTime = TimeSpan.FromMilliseconds(simulation._cluster.Now),
             Failovers = simulation._failovers.Count,
@@ -111,14 +123,14 @@ public sealed class ManagerSimulation
     private static ServicePlans Compose(ManagerScenario scenario)
     {
         var plans = new ServicePlans { FailureTimeoutSeconds = scenario.FailureTimeoutSeconds };
-        if (scenario.SelfFencing is not { HasFenceDevice: false })
+        if (scenario.Combined is null && scenario.SelfFencing is not { HasFenceDevice: false })
         {
             plans.AddDevice(scenario.Nodes, isUnfencing: scenario.Services.Contains('U', StringComparison.Ordinal));
         }
 
         if (scenario.SelfFencing is { } setup)
         {
-            plans.Options[SelfFencingFaults.Option] = SelfFencingFaults.Automatic;
+            if (setup.HasWatchdogs) plans.Options[SelfFencingFaults.Option] = SelfFencingFaults.Automatic;
             if (setup.Freezes) plans.Options["no-quorum-policy"] = "freeze";
         }
 
@@ -199,6 +211,7 @@ public sealed class ManagerSimulation
         {
             if (_cluster.Violations.Count > 0) return false;
             var problem = _faults.SelfFencing?.Restore() == false ? "self-fencing cannot be switched on" : WhatIsWrong();
+            if (problem is null && _faults.Combined?.LiftBans() == true) problem = "a failure cannot be cleaned up";
             if (problem is null)
             {
                 _slowest = Math.Max(_slowest, _cluster.Now - since);
@@ -221,8 +234,9 @@ public sealed class ManagerSimulation
 
         _cluster.CheckReplicas();
         _operator.Check();
-        _healthy.Recovered();
-        _faults.Remote?.Recovered();
+        _cluster.Note($"RECOVERED");
+        _cluster.Notify(static checker => checker.Recovered());
+        _faults.Combined?.TakeSnapshots();
         foreach (var node in _cluster.Nodes) node.HasLostTime = false;
         return _cluster.Violations.Count == 0;
     }
@@ -324,7 +338,7 @@ public sealed class ManagerSimulation
         foreach (var service in _plans.Services)
         {
             var copies = _cluster.Hosts.Count(node => node.Agents.IsActive(service.Id));
-            var wanted = service.Kind switch { ServiceKind.Single => 1, ServiceKind.Hopeless => 0, _ => cloneSize };
+            var wanted = service.Kind switch { ServiceKind.Single => 1, ServiceKind.Hopeless => 0, _ => service.Copies ?? cloneSize };
             if (copies != wanted) return $"{service.Id} has {copies} copies instead of {wanted}";
             var promoted = _cluster.Hosts.Count(node => node.Agents.IsPromoted(service.Id));
             if (service.Kind == ServiceKind.Promotable && promoted != 1) return $"{service.Id} has {promoted} promoted copies";

@@ -9,6 +9,9 @@ public sealed record ManagerSimulationResult
     /// <summary>What was wrong, in the order in which it was noticed.</summary>
     public required IReadOnlyList<string> Violations { get; init; }
 
+    /// <summary>The features and kinds of fault that the seed has switched on; null in a profile that draws no features.</summary>
+    public string? SwitchedOn { get; init; }
+
     /// <summary>Virtual time.</summary>
     public required TimeSpan SimulatedTime { get; init; }
 

@@ -45,6 +45,7 @@ internal sealed class SelfFencingFaults(SimCluster cluster, SelfFencingSetup set
     /// <summary>Switches self-fencing on again where it is off. Returns whether every manager has it on.</summary>
     public bool Restore()
     {
+        if (!setup.HasWatchdogs) return true;
         var node = cluster.Nodes.Find(node => node.IsRunning && OptionOn(node) is "0");
         if (node is not null && !cluster.Ring.Pauses.IsAnySilent) SetOption(node, Automatic);
         return node is null;

@@ -15,7 +15,10 @@ internal sealed record SelfFencingSetup
     /// <summary>The speed of each node's clock, true time being 100.</summary>
     public required IReadOnlyList<int> Clocks { get; init; }
 
+    /// <summary>The timeout of the watchdogs; 0 if there are none, and only the ring's settings apply.</summary>
     public required int TimeoutMs { get; init; }
+
+    public bool HasWatchdogs => TimeoutMs > 0;
 
     /// <summary>The token timeout at the start.</summary>
     public required int TokenMs { get; init; }

@@ -28,6 +28,9 @@ internal sealed record ServicePlan(string Id, ServiceKind Kind, string Top)
 {
     /// <summary>It can move without a break.</summary>
     public bool IsMigratable { get; init; }
+
+    /// <summary>The number of a clone's copies; null for the usual number of its profile.</summary>
+    public int? Copies { get; init; }
 }
 
 /// <summary>Composes a cluster's configuration and remembers what is to run.</summary>
@@ -38,6 +41,12 @@ internal sealed class ServicePlans
 
     /// <summary>What is to run.</summary>
     public List<ServicePlan> Services { get; } = [];
+
+    /// <summary>For each service that depends on another one on the same host, that other service.</summary>
+    public Dictionary<string, string> Leaders { get; } = new(StringComparer.Ordinal);
+
+    /// <summary>For each service that returns to a certain host in spite of its stickiness, that host.</summary>
+    public Dictionary<string, string> Homes { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Options besides those that every cluster has: name and value.</summary>
     public Dictionary<string, string> Options { get; } = new(StringComparer.Ordinal);
@@ -54,15 +63,25 @@ internal sealed class ServicePlans
     /// <summary>A fence device for all members, and for the given remote nodes.</summary>
     public void AddDevice(int nodes, bool isUnfencing, IEnumerable<string>? remotes = null)
     {
-        var names = string.Join(',', Enumerable.Range(1, nodes).Select(id => $"node{id}").Concat(remotes ?? []));
+        var names = Enumerable.Range(1, nodes).Select(id => $"node{id}").Concat(remotes ?? []);
         var meta = isUnfencing
             ? "<meta_attributes id=\"fence-meta\"><nvpair id=\"fence-u\" name=\"provides\" value=\"unfencing\"/></meta_attributes>"
             : "";
+        AddDevice("fence", "fence_sim", names, meta);
+    }
+
+    /// <summary>A fence device for the given hosts.</summary>
+    public void AddDevice(string id, string agent, IEnumerable<string> targets, string meta = "")
+    {
+        var names = string.Join(',', targets);
         _resources.Append(CultureInfo.InvariantCulture, $"""
-            <primitive id="fence" class="stonith" type="fence_sim">{meta}<instance_attributes id="fence-p"><nvpair id="fence-l"
+            <primitive id="{id}" class="stonith" type="{agent}">{meta}<instance_attributes id="{id}-p"><nvpair id="{id}-l"
              name="pcmk_host_list" value="{names}"/></instance_attributes></primitive>
             """);
     }
+
+    /// <summary>A resource as XML. The caller adds its services.</summary>
+    public void AddResource(string xml) => _resources.Append(xml);
 
     /// <summary>A resource on its own.</summary>
     public void AddSingle(string id, ServiceKind kind = ServiceKind.Single)
@@ -134,6 +153,7 @@ internal sealed class ServicePlans
         }
 
         _resources.Append("</group>");
+        foreach (var (leader, member) in members.Zip(members.Skip(1))) Leaders[member] = leader;
     }
 
     /// <summary>A copy on every node; with <paramref name="after"/> each waits for that clone's copy on its own node.</summary>
@@ -142,6 +162,7 @@ internal sealed class ServicePlans
         AppendClone(id, [("interleave", isInterleaved ? "true" : "false")]);
         Services.Add(new ServicePlan(id, ServiceKind.Clone, id + "-clone"));
         if (after is null) return;
+        Leaders[id] = after;
         _constraints.Append(CultureInfo.InvariantCulture, $"""
             <rsc_order id="{id}-order" first="{after}-clone" then="{id}-clone"/>
             <rsc_colocation id="{id}-with" rsc="{id}-clone" with-rsc="{after}-clone" score="INFINITY"/>
@@ -155,6 +176,7 @@ internal sealed class ServicePlans
         Services.Add(new ServicePlan(id, ServiceKind.Promotable, id + "-clone"));
         if (address is null) return;
         AddSingle(address);
+        Leaders[address] = id;
         _constraints.Append(CultureInfo.InvariantCulture, $"""
             <rsc_colocation id="{address}-with" rsc="{address}" with-rsc="{id}-clone" with-rsc-role="Promoted" score="INFINITY"/>
             <rsc_order id="{address}-order" first="{id}-clone" first-action="promote" then="{address}" then-action="start"/>
@@ -162,10 +184,14 @@ internal sealed class ServicePlans
     }
 
     /// <summary>One resource follows another: same node, started after it.</summary>
-    public void Follow(string id, string leader) => _constraints.Append(CultureInfo.InvariantCulture, $"""
-        <rsc_colocation id="{id}-with" rsc="{id}" with-rsc="{leader}" score="INFINITY"/>
-        <rsc_order id="{id}-order" first="{leader}" then="{id}"/>
-        """);
+    public void Follow(string id, string leader)
+    {
+        Leaders[id] = leader;
+        _constraints.Append(CultureInfo.InvariantCulture, $"""
+            <rsc_colocation id="{id}-with" rsc="{id}" with-rsc="{leader}" score="INFINITY"/>
+            <rsc_order id="{id}-order" first="{leader}" then="{id}"/>
+            """);
+    }
 
     /// <summary>The whole document.</summary>
     public string ToXml(int nodes)

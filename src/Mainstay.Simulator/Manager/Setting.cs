@@ -30,6 +30,9 @@ internal sealed class Setting
     /// <summary>A change of it is no reason to touch any service.</summary>
     public bool IsHarmless { get; init; }
 
+    /// <summary>The services that a change of it restarts, for <see cref="Checkers.InterruptionChecker"/>.</summary>
+    public IReadOnlyList<string> Interrupts { get; init; } = [];
+
     /// <summary>The value that was acknowledged last.</summary>
     public string? Known { get; private set; }
 
@@ -76,6 +79,9 @@ internal sealed class Setting
         }
     }
 
+    /// <summary>The value of this configuration may return, whatever was acknowledged since.</summary>
+    public void Doubt(string xml) => _doubtful.Add(Read(xml) ?? "");
+
     /// <summary>Whether a configuration may hold what it does.</summary>
     public bool Allows(string xml, out string? found)
     {
@@ -101,6 +107,9 @@ internal sealed class Setting
 /// <summary>The settings that a simulated cluster's operators change.</summary>
 internal static class Settings
 {
+    /// <summary>The id of a setting that concerns no resource.</summary>
+    public const string FirstToken = "token-1";
+
     public static List<Setting> For(ServicePlans plans, int nodes)
     {
         List<Setting> settings =
@@ -134,6 +143,21 @@ internal static class Settings
         Option("maintenance-mode", "false", "true", "false"),
         .. hosts.Select(host => Meta("primitive", host.Machine ?? host.Name, "maintenance", "false", "true", "false")),
     ];
+
+    /// <summary>Settings whose changes are no reason to interrupt any of the planned services.</summary>
+    public static List<Setting> WithoutInterruption(ServicePlans plans) =>
+        [Token(1), Extra(plans.MonitorSeconds), Option("maintenance-mode", "false", "true", "false")];
+
+    /// <summary>An existing parameter whose id is its name.</summary>
+    public static Setting Parameter(string name, IReadOnlyList<string> interrupts) => new()
+    {
+        Id = name,
+        Normal = "0",
+        Values = ["1", "2"],
+        IsHarmless = interrupts.Count == 0,
+        Interrupts = interrupts,
+        Write = value => Modify("resources", Pair(name, name, value)),
+    };
 
     /// <summary>A number that only rises, and concerns no resource.</summary>
     private static Setting Token(int number) => new()

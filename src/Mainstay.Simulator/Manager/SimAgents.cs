@@ -393,7 +393,7 @@ internal sealed class SimAgents(SimCluster cluster, SimHost node)
         LastChange = node.WallMs / 1000,
         ExecTimeMs = 1,
         ReloadAction = SimAgentType.Of(action.Type).ReloadAction,
-        RestartParameters = SimAgentType.Of(action.Type).RestartParameters,
+        RestartParameters = cluster.Mutation == ManagerMutation.ReloadRestarts ? null : SimAgentType.Of(action.Type).RestartParameters,
     });
 
     /// <summary>Everything about one resource on the node, in its order.</summary>

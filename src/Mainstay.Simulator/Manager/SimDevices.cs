@@ -36,7 +36,7 @@ internal sealed class SimDevices(SimCluster cluster)
     /// <summary>The devices that fail only when a certain node uses them.</summary>
     public HashSet<(string Node, string Device)> Unreachable { get; } = [];
 
-    /// <summary>If this is set, all devices write poison pills instead of switching the power.</summary>
+    /// <summary>If this is set, its devices write poison pills instead of switching the power.</summary>
     public SimSbd? Sbd { get; set; }
 
     /// <summary>Time from power to a manager, least and most.</summary>
@@ -95,7 +95,7 @@ internal sealed class SimDevices(SimCluster cluster)
             return;
         }
 
-        if (Sbd is not null)
+        if (Sbd is not null && (Sbd.Device ?? fence.Device) == fence.Device)
         {
             Sbd.Fence(node, fence);
             return;

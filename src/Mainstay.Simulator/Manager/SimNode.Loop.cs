@@ -244,7 +244,12 @@ internal sealed partial class SimNode
         }
 
         var adopted = store.Ancestry ?? Ancestry.Unknown(CibVersion.OfPrinted(store.Xml));
-        if (Disk is { } own && own.Xml != store.Xml && adopted.Drops(own.Ancestry)) Forks.Add(own);
+        if (Disk is { } own && own.Xml != store.Xml && adopted.Drops(own.Ancestry))
+        {
+            _cluster.Note($"{Name} keeps a fork");
+            Forks.Add(own);
+        }
+
         HasStoredOnMinority |= adopted.IsOnMinority;
         var isNoted = adopted.Newest == Disk?.Ancestry?.Committed;
         Disk = new StoredConfiguration(store.Term, store.Xml, store.Promised)

@@ -206,7 +206,8 @@ internal sealed partial class SimNode : SimHost
         _cluster.Note($"KILL {Name}");
         StopProcess();
         _cluster.Notify(static checker => checker.ConditionChanged());
-        if (IsOnRing) _cluster.Ring.Leave(this, DepartureReason.ProcessDown);
+        var isAwaited = _cluster.Mutation != ManagerMutation.KilledManagerNotAwaited;
+        if (IsOnRing) _cluster.Ring.Leave(this, isAwaited ? DepartureReason.ProcessDown : DepartureReason.Leave);
     }
 
     /// <summary>The manager is killed after it has carried out this many outputs more: often between two that belong together.</summary>
@@ -310,6 +311,7 @@ internal sealed partial class SimNode : SimHost
         var id = ++_lastRequest;
         _asked[id] = answered;
         var request = make(id);
+        if (request is ShutDown) _cluster.Notify(checker => checker.ShutdownOrdered(this));
         if (request is ConfirmFenced confirm && _cluster.FindHost(confirm.Target) is { } target)
         {
             // Who says so without force is believed only where it is true.

@@ -14,6 +14,7 @@ internal sealed class SimOperator
     private readonly SortedSet<string> _standby = new(StringComparer.Ordinal);
     private List<StoredConfiguration> _knownForks = [];
     private long _token;
+    private bool _hasLostRevisions;
 
     public SimOperator(SimCluster cluster, List<Setting> settings, string configuration, Prng random)
     {
@@ -73,6 +74,25 @@ internal sealed class SimOperator
         if (Anyone() is { } node) ChangeSetting(node);
     }
 
+    /// <summary>Changes the setting with this id.</summary>
+    public void ChangeSetting(string id)
+    {
+        if (Anyone() is { } node) ChangeSetting(node, _settings.Single(setting => setting.Id == id));
+    }
+
+    /// <summary>Disks have gone back in time. A change may be lost unnoticed only if no disk still knows it as committed.</summary>
+    public void NoteLostRevisions()
+    {
+        _hasLostRevisions = true;
+        var disks = _cluster.Nodes.Select(node => node.Disk).OfType<StoredConfiguration>().ToList();
+        var committed = disks.FindAll(disk => disk.Ancestry?.Newest == disk.Ancestry?.Committed);
+        foreach (var setting in _settings)
+        {
+            var isKept = committed.Exists(disk => setting.Allows(disk.Xml, out var found) && found == setting.Known);
+            if (!isKept) disks.ForEach(disk => setting.Doubt(disk.Xml));
+        }
+    }
+
     /// <summary>A change that concerns no resource.</summary>
     public void Touch()
     {
@@ -106,12 +126,12 @@ internal sealed class SimOperator
 
     /// <summary>
     /// CIB-1: what was acknowledged is there, on every node. Once a minority of the managers has taken changes, it may instead be in
-    /// the copy of a reported fork. Until then, no node may report a fork.
+    /// the copy of a reported fork. The same holds once a disk has lost revisions. Until then, no node may report a fork.
     /// </summary>
     public void Check()
     {
         var forks = _cluster.Nodes.SelectMany(node => node.Forks).ToList();
-        if (forks.Count > 0 && !_cluster.Nodes.Exists(node => node.HasStoredOnMinority))
+        if (forks.Count > 0 && !_hasLostRevisions && !_cluster.Nodes.Exists(node => node.HasStoredOnMinority))
         {
             _cluster.Violate("CIB-1", "a node reports a fork, although only majorities have taken changes");
         }
@@ -158,9 +178,10 @@ internal sealed class SimOperator
         by.Ask(id => new CleanUp(id, Resource: null, Node: null, Operation: null, IntervalMs: null, isRefresh), _ => _cluster.Disturb());
     }
 
-    private void ChangeSetting(SimNode by)
+    private void ChangeSetting(SimNode by) => ChangeSetting(by, _settings[_random.Below(_settings.Count)]);
+
+    private void ChangeSetting(SimNode by, Setting setting)
     {
-        var setting = _settings[_random.Below(_settings.Count)];
         Set(by, setting, setting.IsHarmless ? NextToken() : setting.Values[_random.Below(setting.Values.Length)]);
     }
 
@@ -183,6 +204,7 @@ internal sealed class SimOperator
         if (setting.IsBusy) return;
         _cluster.Note($"CHANGE {setting.Id} = {value} through {node.Name}");
         if (!setting.IsHarmless) _cluster.Disturb();
+        foreach (var service in setting.Interrupts) _cluster.Notify(checker => checker.InterruptionOrdered(service));
         setting.Ask(value);
         var run = node.Run;
         var attempt = setting.Attempt;

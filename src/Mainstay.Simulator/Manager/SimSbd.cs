@@ -17,6 +17,9 @@ internal sealed class SimSbd(SimCluster cluster)
 
     private readonly HashSet<SimNode> _pills = [];
 
+    /// <summary>The fence device that writes pills; null if all do.</summary>
+    public string? Device { get; init; }
+
     /// <summary>The hosts that can neither read nor write the disks.</summary>
     public HashSet<SimNode> WithoutDisks { get; } = [];
 
@@ -61,14 +64,14 @@ internal sealed class SimSbd(SimCluster cluster)
     private Daemon Step(SimNode node, Daemon daemon)
     {
         var now = cluster.Now;
-        var hasDisks = !WithoutDisks.Contains(node);
+        var hasDisks = !WithoutDisks.Contains(node) && !node.IsPaused;
         if (daemon.Boot != node.Boot)
         {
             _pills.Remove(node);
             daemon = new Daemon(node.Boot, now, VouchedUntilMs: 0);
         }
 
-        if (node is { IsRunning: true, IsHung: false })
+        if (node is { IsRunning: true, IsHung: false, IsPaused: false })
         {
             daemon = daemon with { VouchedUntilMs = Verdict(node.Core) ? now + WatchdogMs : 0 };
         }
@@ -80,7 +83,8 @@ internal sealed class SimSbd(SimCluster cluster)
             node.Reset();
         }
 
-        return hasDisks || now < daemon.VouchedUntilMs ? daemon with { FedAtMs = now } : daemon;
+        var isVouchedFor = now < daemon.VouchedUntilMs && !node.IsPaused;
+        return hasDisks || isVouchedFor ? daemon with { FedAtMs = now } : daemon;
     }
 
     private readonly record struct Daemon(int Boot, long FedAtMs, long VouchedUntilMs);

@@ -10,7 +10,6 @@ internal sealed class SimWatchdog(SimCluster cluster, SimNode node)
 
     /// <summary>The last order. It outlives the manager, as the daemon's permit file does.</summary>
     private FeedWatchdog? _permit;
-    private StoredPromises? _disk;
     private bool _isOpen;
     private bool _hasFailed;
 
@@ -19,6 +18,9 @@ internal sealed class SimWatchdog(SimCluster cluster, SimNode node)
     private int _feeding;
 
     public SimWatchdogDevice Device { get; } = new(cluster, node);
+
+    /// <summary>The file of promises; null if there is none.</summary>
+    public StoredPromises? Disk { get; set; }
 
     /// <summary>An sbd feeds the device, whatever becomes of the manager.</summary>
     public bool IsForeign { get; set; }
@@ -92,18 +94,18 @@ internal sealed class SimWatchdog(SimCluster cluster, SimNode node)
         cluster.At(node.DiskDelayMs, () =>
         {
             if (!node.IsRunning || node.Run != run) return;
-            _disk = node.IsDiskFull ? null : store.Promises;
+            Disk = node.IsDiskFull ? null : store.Promises;
             node.Input(run, new PromisesStoredInput(store.Ticket, Error: null));
         });
     }
 
     private StoredPromises? StoredPromises()
     {
-        var own = _disk?.Nodes.FirstOrDefault(promise => promise.NodeId == node.Id);
-        if (cluster.Mutation != ManagerMutation.UnheardNodesLikeOthers || _disk is null || own is null) return _disk;
-        var generation = _disk.Nodes.Max(promise => promise.Generation) + 1;
+        var own = Disk?.Nodes.FirstOrDefault(promise => promise.NodeId == node.Id);
+        if (cluster.Mutation != ManagerMutation.UnheardNodesLikeOthers || Disk is null || own is null) return Disk;
+        var generation = Disk.Nodes.Max(promise => promise.Generation) + 1;
         var copies = cluster.Nodes.Select(other => own with { NodeId = other.Id, Node = other.Name, Generation = generation });
-        return _disk with { Nodes = [.. copies] };
+        return Disk with { Nodes = [.. copies] };
     }
 
     private WatchdogFacts Facts()

@@ -47,12 +47,18 @@ internal sealed class TroubledPlanner(ITransitionPlanner planner, ManagerMutatio
                 cib.Section("resources")?.Elements().First(resource => resource.Id() == "guest").Element("meta_attributes")?
                     .Add(XElement.Parse(ServicePlans.GuestSetting("guest")));
                 break;
+            case ManagerMutation.StickinessIgnored:
+                Forget(cib, "resource-stickiness", "configuration");
+                break;
+            case ManagerMutation.InterleaveIgnored:
+                Forget(cib, "interleave", "configuration");
+                break;
             default:
                 break;
         }
     }
 
-    private static void Forget(CibDocument cib, string attribute) => cib.Root.Element("status")?
+    private static void Forget(CibDocument cib, string attribute, string part = "status") => cib.Root.Element(part)?
         .Descendants("nvpair")
         .Where(found => string.Equals((string?)found.Attribute("name"), attribute, StringComparison.Ordinal))
         .ToList()

@@ -12,7 +12,7 @@ internal sealed class HealthyNodeChecker : ManagerChecker
     private readonly HashSet<uint> _stopped = [];
 
     /// <summary>The cluster has recovered: no node has an excuse any more.</summary>
-    public void Recovered()
+    public override void Recovered()
     {
         _unwell.Clear();
         _stopped.Clear();
@@ -24,7 +24,8 @@ internal sealed class HealthyNodeChecker : ManagerChecker
         {
             var isStopped = node is { IsPowered: true, IsRunning: false, ExitCode: 0 };
             if (isStopped) _stopped.Add(node.Id);
-            else if (!IsWell(node)) _unwell.Add(node.Id);
+            else if (!node.IsRunning || !IsHostWell(Cluster, node)) _unwell.Add(node.Id);
+            if (HasNoWitness(Cluster, node)) _unwell.Add(node.Id);
         }
     }
 
@@ -47,11 +48,16 @@ internal sealed class HealthyNodeChecker : ManagerChecker
         Report("HEALTHY-1", $"{target.Name} is fenced although it is healthy and has quorum");
     }
 
-    private bool IsWell(SimNode node)
+    /// <summary>Whether all is well with a member that has power, except that its manager may not be running.</summary>
+    public static bool IsHostWell(SimCluster cluster, SimNode node)
     {
-        if (node is not { IsInGroup: true, IsHung: false, IsPaused: false }) return false;
-        var silent = Cluster.Nodes.Count(other =>
+        if (node is not { IsOnRing: true, IsHung: false, IsPaused: false }) return false;
+        var silent = cluster.Nodes.Count(other =>
             other is { IsInGroup: true } and ({ IsHung: true } or { IsPaused: true }) && other.Component == node.Component);
-        return Cluster.Ring.VotesOf(node) - silent >= Cluster.Ring.Quorum;
+        return cluster.Ring.VotesOf(node) - silent >= cluster.Ring.Quorum;
     }
+
+    /// <summary>An sbd without its disks resets the host unless a manager vouches for it.</summary>
+    private static bool HasNoWitness(SimCluster cluster, SimNode node) =>
+        !node.IsRunning && cluster.Devices.Sbd?.WithoutDisks.Contains(node) == true;
 }

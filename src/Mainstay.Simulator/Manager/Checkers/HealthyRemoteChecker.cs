@@ -16,7 +16,7 @@ internal sealed class HealthyRemoteChecker(bool areMachinesProbedOnRemotes = fal
     private readonly HashSet<string> _unfit = new(StringComparer.Ordinal);
 
     /// <summary>The excuses end, except where a start of the connection has failed and still bans it from a member.</summary>
-    public void Recovered()
+    public override void Recovered()
     {
         var attributes = Cluster[1].Core.GetAttributes();
         _excused.RemoveWhere(host => !attributes.Any(attribute => attribute.Name == $"fail-count-{host.Name}#start_0"));
@@ -42,7 +42,7 @@ internal sealed class HealthyRemoteChecker(bool areMachinesProbedOnRemotes = fal
     }
 
     /// <summary>A probe of the machine that a failing remote node does not answer counts as a failure of the machine.</summary>
-    public void ExcuseWithGuests(SimRemoteHost host)
+    public override void Struck(SimRemoteHost host)
     {
         Excuse(host);
         if (host.Machine is not null || !areMachinesProbedOnRemotes) return;

@@ -94,6 +94,26 @@ internal abstract class ManagerChecker
     {
     }
 
+    /// <summary>Somebody has asked a manager to stop in order.</summary>
+    public virtual void ShutdownOrdered(SimHost node)
+    {
+    }
+
+    /// <summary>Somebody has asked for a change that restarts a service.</summary>
+    public virtual void InterruptionOrdered(string service)
+    {
+    }
+
+    /// <summary>A fault is about to hit a remote host or a guest, its daemon or its network.</summary>
+    public virtual void Struck(SimRemoteHost host)
+    {
+    }
+
+    /// <summary>The cluster has recovered from all faults so far.</summary>
+    public virtual void Recovered()
+    {
+    }
+
     /// <summary>A ring has formed, or a host or a manager has stopped working.</summary>
     public virtual void ConditionChanged()
     {

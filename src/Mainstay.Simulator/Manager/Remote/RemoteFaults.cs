@@ -1,12 +1,8 @@
-using Mainstay.Simulator.Manager.Checkers;
-
 namespace Mainstay.Simulator.Manager;
 
 /// <summary>Makes the trouble that only a cluster with remote nodes can have, and ends it.</summary>
-internal sealed class RemoteFaults(SimCluster cluster, RemoteSetup setup, SimOperator people, Prng random)
+internal sealed class RemoteFaults(SimCluster cluster, SimOperator people, Prng random)
 {
-    private readonly HealthyRemoteChecker _healthy = cluster.Add(new HealthyRemoteChecker(setup.ProbesMachinesOnRemotes));
-
     public static IReadOnlyList<ManagerFault> Kinds { get; } =
     [
         ManagerFault.RemotePowerLoss, ManagerFault.DaemonKill, ManagerFault.DaemonStop, ManagerFault.NetworkCut,
@@ -34,7 +30,7 @@ internal sealed class RemoteFaults(SimCluster cluster, RemoteSetup setup, SimOpe
                 break;
         }
 
-        _healthy.ExcuseWithGuests(host);
+        cluster.Notify(checker => checker.Struck(host));
         switch (kind)
         {
             case ManagerFault.RemotePowerLoss: CutPower(host); break;
@@ -61,9 +57,6 @@ internal sealed class RemoteFaults(SimCluster cluster, RemoteSetup setup, SimOpe
             host.StartDaemon();
         }
     }
-
-    /// <summary>The cluster has recovered, so no host has an excuse any more.</summary>
-    public void Recovered() => _healthy.Recovered();
 
     /// <summary>Null if every host has one owner, and a monitor for each of its services.</summary>
     public string? WhatIsWrong()

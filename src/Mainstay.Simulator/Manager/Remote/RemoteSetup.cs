@@ -28,7 +28,9 @@ internal sealed record RemoteSetup
     /// <summary>The <c>reconnect_interval</c> of the remote nodes; 0 for none.</summary>
     public int ReconnectSeconds { get; init; }
 
-    private List<string> RemoteNames => [.. Enumerable.Range(1, Remotes).Select(number => $"remote{number}")];
+    public List<string> HostNames => [.. RemoteNames, .. GuestNames];
+
+    public List<string> RemoteNames => [.. Enumerable.Range(1, Remotes).Select(number => $"remote{number}")];
 
     private List<string> GuestNames => [.. Enumerable.Range(1, Guests).Select(number => $"guest{number}")];
 
@@ -51,14 +53,8 @@ internal sealed record RemoteSetup
         var plans = new ServicePlans();
         plans.AddDevice(members, isUnfencing: false, HasWatchdogs ? [] : RemoteNames);
         if (HasWatchdogs) plans.Options[SelfFencingFaults.Option] = SelfFencingFaults.Automatic;
-        foreach (var name in RemoteNames) plans.AddConnection(name, ReconnectSeconds);
-        foreach (var name in GuestNames)
-        {
-            plans.AddMachine(MachineOf(name), name, GuestsMigrate);
-            RemoteNames.ForEach(remote => plans.Locate(MachineOf(name), remote, "-INFINITY", ProbesMachinesOnRemotes ? "always" : "never"));
-        }
-
-        List<string> hosts = [.. RemoteNames, .. GuestNames];
+        AddHosts(plans);
+        var hosts = HostNames;
         for (var index = 0; index < Singles; index++)
         {
             var id = $"svc{index + 1}";
@@ -70,6 +66,17 @@ internal sealed record RemoteSetup
         plans.AddPromotable("pg", notifies: Singles % 2 == 0, address: "vip");
         for (var member = 1; member <= members; member++) plans.Locate("pg-clone", $"node{member}", "-INFINITY");
         return plans;
+    }
+
+    /// <summary>Adds the connections of the remote hosts, and the machines of the guests.</summary>
+    public void AddHosts(ServicePlans plans)
+    {
+        foreach (var name in RemoteNames) plans.AddConnection(name, ReconnectSeconds);
+        foreach (var name in GuestNames)
+        {
+            plans.AddMachine(MachineOf(name), name, GuestsMigrate);
+            RemoteNames.ForEach(remote => plans.Locate(MachineOf(name), remote, "-INFINITY", ProbesMachinesOnRemotes ? "always" : "never"));
+        }
     }
 
     /// <summary>Adds the hosts to a cluster that has not started yet.</summary>

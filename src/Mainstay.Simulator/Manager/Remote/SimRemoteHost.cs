@@ -6,6 +6,7 @@ namespace Mainstay.Simulator.Manager;
 internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : SimHost(cluster, id, name)
 {
     private const int ShutdownPatienceMs = 20_000;
+    private const int QuestionPeriodMs = 500;
 
     private readonly List<SimConnection> _clients = [];
     private readonly HashSet<uint> _cutFrom = [];
@@ -13,6 +14,7 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
     private bool _isDaemonRunning;
     private bool _isShuttingDown;
     private bool _isShutdownAccepted;
+    private bool _asksForQuorum;
     private long _startedAt;
     private long? _resetAt;
 
@@ -191,7 +193,7 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
     /// <summary>A host that has lost the cluster resets itself at the last moment that its promise allows.</summary>
     public void ReviewContact()
     {
-        if (PromisedMs == 0 || _clients.Exists(client => client.IsUsable))
+        if (PromisedMs == 0 || _clients.Exists(IsContact))
         {
             _resetAt = null;
             return;
@@ -200,6 +202,21 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
         if (_resetAt is not null) return;
         _resetAt = Cluster.Now + PromisedMs;
         Cluster.At(PromisedMs, ResetIfDue);
+    }
+
+    /// <summary>From now on, a connection counts as contact only while its member answers that it has quorum.</summary>
+    public void KeepAskingForQuorum()
+    {
+        _asksForQuorum = true;
+        ReviewContact();
+        Cluster.At(QuestionPeriodMs, KeepAskingForQuorum);
+    }
+
+    private bool IsContact(SimConnection client)
+    {
+        if (!client.IsUsable || !_asksForQuorum) return client.IsUsable;
+        return client.Member is { IsRunning: true, IsHung: false, IsPaused: false, Core.Mode: ReplicaMode.Member } member
+            && member.Core.State is { Data.Quorum.IsQuorate: true };
     }
 
     private void ResetIfDue()

@@ -1,0 +1,68 @@
+namespace Mainstay.Simulator.Manager.Checkers;
+
+/// <summary>Records for <see cref="InterruptionChecker"/> what has happened to each host since the cluster last recovered.</summary>
+internal sealed class HostTroubles : ManagerChecker
+{
+    /// <summary>The others wait three seconds for a killed manager. Their clocks may be fast, and joining takes a moment.</summary>
+    private const int ManagerReturnMs = 2500;
+
+    private readonly HashSet<SimHost> _failed = [];
+
+    /// <summary>The hosts that were told to shut down or to go into standby.</summary>
+    private readonly HashSet<SimHost> _leaving = [];
+
+    public bool MayBeFenced(SimHost host) => _failed.Contains(host);
+
+    public bool MayBeEmptied(SimHost host) => _failed.Contains(host) || _leaving.Contains(host);
+
+    public override void Recovered()
+    {
+        _failed.Clear();
+        _leaving.Clear();
+    }
+
+    public override void Struck(SimRemoteHost host) => Fail(host);
+
+    public override void PoweredOff(SimHost node) => Fail(node);
+
+    public override void StandbyOrdered(string node) => ShutdownOrdered(Cluster.FindHost(node)!);
+
+    public override void ShutdownOrdered(SimHost node)
+    {
+        _leaving.Add(node);
+        ReviewRemotes();
+    }
+
+    public override void Ended(AgentRun run)
+    {
+        if (run.Action.Name == "stop" && run.ExitCode != 0) Fail(run.Node);
+    }
+
+    public override void ManagerGone(SimHost node)
+    {
+        if (node is not SimNode) return;
+        Cluster.At(ManagerReturnMs, () =>
+        {
+            if (!node.IsRunning) Fail(node);
+        });
+    }
+
+    public override void ConditionChanged()
+    {
+        _failed.UnionWith(Cluster.Nodes.Where(node => node.IsPowered && !HealthyNodeChecker.IsHostWell(Cluster, node)));
+        ReviewRemotes();
+    }
+
+    private void Fail(SimHost host)
+    {
+        _failed.Add(host);
+        ReviewRemotes();
+    }
+
+    /// <summary>A remote node needs a member that may hold its connection. An owner without quorum stops the node's services.</summary>
+    private void ReviewRemotes()
+    {
+        if (Cluster.Nodes.TrueForAll(MayBeEmptied)) _failed.UnionWith(Cluster.Remotes);
+        _leaving.UnionWith(Cluster.Remotes.Where(host => host.Owners.Exists(owner => owner.IsInGroup && !Cluster.Ring.IsQuorate(owner))));
+    }
+}
