@@ -231,7 +231,11 @@ public sealed partial class ManagerCore
         foreach (var command in _engine.FireGivenUp(state, policy, isPlanDue, _now.WallMs)) Send(command, outbox);
         if (_undelivered > 0) return;
         if (isPlanDue && !Plan(state, options, outbox)) return;
-        foreach (var command in _engine.Fire(state, policy, _now.WallMs)) Send(command, outbox);
+        foreach (var command in _engine.Fire(state, policy, _now.WallMs))
+        {
+            var mayMark = _rollCall.AllSpeak(HelloCommand.Release4Protocol);
+            Send(mayMark ? RemoteResets.MarkUnlisted(state, command) : command, outbox);
+        }
 
         // A plan is complete only when its last commands are delivered. This method runs again then and announces the
         // end.

@@ -50,6 +50,38 @@ public sealed class TemplateDeviceTests
         Assert.True(SelfFencing.IsListedLiterally(cib, "node2"));
     }
 
+    [Theory]
+    [InlineData(HelloCommand.Release4Protocol, false)]
+    [InlineData(HelloCommand.RemoteProtocol, true)]
+    public void An_unlisted_remote_node_ends_its_promise_unless_an_older_member_would_count_on_it(int protocol, bool stillPromises)
+    {
+        var setup = new RemoteSetup { Remotes = 1, Singles = 1, HasWatchdogs = true };
+        var cluster = new SimCluster(3, setup.Compose(3).ToXml(3));
+        cluster[2].OwnProtocol = protocol;
+        setup.Equip(cluster);
+        cluster.StartAll();
+        cluster.RunUntilIdle();
+        var host = cluster.Remotes[0];
+        Assert.NotEqual(0, host.PromisedMs);
+        var owner = Assert.Single(host.Owners).Name;
+
+        var members = Parameter("pcmk_host_list", "node1,node2,node3");
+        Create("resources", $"<template id='t' class='stonith' type='fence_watchdog'>{members}</template>");
+        Create("resources", "<primitive id='watchdog' template='t'/>");
+        Create("constraints", $"<rsc_location id='away' rsc='{host.Name}' node='{owner}' score='-INFINITY'/>");
+
+        Assert.NotEqual(owner, Assert.Single(host.Owners).Name);
+        Assert.Equal(stillPromises, host.PromisedMs > 0);
+        Assert.Empty(cluster.Violations);
+
+        void Create(string scope, string xml)
+        {
+            var change = new CibChange { Operation = "create", Scope = scope, Xml = xml };
+            cluster[1].Request(id => new ChangeCib(id, change, IsDryRun: false));
+            cluster.RunFor(20_000);
+        }
+    }
+
     [Fact]
     public void Only_a_delay_that_a_device_gets_replaces_the_default()
     {

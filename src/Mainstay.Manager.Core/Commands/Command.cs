@@ -235,7 +235,14 @@ internal sealed record TransitionCommand(
 }
 
 /// <summary>Actions that nodes are to run.</summary>
-internal sealed record DispatchCommand(List<InFlightAction> Actions) : Command;
+internal sealed record DispatchCommand(List<InFlightAction> Actions) : Command
+{
+    /// <summary>
+    /// A new connection also ends the promise of a remote node that the host list of a template leaves out. Null if the
+    /// actions concern no such node, or while a member of an earlier release takes part.
+    /// </summary>
+    public bool? FollowsReferences { get; init; }
+}
 
 /// <summary>An action ended, or a recurring one changed its result.</summary>
 internal sealed record ResultCommand : Command

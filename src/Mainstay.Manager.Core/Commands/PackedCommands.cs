@@ -15,8 +15,8 @@ internal static class PackedCommands
     /// <summary>A dispatch with actions for remote nodes, since protocol 4. Each action is followed by its router.</summary>
     private const int RoutedDispatchKind = 3;
 
-    /// <summary>Whether a command has a packed form. That form has no room for a user.</summary>
-    public static bool CanPack(Command command) => command is DispatchCommand { User: null } or ResultsCommand;
+    /// <summary>Whether a command has a packed form. That form has no room for a user or a mark.</summary>
+    public static bool CanPack(Command command) => command is DispatchCommand { User: null, FollowsReferences: null } or ResultsCommand;
 
     public static byte[] Pack(Command command)
     {

@@ -37,6 +37,21 @@ internal sealed class RemoteResets
         return option < 0 ? AutomaticMs : (int)Math.Min(option, int.MaxValue / 2);
     }
 
+    /// <summary>Whether an action opens a connection, which tells the daemon its reset time.</summary>
+    public static bool AsksForPromise(InFlightAction action) => action is { Task: "start" or "migrate_from", IsConnection: true };
+
+    /// <summary>Marks a dispatch that would otherwise renew the promise of a node which is no longer listed.</summary>
+    public static Command MarkUnlisted(ReplicatedState state, Command command)
+    {
+        if (command is not DispatchCommand dispatch || !dispatch.Actions.Exists(RenewsWrongly)) return command;
+        return dispatch with { FollowsReferences = true };
+
+        bool RenewsWrongly(InFlightAction action) =>
+            AsksForPromise(action)
+            && PromiseMs(state, action.ResourceId) > 0
+            && !SelfFencing.IsListed(state.Configuration, action.ResourceId);
+    }
+
     /// <summary>How long to wait for a node; null if it has promised nothing.</summary>
     public static long? WaitMs(RemoteRecord remote) =>
         remote.Facts is { SelfResetMs: > 0 and var promisedMs } ? promisedMs + (promisedMs / 100) + MarginMs : null;
