@@ -29,6 +29,7 @@ public sealed class SelfFencingSimulationTests
     [InlineData(7300026UL)] // The managers that have fenced a paused node restart before it wakes.
     [InlineData(6410024UL)] // They restart even before they fence it.
     [InlineData(7300163UL)] // A cleanup erases the history of a woken node just before it joins.
+    [Suite(Suite.Long)]
     public void Seeds_that_have_found_bugs_are_sound(ulong seed)
     {
         var scenario = ManagerScenario.Draw(seed, ManagerProfile.SelfFencing, nodes: 0, TimeSpan.FromMinutes(13));

@@ -7,11 +7,13 @@ using System.Text.Json.Nodes;
 using Mainstay.Api;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
+using Mainstay.Testing;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Mainstay.Node.Tests;
 
 /// <summary>Certificates that change and end, and the settings of TLS.</summary>
+[Suite(Suite.Long)]
 public sealed class CertificateTests : IAsyncDisposable
 {
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("tls-");

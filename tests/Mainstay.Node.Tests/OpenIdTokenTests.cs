@@ -12,8 +12,10 @@ namespace Mainstay.Node.Tests;
 public sealed class OpenIdTokenTests : IDisposable
 {
     private const string Issuer = "https://provider.invalid";
+    // The tests share the key, because making one takes longer than a test.
+    private static readonly RSA s_key = RSA.Create(2048);
+
     private readonly FakeTimeProvider _clock = new();
-    private readonly RSA _key = RSA.Create(2048);
     private readonly OpenIdClient _client;
 
     public OpenIdTokenTests() => _client = new OpenIdClient(new OpenIdProvider(Issuer, "cluster"), _clock);
@@ -22,7 +24,7 @@ public sealed class OpenIdTokenTests : IDisposable
     {
         get
         {
-            var key = _key.ExportParameters(includePrivateParameters: false);
+            var key = s_key.ExportParameters(includePrivateParameters: false);
             return $$"""{"keys":[{"kty":"RSA","n":"{{Base64UrlEncoder.Encode(key.Modulus)}}","e":"{{Base64UrlEncoder.Encode(key.Exponent)}}"}]}""";
         }
     }
@@ -30,13 +32,12 @@ public sealed class OpenIdTokenTests : IDisposable
     public void Dispose()
     {
         _client.Dispose();
-        _key.Dispose();
     }
 
     [Fact]
     public async Task A_sound_token_counts_until_it_expires()
     {
-        var token = Signed(Payload(), _key);
+        var token = Signed(Payload(), s_key);
         Assert.Equal("ann", (string?)(await _client.VerifyAsync(token, KeySet, "n"))["sub"]);
         _clock.Advance(TimeSpan.FromMinutes(8));
         await Assert.ThrowsAsync<ApiException>(() => _client.VerifyAsync(token, KeySet, "n"));
@@ -52,7 +53,7 @@ public sealed class OpenIdTokenTests : IDisposable
     [Suite(Suite.Long)]
     public async Task A_token_with_a_wrong_or_missing_claim_is_refused(string claim, string? value)
     {
-        var token = Signed(Payload(claim, value), _key);
+        var token = Signed(Payload(claim, value), s_key);
         await Assert.ThrowsAsync<ApiException>(() => _client.VerifyAsync(token, KeySet, "n"));
     }
 

@@ -36,6 +36,7 @@ public sealed class DaemonTests
     }
 
     [Fact]
+    [Suite(Suite.Long)]
     public async Task Messages_go_to_all_three_nodes_and_a_killed_daemon_comes_back_with_a_higher_ring_sequence()
     {
         using var cluster = new DaemonCluster(3);

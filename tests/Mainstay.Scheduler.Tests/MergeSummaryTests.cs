@@ -59,6 +59,7 @@ public sealed class MergeSummaryTests
     [InlineData("100", "100", 0)]
     [InlineData("INFINITY", "100", 1)]
     [InlineData("100", "100", 1)]
+    [Suite(Suite.Long)]
     public void Work_grows_like_the_length_of_a_running_loop(string score, string stickiness, int branches)
     {
         const int Length = 64;

@@ -35,6 +35,7 @@ public sealed class PredictionJudgeTests
     [InlineData(88)] // A primary is reloaded.
     [InlineData(887)] // A level of a topology fails on the one node that cannot use its device.
     [InlineData(7120)] // The last node is lost under no-quorum-policy=ignore.
+    [Suite(Suite.Long)]
     public void A_cluster_that_was_once_judged_wrongly_has_no_surprise(int seed) =>
         Assert.DoesNotContain(
             Seeds(seed, count: 1),

@@ -4,6 +4,7 @@ using Mainstay.Cli.Tests.ClusterTools;
 using Mainstay.Cli.Tests.HostWork;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
+using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Api;
 
@@ -55,6 +56,7 @@ public sealed class SharedRequestTests : IDisposable
     [InlineData("cluster node add", "n4||n3|n4 bogus=1|n4 addr=192.0.2.4 addr=192.0.2.5")]
     [InlineData("cluster node replace", "n3 n4|n3|n9 n4|n3 addr=192.0.2.4|n3 n4 bogus=1")]
     [InlineData("cluster node delete", "n3||n9")]
+    [Suite(Suite.Long)]
     public void A_refused_step_is_refused_by_its_preview_with_the_same_error_under_every_option(string command, string mistakes)
     {
         GoLive();

@@ -19,12 +19,14 @@ internal sealed class RecordingAgent : IDisposable
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly CancellationTokenSource _end = new();
     private readonly X509Certificate2 _certificate;
+    private readonly SslServerAuthenticationOptions _options = new();
 
     public RecordingAgent()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("CN=agent", key, HashAlgorithmName.SHA256);
         _certificate = request.CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(100));
+        _options.ServerCertificateContext = SslStreamCertificateContext.Create(_certificate, [], offline: true);
         _listener.Start();
         _ = ServeAsync();
     }
@@ -56,8 +58,9 @@ internal sealed class RecordingAgent : IDisposable
         while (!token.IsCancellationRequested)
         {
             using var client = await _listener.AcceptTcpClientAsync(token);
+            client.NoDelay = true;
             await using var tls = new SslStream(client.GetStream());
-            await tls.AuthenticateAsServerAsync(_certificate);
+            await tls.AuthenticateAsServerAsync(_options, token);
             var call = await ReadCallAsync(tls, token);
             Calls.Enqueue(call);
             OnCall?.Invoke(call);

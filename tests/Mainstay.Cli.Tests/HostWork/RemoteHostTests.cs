@@ -8,10 +8,12 @@ using Mainstay.Cli.Tools;
 using Mainstay.Client;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
+using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.HostWork;
 
 /// <summary>Adds and deletes remote and guest nodes, with a fake manager and with recording agents as the hosts.</summary>
+[Suite(Suite.Long)]
 public sealed partial class RemoteHostTests : IDisposable
 {
     private const string Write = "POST /v1/cib/operations";

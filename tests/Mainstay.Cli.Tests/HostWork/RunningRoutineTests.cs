@@ -2,10 +2,12 @@ using System.Text;
 using Mainstay.Cli.Tests.ClusterTools;
 using Mainstay.Cli.Tests.Routines;
 using Mainstay.Hosts;
+using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.HostWork;
 
 /// <summary>Commands that change hosts, while process 7 on n1 restarts n2.</summary>
+[Suite(Suite.Long)]
 public sealed class RunningRoutineTests : IDisposable
 {
     private const string Refusal = "'cluster rolling restart' is working on n2.*rolling abort.*--force";

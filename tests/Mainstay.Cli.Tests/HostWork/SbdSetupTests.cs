@@ -1,6 +1,9 @@
+using Mainstay.Testing;
+
 namespace Mainstay.Cli.Tests.HostWork;
 
 /// <summary>Wrong settings of sbd reset healthy hosts, or let the cluster count on a reset that does not come.</summary>
+[Suite(Suite.Long)]
 public sealed class SbdSetupTests : IDisposable
 {
     private const string Changes = "set_sbd_config|sbd_enable|sbd_disable|timeout_to_zero";

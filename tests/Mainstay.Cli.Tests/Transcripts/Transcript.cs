@@ -72,7 +72,7 @@ internal static partial class Transcript
     {
         static string? Name(XElement? element) => element?.Attribute("id")?.Value ?? element?.Name.LocalName;
 
-        return [.. Canonical(XElement.Parse(Counters().Replace(Volatile().Replace(cib, ""), ""))).DescendantsAndSelf().Select(element =>
+        return [.. Canonical(XElement.Parse(Counters().Replace(cib, "$1"))).DescendantsAndSelf().Select(element =>
             $"{new XElement(element.Name, element.Attributes())} in {Name(element.Parent) ?? "/"}"
             + (element.ElementsBeforeSelf().LastOrDefault() is { } sibling ? $" after {Name(sibling)}" : ""))];
     }
@@ -80,6 +80,6 @@ internal static partial class Transcript
     [GeneratedRegex(""" (?:api-version|request|crm_feature_set|cib-last-written)="[^"]*"|(?<=\( ) +|(?<=Last updated:|take effect until:).*|(?<=<last_update time=")[^"]*""")]
     private static partial Regex Volatile();
 
-    [GeneratedRegex(""" (?:epoch|num_updates|update-[a-z]+)="[^"]*"|(?<=<date_expression id="cli-[^>]* end=")[^"]*""")]
+    [GeneratedRegex(""" (?:epoch|num_updates|update-[a-z]+|crm_feature_set|cib-last-written)="[^"]*"|(<date_expression id="cli-[^>]* end=")[^"]*""")]
     private static partial Regex Counters();
 }

@@ -151,6 +151,7 @@ public sealed class KnetSimulationTests(ITestOutputHelper output)
 
     /// <summary>The check is one that can fail: without holding out, a node that loses every third datagram stops the others.</summary>
     [Fact]
+    [Suite(Suite.Long)]
     public void Without_holding_out_a_half_dead_member_stops_the_others()
     {
         const ulong Seed = 3;
