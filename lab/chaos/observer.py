@@ -159,8 +159,8 @@ class _LiveObserver:
     def _watch(self) -> None:
         try:
             while not self._stopping.is_set():
-                self._hosts.wait()
                 self._look()
+                self._hosts.wait()
         finally:
             self._hosts.close()
 

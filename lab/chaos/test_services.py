@@ -1,5 +1,6 @@
 """Tests of the observer's logic and of the events on real services. They need no lab."""
 import shutil
+import subprocess
 import tempfile
 import time
 import unittest
@@ -15,10 +16,11 @@ from .reports import Status
 from .service_rules import doubles
 from .services.sets import SETS, Site
 from .timeline import Gap, Instance, Recording, Role, Service
+from .watching.addresses import AddressFeed
 from .watching.clients import fetch_page, write_to_redis
 from .watching.daemons import DaemonTable, Process, parse_stat
 from .watching.history import History, Sighting
-from .watching.redis_role import RedisRole
+from .watching.redis_role import RedisRole, Term
 from .world import World
 
 WEB = Sighting("web", Role.STARTED, 1)
@@ -104,18 +106,41 @@ class HostTests(unittest.TestCase):
     def test_each_promotion_of_redis_is_a_new_one(self) -> None:
         role = RedisRole(str(self.folder / "log"))
 
-        def after(text: str) -> int | None:
+        def after(text: str) -> Term:
             with (self.folder / "log").open("a") as log:
                 log.write(text)
-            return role.promotion_of(17)
+            return role.latest_term()
 
-        self.assertIsNone(after("5:M an earlier server\n"))
-        self.assertIsNone(after("17:S Ready\n1"))
-        first = after("7:M MASTER MODE enabled\n")
-        self.assertIsNotNone(first)
-        self.assertEqual(first, after("20:C a child saves\n17:M a replica connects\n"))
-        self.assertNotIn(after("17:S REPLICAOF\n17:M MASTER MODE enabled\n"), (None, first))
-        self.assertIsNone(after("17:S REPLICAOF\n"))
+        self.assertEqual(Term(1, 17, False), after("17:S Ready\n1"))
+        self.assertEqual(Term(2, 17, True), after("7:M MASTER MODE enabled\n"))
+        self.assertEqual(Term(2, 17, True), after("17:M a replica connects\n20:C a child saves\n"))
+        self.assertEqual(Term(4, 17, True), after("17:S REPLICAOF\n17:M MASTER MODE enabled\n"))
+        self.assertEqual(Term(5, 30, False), after("30:S Ready\n"))
+
+
+class AddressFeedTests(unittest.TestCase):
+    def new_network(self) -> int:
+        holder = self.enterContext(subprocess.Popen(
+            ["unshare", "--net", "sh", "-c", "echo; exec cat"], stdin=subprocess.PIPE, stdout=subprocess.PIPE))
+        if not (holder.stdout and holder.stdout.readline()):
+            self.skipTest("a network namespace needs root")
+        return holder.pid
+
+    def test_the_changes_of_two_hosts_keep_their_order_although_they_are_read_late(self) -> None:
+        def change(pid: int, verb: str, ip: str) -> None:
+            subprocess.run(["nsenter", f"--target={pid}", "--net", "ip", "address", verb, ip, "dev", "lo"], check=True)
+
+        one = self.new_network()
+        other = self.new_network()
+        change(one, "add", "192.0.2.1/32")
+        feed = AddressFeed()
+        self.addCleanup(feed.close)
+        hosts = {feed.follow(pid): pid for pid in (one, other)}
+        change(other, "add", "192.0.2.1/32")
+        change(one, "delete", "192.0.2.1/32")
+        change(other, "delete", "192.0.2.1/32")
+        self.assertEqual([(one, True), (other, True), (one, False), (other, False)],
+                         [(hosts[each.network], each.is_added) for each in feed.take_changes()])
 
 
 class ClientTests(unittest.TestCase):

@@ -46,9 +46,10 @@ class Daemon(RealService):
 @dataclass(frozen=True, kw_only=True)
 class Redis(Daemon):
     def find(self, host: HostView) -> set[Sighting]:
-        found = super().find(host)
-        for daemon in host.daemons:
-            promotion = host.redis.promotion_of(daemon.pid) if daemon.name == self.process else None
-            if promotion is not None:
-                found.add(Sighting(self.name, Role.PROMOTED, (daemon, promotion)))
-        return found
+        term = host.redis.latest_term()
+        # The process that launches the server has the same name, but it never logs a role.
+        server = next((each for each in host.daemons if each.name == self.process and each.pid == term.pid), None)
+        if server is None:
+            return set()
+        started = Sighting(self.name, Role.STARTED, server)
+        return {started, Sighting(self.name, Role.PROMOTED, term)} if term.is_primary else {started}

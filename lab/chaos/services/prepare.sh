@@ -58,14 +58,13 @@ prepare_redis() {
         dpkg-deb --fsys-tarfile "$package" | tar -x -C / --keep-directory-symlink ./usr
     done
     getent passwd redis >/dev/null || useradd --system --user-group --home-dir /var/lib/redis redis
-    install -d -o redis -g redis /etc/redis /var/lib/redis /var/log/redis
-    install -m 644 -o redis -g redis /dev/null /var/log/redis/redis.log
+    install -d -o redis -g redis /etc/redis /var/lib/redis
     # Without 'replicaof', each server would be a second primary from its start until its agent demotes it.
     cat >/etc/redis/redis.conf <<END
 bind * -::*
 protected-mode no
 dir /var/lib/redis
-logfile /var/log/redis/redis.log
+logfile /run/redis/redis.log
 syslog-ident $HOSTNAME
 replicaof no-such-master 6379
 repl-diskless-sync-delay 0

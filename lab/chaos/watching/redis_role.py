@@ -4,31 +4,41 @@ Redis answers no question while its host is frozen or its agent has paused it. B
 before it confirms the change, and it begins each line with its pid and role.
 """
 import re
+from typing import NamedTuple
 
-LOG = "/var/log/redis/redis.log"
+# The log must not outlast a boot, after which its pids belong to other processes.
+LOG = "/run/redis/redis.log"
 _LINE = re.compile(rb"^(\d+):([MS]) ", re.MULTILINE)
+
+
+class Term(NamedTuple):
+    """A time in which one server has one role."""
+
+    number: int
+    pid: int
+    is_primary: bool
 
 
 class RedisRole:
     def __init__(self, log: str) -> None:
         self._log = log
         self._offset = 0
-        self._primary: int | None = None
-        self._changes = 0
+        self._term = Term(0, 0, False)
 
-    def promotion_of(self, pid: int) -> int | None:
-        """Returns a number that is new after each promotion, or None if the process is a replica."""
-        for writer, role in _LINE.findall(self._read_new_lines()):
-            primary = int(writer) if role == b"M" else None
-            if primary != self._primary:
-                self._primary = primary
-                self._changes += 1
-        return self._changes if self._primary == pid else None
+    def latest_term(self) -> Term:
+        for pid, role in _LINE.findall(self._read_new_lines()):
+            term = Term(self._term.number, int(pid), role == b"M")
+            if term != self._term:
+                self._term = term._replace(number=term.number + 1)
+        return self._term
 
     def _read_new_lines(self) -> bytes:
-        with open(self._log, "rb", buffering=0) as log:
-            log.seek(self._offset)
-            text = log.readall()
+        try:
+            with open(self._log, "rb", buffering=0) as log:
+                log.seek(self._offset)
+                text = log.readall()
+        except FileNotFoundError:
+            return b""
         whole_lines = text[:text.rfind(b"\n") + 1]
         self._offset += len(whole_lines)
         return whole_lines
