@@ -41,10 +41,10 @@ def _go_on_adding(world: World, terminal: Terminal, node: str) -> None:
 
 
 def _go_on_removing(world: World, terminal: Terminal, node: str) -> None:
+    level_files(terminal)
     if _is_listed(world, terminal.host, node):
         terminal.run(commands.REMOVE_NODE, node=node)
         return
-    level_files(terminal)
     terminal.on(node).run(commands.DESTROY, nodes="")
     if _has_entry(world, terminal.host, node):
         terminal.run(commands.CLEAR_NODE, node=node)
