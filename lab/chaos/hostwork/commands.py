@@ -45,7 +45,7 @@ REMOVE_REMOTE = Command("cluster node delete-remote {node}")
 
 SET_UP_ARBITER = Command("qdevice setup model net --enable --start")
 DESTROY_ARBITER = Command("qdevice destroy net")
-STOP_ARBITER = Command("qdevice stop net")
+STOP_ARBITER = Command("qdevice stop net --force")
 KILL_ARBITER = Command("qdevice kill net")
 START_ARBITER = Command("qdevice start net")
 DISABLE_ARBITER = Command("qdevice disable net")
