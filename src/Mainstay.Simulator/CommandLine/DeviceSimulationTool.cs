@@ -6,7 +6,7 @@ namespace Mainstay.Simulator.CommandLine;
 internal sealed record DeviceSimulationTool(string? Algorithm = null) : CampaignOptions
 {
     private const string Usage = """
-        usage: mainstay-sim quorum [--seed=N] [--count=N] [--jobs=N] [--algorithm=ffsplit|lms|2nodelms|test] [--trace]
+        usage: mainstay-sim quorum [--seed=N|random] [--count=N] [--jobs=N] [--algorithm=ffsplit|lms|2nodelms|test] [--trace]
 
         Rings, their quorum devices and an arbiter under faults. Exit code 1: two sides had quorum, or none got it back.
         """;
@@ -24,6 +24,7 @@ internal sealed record DeviceSimulationTool(string? Algorithm = null) : Campaign
             return 64;
         }
 
+        options.AnnounceSeed(terminal);
         if (!options.Help) return options.RunSeeds(TextWriter.Synchronized(terminal.Out), terminal.Cancellation);
         terminal.Out.WriteLine(Usage);
         return 0;

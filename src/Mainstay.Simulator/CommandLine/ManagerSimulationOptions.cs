@@ -23,7 +23,8 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
           --nodes N          number of nodes, 1 to 32 (default: drawn)
           --time T           virtual time of each run, as 90s, 10m, 12h or 30d (default: the profile's)
           --seed N           first seed (default 1)
-          --count N          number of seeds (default 1 with --seed, else 100)
+          --seed random      draw a new first seed, and print it on standard error
+          --count N          number of seeds (default 1 with --seed N, else 100)
           --jobs N           runs side by side (default: the processors of this machine)
           --coverage         also print how many faults of each kind there were
           --json             print everything as one JSON document

@@ -28,6 +28,7 @@ internal static class ManagerSimulationTool
             return 0;
         }
 
+        options.AnnounceSeed(terminal);
         try
         {
             return options.Trace ? Trace(terminal, options) : RunSeeds(terminal, options);

@@ -6,7 +6,7 @@ namespace Mainstay.Simulator.CommandLine;
 internal sealed record PredictionTool(string? Blindness = null, bool NeedsUtilization = false) : CampaignOptions
 {
     private static readonly string s_usage = $"""
-        usage: mainstay-sim predictions [--seed=N] [--count=N] [--jobs=N] [--blind=FACT] [--profile=utilization] [--trace]
+        usage: mainstay-sim predictions [--seed=N|random] [--count=N] [--jobs=N] [--blind=FACT] [--profile=utilization] [--trace]
 
         Compares predictions of losses and edits with what random clusters really do. Each seed is one cluster.
         --blind hides a kind of fact from the predictor: {string.Join(", ", PredictorBlindness.Kinds)}.
@@ -27,6 +27,7 @@ internal sealed record PredictionTool(string? Blindness = null, bool NeedsUtiliz
             return 64;
         }
 
+        options.AnnounceSeed(terminal);
         if (!options.Help) return options.RunSeeds(TextWriter.Synchronized(terminal.Out), terminal.Cancellation);
         terminal.Out.WriteLine(s_usage);
         return 0;

@@ -20,7 +20,8 @@ internal sealed record RingSimulationOptions : CampaignOptions
           --transport T      plain: the ring's datagrams as they are (default)
                              knet: through the knet layer of every node, on one to eight links
           --seed N           first seed (default 1)
-          --count N          number of seeds (default 1 with --seed, else 1000)
+          --seed random      draw a new first seed, and print it on standard error
+          --count N          number of seeds (default 1 with --seed N, else 1000)
           --jobs N           runs side by side (default: the processors of this machine)
           --coverage         also print faults, states x inputs, rules and rare paths that were reached
           --json             print everything as one JSON document

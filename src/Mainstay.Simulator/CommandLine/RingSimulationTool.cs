@@ -25,6 +25,7 @@ internal static class RingSimulationTool
             return 0;
         }
 
+        options.AnnounceSeed(terminal);
         if (options.FuzzCount > 0)
         {
             return Fuzz(terminal, options);
