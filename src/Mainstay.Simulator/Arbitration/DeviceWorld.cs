@@ -1,22 +1,25 @@
 namespace Mainstay.Simulator.Arbitration;
 
 /// <summary>Time and the network of a simulated cluster with its arbiter, which is host 0. Times are milliseconds.</summary>
-internal sealed class DeviceWorld(ulong seed, TextWriter? trace)
+internal sealed class DeviceWorld(EventQueue<Action> events, Prng random, TextWriter? trace)
 {
     public const uint ArbiterHost = 0;
-    private readonly PriorityQueue<Action, (long Time, long Order)> _events = new();
-    private long _order;
+    private const long StartMs = 1000;
 
-    public Prng Random { get; } = new(seed, 0);
+    /// <summary>Makes a world with a time of its own.</summary>
+    public DeviceWorld(ulong seed, TextWriter? trace)
+        : this(new EventQueue<Action>(), new Prng(seed, stream: 0), trace) => Run(StartMs, static () => null);
 
-    public long Now { get; private set; } = 1000;
+    public Prng Random { get; } = random;
+
+    public long Now => events.Now;
 
     /// <summary>The directions in which nothing passes.</summary>
     public HashSet<(uint From, uint To)> Cuts { get; } = [];
 
     public int LossPercent { get; set; }
 
-    public void After(long delay, Action action) => _events.Enqueue(action, (Now + delay, _order++));
+    public void After(long delay, Action action) => events.Schedule(Now + delay, action);
 
     public bool Passes(uint from, uint to) => from == to || (!Cuts.Contains((from, to)) && Random.Below(100) >= LossPercent);
 
@@ -26,14 +29,12 @@ internal sealed class DeviceWorld(ulong seed, TextWriter? trace)
     public string? Run(long duration, Func<string?> check)
     {
         var end = Now + duration;
-        while (_events.TryPeek(out _, out var due) && due.Time <= end)
+        while (events.TryTake(end, out var action))
         {
-            Now = due.Time;
-            _events.Dequeue()();
+            action!();
             if (check() is { } finding) return finding;
         }
 
-        Now = end;
         return null;
     }
 }

@@ -14,7 +14,13 @@ internal sealed class PausableProcess(DeviceWorld world)
 
     public bool IsPaused { get; private set; }
 
-    public long Clock => Math.Max(world.Now, _clockResumes) - _behind;
+    /// <summary>The clock of its host; null if the process has a clock of its own.</summary>
+    public Func<long>? HostClock { get; init; }
+
+    /// <summary>How fast the clock of its host goes, true time being 100.</summary>
+    public int ClockPercent { get; init; } = 100;
+
+    public long Clock => HostClock?.Invoke() ?? Math.Max(world.Now, _clockResumes) - _behind;
 
     public void Do(Action input)
     {
@@ -30,12 +36,16 @@ internal sealed class PausableProcess(DeviceWorld world)
     public void Pause(long duration)
     {
         if (IsPaused) return;
-        IsPaused = true;
-        world.After(duration, () =>
-        {
-            IsPaused = false;
-            while (_waiting.TryDequeue(out var input)) Do(input);
-        });
+        Pause();
+        world.After(duration, Resume);
+    }
+
+    public void Pause() => IsPaused = true;
+
+    public void Resume()
+    {
+        IsPaused = false;
+        while (_waiting.TryDequeue(out var input)) Do(input);
     }
 
     /// <summary>Wakes it no later than at a time of its clock.</summary>
@@ -43,7 +53,8 @@ internal sealed class PausableProcess(DeviceWorld world)
     {
         if (time >= _alarm) return;
         _alarm = time;
-        world.After(Math.Clamp(time - Clock, 1, 60_000), () => Do(() =>
+        var delay = Math.Min(time - Clock, 60_000) * 100 / ClockPercent;
+        world.After(Math.Max(1, delay), () => Do(() =>
         {
             if (_alarm != time) return;
             _alarm = long.MaxValue;

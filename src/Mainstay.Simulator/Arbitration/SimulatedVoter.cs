@@ -1,4 +1,6 @@
 using Mainstay.Qnetd.Voting;
+using Mainstay.Qnetd.Wire;
+using Mainstay.Ring.Core;
 
 namespace Mainstay.Simulator.Arbitration;
 
@@ -7,7 +9,7 @@ internal sealed class SimulatedVoter(DeviceWorld world, SimulatedArbiter arbiter
 {
     public Voter Core { get; } = new(settings);
 
-    public PausableProcess Process { get; } = new(world);
+    public PausableProcess Process { get; init; } = new(world);
 
     public DeviceConnection? Connection { get; private set; }
 
@@ -18,6 +20,25 @@ internal sealed class SimulatedVoter(DeviceWorld world, SimulatedArbiter arbiter
     {
         Process.IsAlive = false;
         Send(null);
+    }
+
+    /// <summary>Its host loses power, so nobody closes its connection.</summary>
+    public void PowerOff()
+    {
+        Connection?.Up.IsSevered = true;
+        Kill();
+    }
+
+    /// <summary>The ring daemon reports a membership, whose votes it has counted or is about to count.</summary>
+    public void Report(QuorumView view, bool isCounted)
+    {
+        if (view.Members.Count == 0) return;
+        var ring = new QnetRing(view.Ring.Representative.Value, view.Ring.Sequence);
+        var state = !isCounted ? "asks" : view.IsQuorate ? "quorum" : "no quorum";
+        world.Trace($"ring {Core.Settings.NodeId}: {ring} of {string.Join(' ', view.Members)}: {state}");
+        world.After(1, () => Do(isCounted
+            ? (core, now) => core.HandleQuorum(now, ring, view.Members, view.IsQuorate)
+            : (core, now) => core.HandleMembership(now, ring, view.Members)));
     }
 
     public void Do(Action<Voter, long> input) => Process.Do(() =>

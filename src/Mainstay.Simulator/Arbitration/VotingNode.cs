@@ -1,5 +1,4 @@
 using Mainstay.Qnetd.Voting;
-using Mainstay.Qnetd.Wire;
 using Mainstay.Ring.Core;
 using Mainstay.Totem;
 
@@ -42,14 +41,13 @@ internal sealed class VotingNode(DeviceWorld world, RingNodeOptions options, IRe
         Ring.RegisterDevice(now, 1, DeviceName, _outbox, out _);
         Device = new SimulatedVoter(world, arbiter, settings, poll => Do(then =>
             Ring.PollDevice(then, DeviceName, poll.Casts, new RingId(new NodeId(poll.Ring.Representative), poll.Ring.Sequence), _outbox)));
-        ReportQuorum(Ring.Quorum, isCounted: true);
+        Device.Report(Ring.Quorum, isCounted: true);
     });
 
     public void PowerOff()
     {
         Process.IsAlive = false;
-        Device?.Connection?.Up.IsSevered = true;
-        Device?.Kill();
+        Device?.PowerOff();
     }
 
     private void Do(Action<Instant> input) => Process.Do(() =>
@@ -64,7 +62,7 @@ internal sealed class VotingNode(DeviceWorld world, RingNodeOptions options, IRe
 
         foreach (ref readonly var output in _outbox.Outputs)
         {
-            if (output.Quorum is { } view) ReportQuorum(view, output.Kind == RingOutputKind.QuorumChanged);
+            if (output.Quorum is { } view) Device?.Report(view, output.Kind == RingOutputKind.QuorumChanged);
         }
 
         _outbox.Clear();
@@ -75,16 +73,5 @@ internal sealed class VotingNode(DeviceWorld world, RingNodeOptions options, IRe
     {
         var target = hosts[(int)to - 1];
         if (world.Passes(Id, to)) world.After(2, () => target.Do(now => target.Ring.HandleDatagram(now, bytes, target._outbox)));
-    }
-
-    private void ReportQuorum(QuorumView view, bool isCounted)
-    {
-        var (device, ring) = (Device, new QnetRing(view.Ring.Representative.Value, view.Ring.Sequence));
-        if (view.Members.Count == 0) return;
-        var state = !isCounted ? "asks" : view.IsQuorate ? "quorum" : "no quorum";
-        world.Trace($"ring {Id}: {ring} of {string.Join(' ', view.Members)}: {state}");
-        world.After(1, () => device?.Do(isCounted
-            ? (core, now) => core.HandleQuorum(now, ring, view.Members, view.IsQuorate)
-            : (core, now) => core.HandleMembership(now, ring, view.Members)));
     }
 }

@@ -33,6 +33,7 @@ internal sealed class ManagerCampaignReport(ManagerCampaign campaign, ManagerSim
         output.WriteLine(
             $"{campaign.EventCount} events and {campaign.PlanCount} plans in {Seconds:0.0} s with {options.Jobs} jobs: "
             + $"{campaign.Failovers / Seconds:0.0} failovers per second, {TimeRatio:0} times real time");
+        if (campaign.RealRingCount > 0) output.WriteLine($"{campaign.RealRingCount} runs on the real ring");
     }
 
     public void WriteJson(TextWriter output)
@@ -44,6 +45,7 @@ internal sealed class ManagerCampaignReport(ManagerCampaign campaign, ManagerSim
             writer.WriteString("profile", ManagerSimulationOptions.Name(options.Profile));
             writer.WriteNumber("firstSeed", options.Seed);
             writer.WriteNumber("runs", campaign.RunCount);
+            writer.WriteNumber("runsOnRealRing", campaign.RealRingCount);
             writer.WriteString("history", campaign.HistoryHash.ToString("x16"));
             writer.WriteNumber("failovers", campaign.Failovers);
             writer.WriteNumber("clusterDays", Math.Round(campaign.SimulatedTime.TotalDays, 3));

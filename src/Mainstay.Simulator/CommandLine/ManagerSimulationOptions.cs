@@ -9,7 +9,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
     public const string Usage =
         """
         usage: mainstay sim [--profile storm|endurance|failover|self-fencing|remote|combined] [--nodes N] [--time T] [--seed N]
-                            [--count N] [--jobs N] [--coverage] [--json] [--progress] [--trace] [--record DIR]
+                            [--count N] [--jobs N] [--coverage] [--json] [--progress] [--trace] [--record DIR] [--ring model|real]
 
         Runs whole clusters in one process under virtual time: the managers as they are, with simulated ring, agents, fence devices,
         disks and people, under faults. Checks that no service ever runs twice, that everything runs again, and what else is promised.
@@ -22,6 +22,9 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
                              combined: each seed switches features and kinds of fault on or off
           --nodes N          number of nodes, 1 to 32 (default: drawn)
           --time T           virtual time of each run, as 90s, 10m, 12h or 30d (default: the profile's)
+          --ring R           model: a model of the ring's order and membership
+                             real: the ring's real core, with short losses of carrier
+                             (default: real for a tenth of the seeds from 2^32 on, except in endurance)
           --seed N           first seed (default 1)
           --seed random      draw a new first seed, and print it on standard error
           --count N          number of seeds (default 1 with --seed N, else 100)
@@ -35,6 +38,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
         """;
 
     private const int NodesMax = 32;
+    private const int RealRingEvery = 10;
 
     public ManagerProfile Profile { get; init; } = ManagerProfile.Storm;
 
@@ -43,6 +47,9 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
 
     /// <summary>Zero: the profile's.</summary>
     public TimeSpan Time { get; init; }
+
+    /// <summary>Null: the seed decides.</summary>
+    public bool? HasRealRing { get; init; }
 
     /// <summary>Where recordings go; empty: there are none.</summary>
     public string Record { get; init; } = "";
@@ -54,24 +61,35 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
 
     protected override ulong DefaultCount => 100;
 
-    protected override IReadOnlyList<string> OwnOptions => ["record", "profile", "nodes", "time"];
+    protected override IReadOnlyList<string> OwnOptions => ["record", "profile", "nodes", "time", "ring"];
 
     protected override CampaignOptions? Take(string name, string value) => name switch
     {
         "record" when value.Length > 0 => this with { Record = value },
         "profile" when ParseProfile(value) is { } profile => this with { Profile = profile },
         "nodes" when ParseNumber(value) is >= 1 and <= NodesMax and var nodes => this with { Nodes = (int)nodes },
+        "ring" when value is "model" or "real" => this with { HasRealRing = value == "real" },
         "time" when ParseTime(value) is { } time => this with { Time = time },
         _ => null,
     };
+
+    /// <summary>The scenario of a seed.</summary>
+    public ManagerScenario Draw(ulong seed)
+    {
+        // Published seeds keep their histories. A week of circulating tokens would take as long as a hundred other runs.
+        var isRealBySeed = seed >= RandomSeeds.Least && new Prng(seed, stream: 22).Below(RealRingEvery) == 0;
+        var hasRealRing = HasRealRing ?? (isRealBySeed && Profile != ManagerProfile.Endurance);
+        return ManagerScenario.Draw(seed, Profile, Nodes, Time) with { HasRealRing = hasRealRing };
+    }
 
     /// <summary>The command that repeats one run, readably.</summary>
     public string ReplayCommand(ulong seed)
     {
         var nodes = Nodes > 0 ? string.Create(CultureInfo.InvariantCulture, $" --nodes {Nodes}") : "";
         var time = Time > TimeSpan.Zero ? string.Create(CultureInfo.InvariantCulture, $" --time {(long)Time.TotalSeconds}s") : "";
+        var ring = HasRealRing switch { true => " --ring real", false => " --ring model", null => "" };
         return string.Create(
-            CultureInfo.InvariantCulture, $"mainstay sim --profile {Name(Profile)}{nodes}{time} --seed {seed} --trace");
+            CultureInfo.InvariantCulture, $"mainstay sim --profile {Name(Profile)}{nodes}{time}{ring} --seed {seed} --trace");
     }
 
     public static string Name(ManagerProfile profile) => profile switch

@@ -40,9 +40,6 @@ internal static class ManagerSimulationTool
         }
     }
 
-    private static ManagerScenario Draw(ManagerSimulationOptions options, ulong seed) =>
-        ManagerScenario.Draw(seed, options.Profile, options.Nodes, options.Time);
-
     /// <summary>One seed after the other, readably.</summary>
     private static int Trace(Terminal terminal, ManagerSimulationOptions options)
     {
@@ -73,7 +70,7 @@ internal static class ManagerSimulationTool
                 Path.Combine(directory, string.Create(CultureInfo.InvariantCulture, $"{node}-{run:00000}.flight")), FileMode.CreateNew);
         }
 
-        return Mainstay.Simulator.Manager.ManagerSimulation.Run(seed, Draw(options, seed), trace, isLogging: trace is not null, record);
+        return Mainstay.Simulator.Manager.ManagerSimulation.Run(seed, options.Draw(seed), trace, isLogging: trace is not null, record);
     }
 
     private static int RunSeeds(Terminal terminal, ManagerSimulationOptions options)
@@ -81,7 +78,7 @@ internal static class ManagerSimulationTool
         var clock = Stopwatch.StartNew();
         var reported = TimeSpan.Zero;
         var campaign = ManagerCampaign.Run(
-            options.Seed, options.Count, options.Jobs, seed => Draw(options, seed), Finished, terminal.Cancellation);
+            options.Seed, options.Count, options.Jobs, options.Draw, Finished, terminal.Cancellation);
         var report = new ManagerCampaignReport(campaign, options, clock.Elapsed);
         if (options.Json) report.WriteJson(terminal.Out);
         else report.WriteText(terminal.Out);

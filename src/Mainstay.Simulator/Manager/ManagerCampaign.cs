@@ -12,6 +12,9 @@ public sealed class ManagerCampaign
     /// <summary>Runs finished.</summary>
     public ulong RunCount { get; private set; }
 
+    /// <summary>Runs on the ring's real core.</summary>
+    public ulong RealRingCount { get; private set; }
+
     /// <summary>Runs with a violation, ascending by seed.</summary>
     public IReadOnlyList<ManagerSimulationResult> Failures => _failures;
 
@@ -80,6 +83,7 @@ public sealed class ManagerCampaign
         lock (_gate)
         {
             RunCount++;
+            if (result.HasRealRing) RealRingCount++;
             SimulatedTime += result.SimulatedTime;
             Failovers += result.Failovers;
             EventCount += result.EventCount;

@@ -166,7 +166,7 @@ internal sealed class ManagerFaults
         var boot = node.Boot;
         node.Pause();
         var length = _random.Between(100, 120_000);
-        if (length > 1000)
+        if (length > 1000 && _cluster.Ring is ModelRing)
         {
             // Longer than the token's timeout: the others form a ring without it.
             _cluster.At(1000, () =>

@@ -51,6 +51,9 @@ internal enum ManagerMutation
     /// <summary>A start that was skipped, as by a condition of a systemd unit, counts as a success.</summary>
     SkippedStartSucceeds,
 
+    /// <summary>A ring daemon gives up its peers as soon as its host has lost the carrier.</summary>
+    PeersGivenUpWithCarrier,
+
     /// <summary>The ring's pause is worked out as if there were no quorum device.</summary>
     QuorumDeviceTimesIgnored,
 

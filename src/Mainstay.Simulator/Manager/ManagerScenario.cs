@@ -73,6 +73,9 @@ public enum ManagerFault
     /// <summary>The coordinator's manager hangs, and does not come back before something else has failed.</summary>
     DeadCoordinator,
 
+    /// <summary>One host, or all, lose their carrier for less than the token timeout. Every run on the real ring has this.</summary>
+    CarrierLoss,
+
     /// <summary>The ring reloads its configuration with other timeouts.</summary>
     RingReload,
 
@@ -154,6 +157,9 @@ public sealed record ManagerScenario
 
     /// <summary>What goes wrong.</summary>
     public required IReadOnlyList<ManagerFault> Faults { get; init; }
+
+    /// <summary>Whether the managers run on the ring's real core instead of its model.</summary>
+    public bool HasRealRing { get; init; }
 
     /// <summary>Top-level resources: letters as in <see cref="ManagerSimulation"/>.</summary>
     internal string Services { get; init; } = "S";
@@ -289,7 +295,7 @@ public sealed record ManagerScenario
         if (profile == ManagerProfile.Failover) return [ManagerFault.ServiceCrash, ManagerFault.PowerLoss, ManagerFault.ManagerKill];
         var share = random.Between(1, 6);
         var kinds = Enum.GetValues<ManagerFault>().Except(SelfFencingFaults.Kinds).Except(RemoteFaults.Kinds).Except(CombinedFaults.Kinds);
-        return [.. kinds.Where(_ => random.Below(10) < share)];
+        return [.. kinds.Where(kind => kind != ManagerFault.CarrierLoss && random.Below(10) < share)];
     }
 
     private static string DrawServices(Prng random)

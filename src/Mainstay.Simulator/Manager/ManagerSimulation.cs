@@ -30,6 +30,7 @@ public sealed class ManagerSimulation
     private readonly FailoverCounter _failovers;
     private readonly HistoryDigest _history;
     private readonly Prng _random;
+    private readonly CarrierLosses? _carrier;
     private long _slowest;
 
     private ManagerSimulation(ulong seed, ManagerScenario scenario, TextWriter? trace, bool isLogging)
@@ -48,6 +49,7 @@ public sealed class ManagerSimulation
             Courses = new AgentCourses(new Prng(seed, stream: 3)),
         };
 
+        if (scenario.HasRealRing) _cluster.Ring = new RealRing(_cluster, new Prng(seed, stream: 20));
         scenario.Remote?.Equip(_cluster);
         _cluster.Nodes.ForEach(node => node.OwnProtocol = scenario.Protocol);
 
@@ -64,6 +66,7 @@ public sealed class ManagerSimulation
         var settings = scenario.Remote is null ? Settings.For(_plans, scenario.Nodes) : Settings.ForRemotes(_cluster.Remotes);
         _operator = new SimOperator(_cluster, combined?.Edits ?? settings, xml, new Prng(seed, stream: 5));
         _faults = new ManagerFaults(_cluster, scenario, _operator, _planner, new Prng(seed, stream: 6));
+        if (_cluster.Ring is RealRing ring) _carrier = new CarrierLosses(_cluster, ring, _faults.Counts, new Prng(seed, stream: 21));
         _rest = _cluster.Add(new RestChecker(_planner));
         _failovers = _cluster.Add(new FailoverCounter());
         _history = _cluster.Add(new HistoryDigest());
@@ -104,6 +107,7 @@ public sealed class ManagerSimulation
         {
             Seed = seed,
             SwitchedOn = scenario.SwitchedOn,
+            HasRealRing = scenario.HasRealRing,
             Violations = simulation._cluster.Violations,
             SimulatedTime = TimeSpan.FromMilliseconds(simulation._cluster.Now),
             Failovers = simulation._failovers.Count,
@@ -167,6 +171,7 @@ public sealed class ManagerSimulation
         {
             _cluster.StartAll();
             if (!Recover("after the start")) return;
+            _carrier?.Begin();
             var end = (long)_scenario.Length.TotalMilliseconds;
             while (_cluster.Now < end && _cluster.Violations.Count == 0)
             {
@@ -219,7 +224,7 @@ public sealed class ManagerSimulation
                 continue;
             }
 
-            if (_cluster.Now - since > RecoveryMaxMs)
+            if (_cluster.Now - since > RecoveryMaxMs + _cluster.Ring.HoldOutAfter(since))
             {
                 Describe();
                 _cluster.Violate("LIVE-1", $"{problem} {RecoveryMaxMs / 1000} s {when}");
@@ -292,6 +297,7 @@ public sealed class ManagerSimulation
         var length = _random.Between(Math.Min(60_000, _scenario.CalmMs / 2), _scenario.CalmMs);
         _rest.Begin();
         _cluster.RunFor(length);
+        _carrier?.AwaitEnd();
         _rest.End();
         if (WhatIsWrong() is { } problem) _cluster.Violate("REST-3", $"{problem} after {length / 1000} s of calm");
     }
@@ -345,7 +351,7 @@ public sealed class ManagerSimulation
         }
 
         if (_cluster.Hosts.Any(node => node.Agents.IsBusy)) return "agents are at work";
-        if (_cluster.Ring.Pauses.IsAnySilent) return "the ring is forming";
+        if (_cluster.Ring.IsSilent) return "the ring is forming";
         if (_cluster.Devices.Running > 0) return "a fence device is at work";
         var coordinators = _cluster.Nodes.Select(node => node.Core.GetStatus().Coordinator).Distinct(StringComparer.Ordinal).Count();
         if (coordinators != 1) return "the members name different coordinators";

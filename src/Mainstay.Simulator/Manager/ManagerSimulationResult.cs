@@ -6,6 +6,9 @@ public sealed record ManagerSimulationResult
     /// <summary>The seed.</summary>
     public required ulong Seed { get; init; }
 
+    /// <summary>Whether it ran on the ring's real core.</summary>
+    public bool HasRealRing { get; init; }
+
     /// <summary>What was wrong, in the order in which it was noticed.</summary>
     public required IReadOnlyList<string> Violations { get; init; }
 

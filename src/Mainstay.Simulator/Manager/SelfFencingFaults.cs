@@ -47,7 +47,7 @@ internal sealed class SelfFencingFaults(SimCluster cluster, SelfFencingSetup set
     {
         if (!setup.HasWatchdogs) return true;
         var node = cluster.Nodes.Find(node => node.IsRunning && OptionOn(node) is "0");
-        if (node is not null && !cluster.Ring.Pauses.IsAnySilent) SetOption(node, Automatic);
+        if (node is not null && !cluster.Ring.IsSilent) SetOption(node, Automatic);
         return node is null;
     }
 
@@ -74,10 +74,10 @@ internal sealed class SelfFencingFaults(SimCluster cluster, SelfFencingSetup set
         var isWhole = powered.TrueForAll(node =>
             node is { IsInGroup: true, IsHung: false, IsPaused: false } && node.Core.GetStatus().IsQuorate && cluster.Ring.IsQuorate(node));
         var isStored = powered.TrueForAll(node => node.DiskDelayMs < ReloadMs / 10);
-        if (!isWhole || !isStored || cluster.Ring.Pauses.IsAnySilent) return;
+        if (!isWhole || !isStored || cluster.Ring.IsSilent) return;
         var timings = setup.TimingsFor(SelfFencingSetup.DrawTokenMs(random));
         cluster.Note($"RELOAD token {timings.TokenMs}");
-        cluster.Ring.Pauses.Timings = timings;
+        cluster.Ring.Timings = timings;
         if (cluster.Mutation == ManagerMutation.ReloadIgnored) return;
         foreach (var node in powered) node.Watchdog.ReportTimings();
         cluster.RunFor(ReloadMs);

@@ -61,7 +61,7 @@ internal sealed record SelfFencingSetup
     /// <summary>Equips a cluster that has not started yet.</summary>
     public void Equip(SimCluster cluster)
     {
-        cluster.Ring.Pauses.Timings = TimingsFor(TokenMs);
+        cluster.Ring.Timings = TimingsFor(TokenMs);
         if (HasQuorumDevice) cluster.Ring.Device = new SimQuorumDevice(cluster.Nodes.Count);
         for (var index = 0; index < cluster.Nodes.Count; index++)
         {

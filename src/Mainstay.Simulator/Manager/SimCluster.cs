@@ -21,7 +21,7 @@ internal sealed class SimCluster
     {
         Random = new Prng((ulong)seed, stream: 0);
         Planner = planner ?? new RealPlanner();
-        Ring = new SimRing(this);
+        Ring = new ModelRing(this);
         Devices = new SimDevices(this);
         for (var id = 1; id <= nodes; id++)
         {
@@ -54,7 +54,11 @@ internal sealed class SimCluster
     /// <summary>Members, remote hosts and guests.</summary>
     public IEnumerable<SimHost> Hosts => Nodes.Concat<SimHost>(Remotes);
 
-    public SimRing Ring { get; }
+    /// <summary>The model of the ring, unless it is replaced before the cluster is equipped and started.</summary>
+    public SimRing Ring { get; set; }
+
+    /// <summary>Virtual time, for parts that other simulators use too.</summary>
+    public EventQueue<Action> Events => _events;
 
     /// <summary>Option <c>two_node</c> of the ring: each of two nodes has quorum alone.</summary>
     public bool IsTwoNode { get; init; }

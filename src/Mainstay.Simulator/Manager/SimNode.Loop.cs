@@ -51,7 +51,7 @@ internal sealed partial class SimNode
             return;
         }
 
-        if (_cluster.Ring.Pauses.SilentUntilMs(this) - _cluster.Now is > 0 and var silentMs)
+        if (_cluster.Ring.SilentUntilMs(this) - _cluster.Now is > 0 and var silentMs)
         {
             // The silence may end sooner, with a reboot or a merge.
             Pump(Math.Min(silentMs, 500));

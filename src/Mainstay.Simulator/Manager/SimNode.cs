@@ -155,7 +155,7 @@ internal sealed partial class SimNode : SimHost
         _ = TakeWaiting();
         Agents.PowerOff();
         Watchdog.PowerOff();
-        _cluster.Ring.Pauses.Forget(this);
+        _cluster.Ring.Forget(this);
         if (isMissed) _cluster.Ring.Form();
         else _cluster.Ring.Overlook();
     }
@@ -255,6 +255,7 @@ internal sealed partial class SimNode : SimHost
         IsPaused = true;
         _pausedAtMs = _cluster.Now;
         HasLostTime = IsVirtualMachine;
+        _cluster.Ring.Pause(this);
         _cluster.Notify(checker => checker.Paused(this));
         _cluster.Notify(static checker => checker.ConditionChanged());
     }
@@ -279,7 +280,7 @@ internal sealed partial class SimNode : SimHost
         if (!IsPowered || !IsOnRing) return;
         _cluster.Note($"RING DOWN {Name}");
         IsOnRing = false;
-        _cluster.Ring.Pauses.Forget(this);
+        _cluster.Ring.Forget(this);
         Inbox.Clear();
         Outgoing.Clear();
         Group = [];

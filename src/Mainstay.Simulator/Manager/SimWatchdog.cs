@@ -60,7 +60,7 @@ internal sealed class SimWatchdog(SimCluster cluster, SimNode node)
     /// <summary>Tells the manager the ring's timeouts as they are now.</summary>
     public void ReportTimings()
     {
-        if (cluster.Ring.Pauses.Timings is not { } timings) return;
+        if (cluster.Ring.Timings is not { } timings) return;
         if (cluster.Mutation == ManagerMutation.QuorumDeviceTimesIgnored) timings = new RingTimings(timings.TokenMs, timings.ConsensusMs);
         node.Input(node.Run, new RingTimingsInput(timings));
     }

@@ -64,7 +64,7 @@ internal sealed class JudgedCluster
         for (var waited = 0; waited < PatienceMs; waited += QuietMs)
         {
             Cluster.RunFor(QuietMs);
-            if (CanAct && !Cluster.Ring.Pauses.IsAnySilent && Cluster.IsIdle()) return true;
+            if (CanAct && !Cluster.Ring.IsSilent && Cluster.IsIdle()) return true;
         }
 
         return false;

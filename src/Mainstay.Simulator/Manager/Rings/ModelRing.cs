@@ -7,54 +7,46 @@ namespace Mainstay.Simulator.Manager;
 /// at its own pace. When a component breaks up, the last messages of lost senders that no survivor has processed may be lost to all
 /// survivors; the lost senders may have seen them.
 /// </summary>
-internal sealed class SimRing(SimCluster cluster)
+internal sealed class ModelRing(SimCluster cluster) : SimRing(cluster)
 {
-    /// <summary>Who is away for no longer is not missed: the ring forms when it is back.</summary>
-    public const int NoticeMs = 400;
-
-    private Func<SimNode, int> _componentOf = _ => 0;
+    private readonly SimRingPauses _pauses = new(cluster);
     private long _order;
     private bool _isUnaware;
 
-    /// <summary>Votes that make a component quorate.</summary>
-    public int Quorum => cluster.IsTwoNode ? 1 : (ExpectedVotes / 2) + 1;
+    public override RingTimings? Timings
+    {
+        get => _pauses.Timings;
+        set => _pauses.Timings = value;
+    }
 
-    /// <summary>The quorum device; null where there is none.</summary>
-    public SimQuorumDevice? Device { get; set; }
+    public override bool IsSilent => _pauses.IsAnySilent;
 
-    /// <summary>How long the ring is silent after a loss.</summary>
-    public SimRingPauses Pauses { get; } = new(cluster);
+    public override int VotesOf(SimNode node) => VotesOf([.. Component(node.Component)]);
 
-    private int ExpectedVotes => cluster.Nodes.Count + (Device is null ? 0 : 1);
+    public override long SilentUntilMs(SimNode node) => _pauses.SilentUntilMs(node);
 
-    /// <summary>The votes of the node's ring, with that of the quorum device.</summary>
-    public int VotesOf(SimNode node) => VotesOf([.. Component(node.Component)]);
+    public override void Forget(SimNode node) => _pauses.Forget(node);
 
-    public bool IsQuorate(SimNode node) => VotesOf(node) >= Quorum;
-
-    public void Send(SimNode sender, byte[] payload)
+    public override void Send(SimNode sender, byte[] payload)
     {
         if (!sender.IsOnRing) return;
         sender.Outgoing.Enqueue(payload);
         var run = sender.Run;
-        cluster.At(cluster.Random.Between(0, 1), () => SendNext(sender, run));
+        Cluster.At(Cluster.Random.Between(0, 1), () => SendNext(sender, run));
     }
 
-    /// <summary>Somebody is gone, and the ring has not noticed.</summary>
-    public void Overlook()
+    public override void Overlook()
     {
         _isUnaware = true;
-        cluster.Notify(static checker => checker.ConditionChanged());
+        Cluster.Notify(static checker => checker.ConditionChanged());
     }
 
-    /// <summary>Nothing is agreed in a ring that has lost a member: it forms first.</summary>
-    public void Notice()
+    public override void Notice()
     {
         if (_isUnaware) Form();
     }
 
-    /// <summary>A manager process joins the group.</summary>
-    public void Join(SimNode node)
+    public override void Join(SimNode node)
     {
         var members = Component(node.Component).Where(peer => peer.IsInGroup).ToList();
         node.Push(QuorumOf(node.Component));
@@ -65,8 +57,7 @@ internal sealed class SimRing(SimCluster cluster)
         }
     }
 
-    /// <summary>A manager process ends; the node stays on the ring.</summary>
-    public void Leave(SimNode node, DepartureReason reason)
+    public override void Leave(SimNode node, DepartureReason reason)
     {
         var members = Component(node.Component).Where(peer => peer.IsInGroup && peer != node).ToList();
         foreach (var peer in members)
@@ -76,24 +67,16 @@ internal sealed class SimRing(SimCluster cluster)
         }
     }
 
-    /// <summary>The ring falls into parts, or together: each node is in the component the function says, from now on.</summary>
-    public void Reconfigure(Func<SimNode, int> componentOf)
-    {
-        _componentOf = componentOf;
-        Form();
-    }
-
-    /// <summary>The ring forms anew, because somebody came or went.</summary>
-    public void Form()
+    public override void Form()
     {
         _isUnaware = false;
-        var onRing = cluster.Nodes.Where(node => node is { IsPowered: true, IsOnRing: true });
-        var components = onRing.GroupBy(_componentOf).OrderBy(group => group.Key).ToList();
+        var onRing = Cluster.Nodes.Where(node => node is { IsPowered: true, IsOnRing: true });
+        var components = onRing.GroupBy(SideOf).OrderBy(group => group.Key).ToList();
         Device?.Decide(components.Select(component => component.ToList()));
         foreach (var component in components)
         {
             var nodes = component.ToList();
-            Pauses.Formed(nodes);
+            _pauses.Formed(nodes);
             var running = nodes.Where(node => node.IsRunning).ToList();
             Recover(running);
             foreach (var node in nodes) node.Component = component.Key;
@@ -107,20 +90,20 @@ internal sealed class SimRing(SimCluster cluster)
                 var joined = members.Except(staying).ToList();
                 var left = node.Group.Except(staying).Select(id => new Departure(id, DepartureReason.NodeDown)).ToList();
                 if (left.Count > 0) node.Push(new SimMembership(staying, [], left));
-                if (cluster.Random.Below(2) == 0) node.Push(quorum);
+                if (Cluster.Random.Below(2) == 0) node.Push(quorum);
                 if (joined.Count > 0) node.Push(new SimMembership(members, joined, []));
                 node.Push(quorum);
                 node.Group = members;
             }
         }
 
-        cluster.Notify(static checker => checker.ConditionChanged());
+        Cluster.Notify(static checker => checker.ConditionChanged());
     }
 
     private static List<uint> Ids(IEnumerable<SimNode> nodes) => [.. nodes.Select(node => node.Id).Order()];
 
     private IEnumerable<SimNode> Component(int component) =>
-        cluster.Nodes.Where(node => node is { IsPowered: true, IsOnRing: true } && node.Component == component);
+        Cluster.Nodes.Where(node => node is { IsPowered: true, IsOnRing: true } && node.Component == component);
 
     private SimQuorum QuorumOf(int component) => QuorumOf([.. Component(component)]);
 
@@ -147,7 +130,7 @@ internal sealed class SimRing(SimCluster cluster)
     private void Order(SimNode sender, byte[] message)
     {
         var entry = new SimMessage(++_order, sender.Id, message);
-        foreach (var peer in cluster.Nodes)
+        foreach (var peer in Cluster.Nodes)
         {
             if (peer.IsInGroup && peer.Component == sender.Component && peer.Group.Contains(sender.Id)) peer.Push(entry);
         }
@@ -165,7 +148,7 @@ internal sealed class SimRing(SimCluster cluster)
                 .Select(message => message.Order)
                 .DefaultIfEmpty(processed)
                 .Max();
-            var cut = processed + cluster.Random.Between(0, Math.Max(0, last - processed));
+            var cut = processed + Cluster.Random.Between(0, Math.Max(0, last - processed));
             foreach (var node in group)
             {
                 node.Inbox.RemoveAll(item => item is SimMessage message && message.Order > cut && !alive.Contains(message.Sender));
@@ -173,15 +156,3 @@ internal sealed class SimRing(SimCluster cluster)
         }
     }
 }
-
-/// <summary>What the ring hands to a manager, in its order.</summary>
-internal abstract record SimDelivery;
-
-/// <summary>A multicast.</summary>
-internal sealed record SimMessage(long Order, uint Sender, byte[] Payload) : SimDelivery;
-
-/// <summary>The group has changed.</summary>
-internal sealed record SimMembership(List<uint> Members, List<uint> Joined, List<Departure> Left) : SimDelivery;
-
-/// <summary>The ring's membership or quorum has changed.</summary>
-internal sealed record SimQuorum(RingQuorum Quorum) : SimDelivery;
