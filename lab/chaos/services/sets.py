@@ -123,7 +123,9 @@ def _bundle(site: Site) -> Definition:
         Daemon(name="box-server", parent="box", needs=("box-podman-0",), process="box-server"),
         Address(name="box-ip", needs=("box-podman-0", "box-server"), ip=ip, agent=BUILT_IN_ADDRESS,
                 request=fetch_page(ip, _BOX_PORT)))
+    # A bundle has no operations of its own. Only the defaults can give its container more than 20 s to start and stop.
     return Definition(services, _as_one_change(
+        "resource op defaults update timeout=90s",
         "resource bundle create box container podman image=localhost/box network=host network control-port=3122"
         " storage-map source-dir=/usr target-dir=/usr options=ro meta failure-timeout=60s",
         "resource create box-server ocf:heartbeat:nginx httpd=/usr/local/sbin/box-server configfile=/etc/nginx/box.conf"
