@@ -70,16 +70,20 @@ def judge(subject: Subject, samples: Sequence[Sample]) -> tuple[Verdict, str]:
     unit = subject.quantity.unit
     most = max(sample.value for sample in samples)
     if subject.bound is not None:
-        # A daemon writes before it deletes, so a single sample may lie above the bound.
-        lasting = max((min(one.value, other.value) for one, other in pairwise(samples)), default=0)
-        verdict = Verdict.GROWS if lasting > subject.bound else Verdict.BOUNDED
-        return verdict, f"up to {most} {unit}, and the manual allows {subject.bound}"
+        return _judge_bound(samples, subject.bound), f"up to {most} {unit}, and the manual allows {subject.bound}"
     seconds = samples[-1].time - samples[0].time
     floors = _floors(samples)
     if not floors:
         return Verdict.UNKNOWN, f"up to {most} {unit}, but only {len(samples)} samples in {seconds:.0f} s"
     evidence = f"{' -> '.join(map(str, floors))} {unit} in {seconds:.0f} s"
     return _judge_floors(floors, subject.quantity.noise), evidence
+
+
+def _judge_bound(samples: Sequence[Sample], bound: int) -> Verdict:
+    # A daemon writes before it deletes, so a single sample may lie above the bound.
+    if any(min(one.value, other.value) > bound for one, other in pairwise(samples)):
+        return Verdict.GROWS
+    return Verdict.UNKNOWN if samples[-1].value > bound else Verdict.BOUNDED
 
 
 def _floors(samples: Sequence[Sample]) -> list[int]:

@@ -57,6 +57,7 @@ class GrowthTests(unittest.TestCase):
 
     def test_files_may_grow_up_to_their_documented_bound(self) -> None:
         self.assertIs(Verdict.BOUNDED, verdict_on([*range(0, 1000, 25), 1001, 1000], FILES, bound=1000))
+        self.assertIs(Verdict.UNKNOWN, verdict_on([1000, 1001], FILES, bound=1000))
         self.assertIs(Verdict.GROWS, verdict_on([1000, 1001, 1002], FILES, bound=1000))
 
     def test_stray_files_do_not_hide_among_the_revisions(self) -> None:
