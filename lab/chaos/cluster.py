@@ -65,7 +65,9 @@ class Cluster:
             yield from self._motion()
         if situation.must_recover and witnesses:
             asked = self._chance.choice(witnesses)
-            yield from self._unfinished_actions(asked)
+            # The cluster is not idle while a change of the writer waits for a disk.
+            if situation.must_take_changes and not any(impact.bad_disks for impact in situation.impacts):
+                yield from self._unfinished_actions(asked)
             yield from self._look_at_status(asked, members=())
         if situation.must_take_changes and not self.writer.is_paused:
             yield from self._refusals(witnesses)
