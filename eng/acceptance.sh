@@ -6,9 +6,11 @@
 #
 # A name also selects the parts that begin with it and a hyphen: "vm" runs all VM fixtures.
 #   MAINSTAY_PACKAGE   the Debian package to test; by default eng/package.sh builds one
-#   UPGRADE_FROM       the package with which "upgrade" and "harmless" begin; by default that of 0.2.0 or 0.3.0 is built
-#   NEMESIS_MINUTES    the length of each nemesis part (30)
-#   NEMESIS_SEED       the seed of the nemesis's faults (1)
+#   UPGRADE_FROM       the package with which "upgrade", "harmless" and "nemesis" begin; by default 0.2.0 or 0.3.0 is built
+#   NEMESIS_CLUSTERS   how many clusters the nemesis draws (12)
+#   NEMESIS_JOBS       how many of them run side by side (one for each processor)
+#   NEMESIS_MINUTES    how long each of them lives (30)
+#   NEMESIS_SEED       the seed of the first of them (a random one)
 set -u -o pipefail
 root=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
 export PYTHONDONTWRITEBYTECODE=1
@@ -24,7 +26,7 @@ parts=(
     harmless-device harmless-watchdogs outages power-cut
     vm-watchdog vm-watchdog-drivers vm-memory vm-sbd vm-gfs2 vm-scsi vm-drbd vm-nfs vm-wizards vm-situations
     vm-tutorial-nfs vm-tutorial-drbd-mariadb vm-tutorial-gfs2 vm-tutorial-sbd
-    nemesis-device nemesis-watchdog nemesis-both nemesis-arbiter-device nemesis-arbiter-watchdog nemesis-arbiter-both
+    nemesis-life nemesis-scripts
     sim-cluster sim-ring sim-quorum sim-predictions
 )
 
@@ -120,17 +122,24 @@ vm_tutorial() {
 }
 
 nemesis() {
-    local part=$1 size failed=0
-    case $part in
-    nemesis-arbiter-*) size=(--quorum-device) ;;
-    nemesis-device) size=(--hosts 5) ;;
-    *) size=(--hosts 3) ;;
-    esac
-    LAB_DIR=$labs/$part "$root/lab/nemesis.py" --package "$MAINSTAY_PACKAGE" "${size[@]}" --fencing "${part##*-}" \
-        --minutes "${NEMESIS_MINUTES:-30}" --seed "${NEMESIS_SEED:-1}" || failed=1
-    rm -rf "${results:?}/$part"
-    mv "$labs/$part-nemesis" "$results/$part"
-    if [ -e "$results/$part/counts.json" ]; then nemesis_results+=("$results/$part"); fi
+    local name=$1 failed=0
+    shift
+    LAB_DIR=$labs/$name "$root/lab/nemesis.py" --package "$MAINSTAY_PACKAGE" "$@" || failed=1
+    rm -rf "${results:?}/$name"
+    mv "$labs/$name-nemesis" "$results/$name"
+    return "$failed"
+}
+
+nemesis_life() {
+    nemesis nemesis-life --upgrade-from "$earlier_package" --clusters "${NEMESIS_CLUSTERS:-12}" \
+        --jobs "${NEMESIS_JOBS:-$(nproc)}" --minutes "${NEMESIS_MINUTES:-30}" ${NEMESIS_SEED:+--seed "$NEMESIS_SEED"}
+}
+
+nemesis_scripts() {
+    local script failed=0
+    for script in "$root"/lab/chaos/scripts/*.txt; do
+        nemesis "nemesis-$(basename "$script" .txt)" --script "$script" || failed=1
+    done
     return "$failed"
 }
 
@@ -193,7 +202,8 @@ run_part() {
     vm-tutorial-*) build_package && vm_tutorial "$1" ;;
     tutorials) build_package && tutorials ;;
     vm-*) build_package && vm_fixture "$1" ;;
-    nemesis-*) build_package && nemesis "$1" ;;
+    nemesis-life) build_package && build_earlier_package 8adc3c2 && nemesis_life ;;
+    nemesis-scripts) build_package && nemesis_scripts ;;
     sim-cluster) build_programs && simulate_clusters ;;
     sim-ring) build_programs && simulate_rings ;;
     sim-quorum) build_programs && simulate quorum --count=20000 ;;
@@ -228,7 +238,6 @@ if [ -n "${MAINSTAY_PACKAGE:-}" ]; then MAINSTAY_PACKAGE=$(realpath -e "$MAINSTA
 if [ -n "${UPGRADE_FROM:-}" ]; then UPGRADE_FROM=$(realpath -e "$UPGRADE_FROM") || exit 64; fi
 
 mkdir -p "$results"
-nemesis_results=()
 summary=()
 failures=0
 for part in "${selected[@]}"; do
@@ -243,10 +252,6 @@ for part in "${selected[@]}"; do
 done
 rmdir "$labs"/* "$labs" 2>/dev/null
 
-if [ "${#nemesis_results[@]}" -gt 1 ]; then
-    printf '\n== all nemesis parts together\n'
-    "$root/lab/nemesis.py" --sum "${nemesis_results[@]}"
-fi
 printf '\n'
 printf '%s\n' "${summary[@]}"
 echo "$((${#selected[@]} - failures)) passed, $failures failed"
