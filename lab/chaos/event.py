@@ -6,7 +6,10 @@ from enum import Enum, auto
 from random import Random
 from typing import ClassVar, Self
 
+from labkit import LabError
+
 from . import kinds
+from .findings import Rule
 from .shell import Shell
 from .timeline import Role
 from .world import World
@@ -82,6 +85,14 @@ class FalseWord(Exception):
     """A command has reported success, and what it promises for the moment of its return is not so."""
 
 
+class Mismatch(LabError):
+    """An event has seen a rule broken. If another event of the round may be the cause, this counts as a refusal."""
+
+    def __init__(self, rule: Rule, detail: str) -> None:
+        super().__init__(detail)
+        self.rule = rule
+
+
 _KINDS: dict[str, type["Event"]] = {}
 
 
@@ -97,7 +108,6 @@ class Event:
     kind: ClassVar[str]
     family: ClassVar[Family] = Family.FAULT
     weight: ClassVar[float] = 1                 # How often it is drawn, compared with the others of its family.
-    covers: ClassVar[tuple[str, ...]] = ()      # The commands that it plays, such as "resource move".
     alone: ClassVar[bool] = False               # It gets a round of its own, which begins with a whole cluster.
     interruptible: ClassVar[bool] = False       # Its repair copes with a signal to the command of `Shell.administer`.
     may_be_refused: ClassVar[bool] = False      # Otherwise a refusal by an undisturbed cluster is a violation.

@@ -9,7 +9,7 @@ from labkit import LabError
 
 from .cluster import Cluster, lasting
 from .counts import Counts
-from .event import Change, Event, FalseWord, Family, Harm, Impact
+from .event import Change, Event, FalseWord, Family, Harm, Impact, Mismatch
 from .findings import Rule, Violation
 from .script import Play, Sleep, Step
 from .service_rules import false_preview, missing_services
@@ -124,6 +124,9 @@ class Round:
     def _is_undisturbed(self, act: _Act) -> bool:
         return all(other.impact == Impact() for other in self._acts if other is not act)
 
+    def _ended_undisturbed(self, act: _Act) -> bool:
+        return all(other.impact == Impact() for other in self._acts if other is not act and other.begin < act.end)
+
     def _must_succeed(self, act: _Act) -> bool:
         if act.event.family is Family.FAULT or act.event.may_be_refused:
             return False
@@ -135,6 +138,8 @@ class Round:
         kind = act.event.kind
         if isinstance(act.failure, Interrupted):
             self._counts.add(f"interrupted/{kind}")
+        elif isinstance(act.failure, Mismatch) and self._ended_undisturbed(act):
+            self.violations.append(Violation(act.failure.rule, f"{kind}: {act.failure}"))
         elif isinstance(act.failure, LabError):
             self._counts.add(f"refused/{kind}")
             self.refusals.append(f"{kind}: {act.failure}")

@@ -1,0 +1,84 @@
+"""Administrators give and take rights. The user then tries them, on another node where that is promised."""
+from ..admin.facts import Succeeds, element, no, option
+from ..admin.scratch import ScratchJob, given_running
+from ..admin.steps import Step
+from ..admin.ways import Way, define, pcs, typed
+from ..api import CURL, post
+
+PASSWORD = "lab-password"
+ADD_USER = typed("id try-ann || useradd --user-group --groups haclient try-ann", f"chpasswd <<<try-ann:{PASSWORD}")
+AS_USER = "setpriv --reuid try-ann --regid try-ann --init-groups"
+READ = f"{AS_USER} cibadmin --query | grep -q try-home"
+WRITE = f"{AS_USER} crm_resource -r try-a --meta -p touched -v $RANDOM$RANDOM"
+SECRET = r'(?:"secret": ?"|^(?!{))(?P<secret>[^"\s]+)'
+
+
+def _answers(path: str, words: str, host: str = "{other}") -> Succeeds:
+    request = f"{CURL} -H 'Authorization: Bearer {{secret}}' https://{host}:2224/api/v1{path}"
+    return Succeeds(f"{request} | grep {words}", host)
+
+
+class AccessLists(ScratchJob):
+    """The lists also restrict what the API does for other administrators, so the job is played alone."""
+
+    kind = "access-lists"
+    alone = True
+    steps = [
+        given_running("a"),
+        Step(ADD_USER, on="{node}"),
+        Step(pcs("acl enable"), "crm configure property enable-acl=true", then=[Succeeds(f"! {READ}")]),
+        Step(pcs("acl role create try-role read xpath /cib"),
+             define("role try-role read xpath:/cib"),
+             then=[element("try-role")]),
+        Step(pcs("acl user create try-ann try-role"),
+             define("acl_target try-ann try-role"),
+             then=[Succeeds(READ), Succeeds(f"! {WRITE}")]),
+        Step(pcs("acl permission add try-role write id try-a"), then=[Succeeds(WRITE)]),
+        Step(pcs("acl permission delete try-role-write"), then=[Succeeds(f"! {WRITE}")]),
+        Step(pcs("acl user delete try-ann"), then=[Succeeds(f"! {READ}")]),
+        Step(pcs("acl group create try-ann"), then=[element("try-ann")]),
+        Step(pcs("acl role assign try-role to group try-ann"), then=[Succeeds(READ)]),
+        Step(pcs("acl role unassign try-role from group try-ann"),
+             pcs("acl group delete try-ann"),
+             pcs("acl role delete try-role"),
+             then=[Succeeds(f"! {READ}")]),
+        Step(pcs("acl disable"), then=[Succeeds(WRITE)])]
+    undo = Step("pcs property unset enable-acl", then=[no(option("crm_config", "enable-acl"))])
+
+
+class Tokens(ScratchJob):
+    kind = "tokens"
+    weight = 0.3
+    interruptible = False
+    alone = True
+    steps = [
+        Step("mainstay api token create try-token viewer",
+             post("/tokens", name="try-token", role="viewer"),
+             captures=SECRET, then=[_answers("/session", "viewer")]),
+        Step("mainstay host fingerprint", on="{node}", captures=r"(?P<fingerprint>sha256:\S+)"),
+        Step(post("/clusters", name="try-twin", addresses=["https://{node}:2224"], fingerprints=["{fingerprint}"],
+                  token="{secret}"),
+             then=[_answers("/clusters", "try-twin")]),
+        Step("DELETE /clusters/try-twin", then=[_answers("/clusters", "-v try-twin")]),
+        Step("mainstay api token delete try-token",
+             "DELETE /tokens/try-token",
+             then=[_answers("/session", "not-signed-in")])]
+    undo = Step("if mainstay api token list | grep try-token; then mainstay api token delete try-token; fi")
+
+
+class Roles(ScratchJob):
+    kind = "roles"
+    weight = 0.3
+    steps = [
+        Step(ADD_USER, on="{other}"),
+        Step("mainstay api role set user:try-ann operator", post("/roles", holder="user:try-ann", role="operator")),
+        Step(post("/session", method="password", user="try-ann", password=PASSWORD),
+             on="{other}", captures=SECRET, then=[_answers("/session", "operator")]),
+        Step("date +%s000", captures=r"(?P<now>\d+)"),
+        Step('POST /incidents/acknowledgements {"observer": "{node}", "detected": {now}}',
+             then=[_answers("/incidents/acknowledgements", "{now}")]),
+        Step("mainstay api role delete user:try-ann",
+             "DELETE /roles/user:try-ann",
+             then=[Succeeds("! mainstay api role list | grep try-ann", "{other}")]),
+        Step((Way("delete", "DELETE /session", token="{secret}"),),
+             on="{other}", then=[_answers("/session", "not-signed-in")])]

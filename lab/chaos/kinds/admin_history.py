@@ -1,0 +1,125 @@
+"""Administrators take changes back, and work from files that have become old."""
+from ..admin.facts import Stored, Succeeds, element, no, setting
+from ..admin.scratch import ScratchJob, agent_gets, given, given_running, primitive
+from ..admin.steps import Step
+from ..admin.ways import Way, pcs, task, typed
+from ..api import post
+
+BLUE = setting("try-a", "colour", "blue")
+PAINTED = primitive("a", "params colour=blue")
+NO_TRIAL = Succeeds("! cibadmin --query --scope crm_config | grep mainstay-trial")
+TASK_ID = r'"id": ?"(?P<task>[^"]+)"'
+
+
+class HistoryJob(ScratchJob):
+    """Changes at the same instant can share a revision, and any failure ends a trial. So nothing else happens."""
+
+    alone = True
+    pauses_writer = True
+
+
+class Undo(HistoryJob):
+    kind = "undo"
+    weight = 1
+    _NOTE_REVISION = Step("mainstay history --limit 1", captures=r"(?m)^(?P<revision>\d+\.\d+) ")
+    _PREVIEW = "mainstay undo {revision} --dry-run --output-format json || [ $? = 2 ]"
+    _UNDO = (Way("mainstay", "mainstay undo {revision} --yes", _PREVIEW, waits=True), *task(undo="{revision}"))
+    steps = [
+        given_running("a"),
+        Step("pcs resource update try-a colour=blue", calls="restart a"),
+        _NOTE_REVISION,
+        Step("pcs resource meta try-a later=1", on="{other}"),
+        Step(_UNDO, then=[no(BLUE), setting("try-a", "later", "1")], calls="restart a"),
+        Step(f"crm configure {primitive('b')}", calls="start b"),
+        _NOTE_REVISION,
+        Step(_UNDO, then=[no(element("try-b"))], calls="stop b")]
+
+
+class RestoreCheckpoint(HistoryJob):
+    kind = "restore-checkpoint"
+    weight = 0.3
+    steps = [
+        given_running("a"),
+        Step("pcs resource update try-a colour=blue", calls="restart a"),
+        Step("pcs config checkpoint | tail -n 2", captures=r"checkpoint (?P<checkpoint>\d+)"),
+        Step(pcs("config checkpoint restore {checkpoint}"), then=[no(BLUE), element("try-a")], calls="restart a")]
+
+
+def _on_trial(seconds: int, answer: str) -> str:
+    return f"mainstay apply /tmp/trial.crm --confirm-within {seconds} < <({answer})"
+
+
+class CommitConfirm(HistoryJob):
+    kind = "commit-confirm"
+    interruptible = False
+    steps = [
+        given_running("a"),
+        Step(f"echo {PAINTED} >/tmp/trial.crm"),
+        Step(_on_trial(6, "exec sleep 20 2>&-"), refusal="rolled back",
+             then=[no(BLUE), NO_TRIAL], calls="restart a, restart a"),
+        Step(_on_trial(60, "echo keep"), then=[BLUE, agent_gets("a", "colour", "blue"), NO_TRIAL], calls="restart a")]
+
+
+class AbandonTrial(HistoryJob):
+    """The command is killed, so the managers have to roll its change back."""
+
+    kind = "abandon-trial"
+    weight = 0.3
+    interruptible = False
+    steps = [
+        given_running("a"),
+        Step(typed(f"echo {PAINTED} >/tmp/trial.crm",
+                   _on_trial(8, "exec sleep 20 2>&-") + " &",
+                   "until crm_resource -r try-a -g colour | grep blue; do sleep 0.2; done",
+                   "kill -KILL $!"),
+             then=[NO_TRIAL], calls="restart a, restart a")]
+
+
+class CommitConfirmByApi(HistoryJob):
+    kind = "commit-confirm-by-api"
+    interruptible = False
+    _BEGIN = Step(post("/tasks", version="*", text=PAINTED, takeBackAfter=120), captures=TASK_ID, calls="restart a")
+    steps = [
+        given_running("a"),
+        Step(post("/tasks", version="*", text=PAINTED, takeBackAfter=6), then=[NO_TRIAL], calls="restart a, restart a"),
+        _BEGIN,
+        Step("POST /tasks/{task}/take-back", then=[no(BLUE), NO_TRIAL], calls="restart a"),
+        _BEGIN,
+        Step("POST /tasks/{task}/keep", then=[BLUE, NO_TRIAL])]
+
+
+class ApplyOldExport(ScratchJob):
+    """The file brings its definitions back, but ends no maintenance, no ban and no stop."""
+
+    kind = "apply-old-export"
+    weight = 1
+    alone = True
+    _PRESENT = [setting("try-b", "target-role", "Stopped"), setting("try-c", "maintenance", "true"),
+                setting("try-d", "is-managed", "false"), Stored("rsc_location[@rsc='try-a']")]
+    steps = [
+        given_running("a", "b", "c", "d"),
+        Step("mainstay export >/tmp/export.crm", "mainstay export --mask-secrets >/tmp/export.crm"),
+        Step("mainstay apply --prune /tmp/export.crm", captures="No change"),
+        Step(typed("pcs resource update try-a colour=blue",
+                   "pcs resource ban try-a {other}",
+                   "pcs resource disable try-b",
+                   "crm resource maintenance try-c on",
+                   "pcs resource unmanage try-d",
+                   f"crm configure {primitive('e')}"),
+             then=_PRESENT, calls="restart a, stop b, start e", atomic=False),
+        Step("mainstay apply /tmp/export.crm", then=[*_PRESENT, no(BLUE), element("try-e")], calls="restart a"),
+        Step("mainstay apply --prune /tmp/export.crm", then=[*_PRESENT, no(element("try-e"))], calls="stop e")]
+
+
+class PushOldDraft(ScratchJob):
+    """A second administrator changes the resource between the first one's copy and push."""
+
+    kind = "push-old-draft"
+    steps = [
+        given(primitive("a", "params colour=red"), calls="start a"),
+        Step(typed("pcs cluster cib | tee /tmp/old.xml >/tmp/new.xml",
+                   "pcs -f /tmp/new.xml resource update try-a colour=blue")),
+        Step("pcs resource update try-a level=2", on="{other}", calls="reload a"),
+        Step("pcs cluster cib-push /tmp/new.xml diff-against=/tmp/old.xml --wait",
+             "crm_diff --no-version -o /tmp/old.xml -n /tmp/new.xml | cibadmin --patch --xml-pipe",
+             then=[BLUE, setting("try-a", "level", "2")], calls="restart a")]
