@@ -10,7 +10,7 @@ class ServiceJob(Job):
         return [{"resource": name} for name in primitives(world)]
 
     def claims(self, world: World) -> set[str]:
-        return {f"resource:{service.top}" for service in companions(world, self.resource)}
+        return {*self.claimed, *(f"resource:{service.top}" for service in companions(world, self.resource))}
 
 
 def tops(world: World) -> list[str]:

@@ -68,6 +68,7 @@ class Tokens(ScratchJob):
 
 class Roles(ScratchJob):
     kind = "roles"
+    claimed = ("*",)
     weight = 0.3
     steps = [
         Step(ADD_USER, on="{other}"),

@@ -75,6 +75,7 @@ class Cleanup(Job):
     """The job `forget-failure` checks the effect of these commands."""
 
     kind = "cleanup"
+    claimed = ("scratch",)
     steps = [Step(pcs("resource cleanup"), "crm resource cleanup", "crm_resource --cleanup", pcs("stonith cleanup"))]
 
 
@@ -83,13 +84,17 @@ class Refresh(ServiceJob):
 
     kind = "refresh"
     weight = 2
+    claimed = ("scratch",)
     steps = [Step(pcs("resource refresh {resource}"),
                   "crm resource refresh {resource}",
                   "crm_resource -r {resource} --refresh")]
 
 
 class RefreshAll(Job):
+    """A probe takes the present parameters for those of the start, so it would hide another event's edit."""
+
     kind = "refresh-all"
+    claimed = ("*",)
     steps = [Step(pcs("resource refresh --force"), "crm resource refresh", "crm_resource --refresh")]
 
 
