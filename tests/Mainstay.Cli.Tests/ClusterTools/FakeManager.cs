@@ -30,6 +30,9 @@ internal sealed class FakeManager : IDisposable
     /// <summary>A request that contains this text is refused for lack of permission.</summary>
     public string? DeniedText { get; set; }
 
+    /// <summary>Requests are refused because another writer was quicker.</summary>
+    public bool IsOvertaken { get; set; }
+
     /// <summary>Prepares the answer to a method and path, such as <c>GET /v1/status</c>.</summary>
     public FakeManager Answer(string request, string body)
     {
@@ -109,6 +112,12 @@ internal sealed class FakeManager : IDisposable
         {
             status = "403 Forbidden";
             body = Encoding.UTF8.GetBytes("""{"code":4,"message":"Permission denied","problems":[]}""");
+        }
+
+        if (IsOvertaken)
+        {
+            status = "409 Conflict";
+            body = Encoding.UTF8.GetBytes("""{"code":103,"message":"The configuration has changed meanwhile","problems":[]}""");
         }
 
         var answer = Encoding.ASCII.GetBytes(

@@ -41,6 +41,7 @@ public sealed partial class RemoteHostTests : IDisposable
         """);
 
     private bool _refusesWrite;
+    private int _writesUntilOvertaken;
 
     public RemoteHostTests()
     {
@@ -87,6 +88,30 @@ public sealed partial class RemoteHostTests : IDisposable
         var key = Convert.ToBase64String(File.ReadAllBytes(_paths.RemoteKey));
         Assert.Equal(key, KeySentTo(_other));
         Assert.Contains($"name=\"{addressName}\" value=\"127.0.0.1\"", _cib.ToString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("add-remote far", 1)]
+    [InlineData("add-remote far", 2)]
+    [InlineData("add-guest far vm", 2)]
+    public void A_host_is_prepared_once_although_the_trial_or_the_write_is_overtaken(string command, int overtaken)
+    {
+        _writesUntilOvertaken = overtaken;
+        Run(command, exitCode: 0);
+        Assert.Equal(["check_host", "put_file", "enable", "start", "write"], _steps);
+        Assert.Contains("far", Definitions(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void A_deletion_ends_although_one_of_its_writes_is_overtaken(int overtaken)
+    {
+        Run("add-remote far", exitCode: 0);
+        _writesUntilOvertaken = overtaken;
+        Run("delete-remote far", exitCode: 0);
+        Assert.DoesNotContain("far", Definitions(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -229,7 +254,8 @@ public sealed partial class RemoteHostTests : IDisposable
     {
         NoteCalls();
         if (request.StartsWith("GET /v1/idle", StringComparison.Ordinal)) _steps.Add("wait");
-        if (request == Write)
+        _manager.IsOvertaken = request == Write && --_writesUntilOvertaken == 0;
+        if (request == Write && !_manager.IsOvertaken)
         {
             var body = JsonNode.Parse(_manager.Requests[^1][Write.Length..])!;
             var isTrial = (bool?)body["dryRun"] == true;

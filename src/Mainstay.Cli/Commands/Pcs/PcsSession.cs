@@ -129,8 +129,28 @@ internal sealed class PcsSession : ICibDraft, IDisposable
     public void Rehearse()
     {
         CheckDraft(PcsPolicy.Commands);
+        IsAtFirstChange = _changes == 0;
         if (Store is CibLiveSource live) live.Try(_original!, Cib);
+        IsAtFirstChange = false;
     }
+
+    /// <summary>
+    /// Writes an edit that has been made. If another writer was quicker, only the edit is repeated. A command that works
+    /// on hosts needs this, because on a busy cluster it would be overtaken each time that it began again.
+    /// </summary>
+    public void WriteOrRepeat(Action edit) => CibSource.RetryOvertaken(
+        attempt =>
+        {
+            if (attempt > 1)
+            {
+                Discard();
+                edit();
+            }
+
+            Write();
+            return attempt;
+        },
+        clock: Context.Clock);
 
     /// <summary>Drops the changes that have not been written.</summary>
     public void Discard()

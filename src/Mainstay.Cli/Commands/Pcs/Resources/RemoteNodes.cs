@@ -23,12 +23,19 @@ internal static class RemoteNodes
         RemoteNodeEdits.CheckConnectionId(session, node);
         var address = hasAddress ? args[1] : DefaultAddress(session, node);
         string[] words = [$"server={address}", .. args.Skip(hasAddress ? 2 : 1)];
-        var primitive = ResourceCreate.Primitive(session, node, RemoteNodeEdits.ConnectionAgent, words);
-        RemoteNodeEdits.CheckNew(session, primitive);
-        ResourceEdits.Add(session, primitive);
-        Admit(session, node, address);
-        AwaitedState.CheckNew(session, primitive);
+        var connection = Create();
+        Admit(session, node, address, () => Create());
+        AwaitedState.CheckNew(session, connection);
         return 0;
+
+        XElement Create()
+        {
+            RemoteNodeEdits.CheckConnectionId(session, node);
+            var primitive = ResourceCreate.Primitive(session, node, RemoteNodeEdits.ConnectionAgent, words);
+            RemoteNodeEdits.CheckNew(session, primitive);
+            ResourceEdits.Add(session, primitive);
+            return primitive;
+        }
     }
 
     /// <summary><c>cluster node add-guest NODE RESOURCE [OPTION=VALUE...]</c>.</summary>
@@ -40,7 +47,7 @@ internal static class RemoteNodes
         var address = options.GetValueOrDefault("remote-addr") ?? DefaultAddress(session, node);
         options["remote-addr"] = address;
         RemoteNodeEdits.AddGuest(session, node, args[1], options);
-        Admit(session, node, address);
+        Admit(session, node, address, () => RemoteNodeEdits.AddGuest(session, node, args[1], options));
         if (!ChangesHosts(session) || !session.Options.Has("wait") || StateOf(session).FindNode(node) is { Online: true }) return 0;
         throw CommandFailure.Of(
             "awaited-guest-offline", $"the guest node {node:node} was added, but it is not online: 'mainstay explain {node:_}' says why");
@@ -74,7 +81,7 @@ internal static class RemoteNodes
     private static string DefaultAddress(PcsSession session, string node) =>
         session.IsLive ? new RemoteHosts(session.Hosts).DefaultAddress(node) : node;
 
-    private static void Admit(PcsSession session, string node, string address)
+    private static void Admit(PcsSession session, string node, string address, Action repeatEdit)
     {
         if (session.IsLive) new RemoteHosts(session.Hosts).RefuseMember(node, address);
         if (!ChangesHosts(session))
@@ -85,7 +92,7 @@ internal static class RemoteNodes
 
         Rehearse(session);
         var secretAdvice = RemoteSecrets.ForNewNode(session.Cib, node);
-        new RemoteHosts(session.Hosts).Add(node, () => session.Write());
+        new RemoteHosts(session.Hosts).Add(node, () => session.WriteOrRepeat(repeatEdit));
         secretAdvice.ForEach(session.Emit);
         session.WaitIfAsked();
     }
@@ -123,7 +130,7 @@ internal static class RemoteNodes
         session.Discard();
         Remove(session, ids, isGuest);
         var constraints = RemoteNodeEdits.ConstraintsOn(session.Cib, nodes);
-        session.Write();
+        session.WriteOrRepeat(() => Remove(session, ids, isGuest));
         WarnOfConstraints(session, constraints);
         if (isDisconnected || reached.Count == 0)
         {
