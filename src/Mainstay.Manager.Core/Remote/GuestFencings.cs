@@ -38,21 +38,7 @@ internal static class GuestFencings
 
     private static void Order(Step first, Step then, IReadOnlyDictionary<int, Step> steps)
     {
-        if (then.Inputs.Contains(first.Action.Id) || WaitsFor(first, then, steps)) return;
+        if (then.Inputs.Contains(first.Action.Id) || ProbeDependencies.WaitsFor(first, then, steps)) return;
         then.Inputs = [.. then.Inputs, first.Action.Id];
-    }
-
-    private static bool WaitsFor(Step step, Step other, IReadOnlyDictionary<int, Step> steps)
-    {
-        var open = new Stack<int>(step.Inputs);
-        var seen = new HashSet<int>();
-        while (open.TryPop(out var number))
-        {
-            if (number == other.Action.Id) return true;
-            if (!seen.Add(number) || !steps.TryGetValue(number, out var input)) continue;
-            foreach (var earlier in input.Inputs) open.Push(earlier);
-        }
-
-        return false;
     }
 }
