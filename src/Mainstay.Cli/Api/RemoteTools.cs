@@ -65,7 +65,9 @@ internal static class RemoteTools
         string[] words = isNative(context.InvokedName) ? [context.InvokedName, .. args] : [.. args];
         if (words is ["history" or "incidents" or "undo", ..]) return toolbox.Run(context, args);
         if (words is ["api" or "apply" or "export", ..]) return toolbox.Run(context, args);
-        var isPcs = words is [] or ["pcs", ..]
+
+        // The name "pcsd" belongs to a tool, and also to a group of commands.
+        var isPcs = words is [] or ["pcs" or "pcsd", ..]
             || !(isNative(words[0]) || toolbox.Words.Any(tool => tool.Word == words[0]));
         if (words is ["pcs", ..]) words = words[1..];
         var needsCluster = isPcs ? PcsNeedsCluster(words) : ToolNeedsCluster(words);

@@ -20,6 +20,7 @@ public sealed class RemoteFileTests
     [InlineData("host auth n1 --token token.bin", Refused)]
     [InlineData("config backup", Refused)]
     [InlineData("metrics enable out", Refused)]
+    [InlineData("pcsd sync-certificates", WouldBeSent)]
     [InlineData("resource enable web", WouldBeSent)]
     public void A_command_that_uses_a_file_of_this_host_is_not_sent(string line, string expected)
     {
@@ -29,7 +30,7 @@ public sealed class RemoteFileTests
             name => name == ApiClient.AddressVariable ? "https://node1.invalid:2224" : null, TerminalFacts.Plain);
         var toolbox = ToolRegistry.Toolbox with { Run = (_, _) => throw new InvalidOperationException("It ran here.") };
 
-        Assert.Equal(1, RemoteTools.Run(context, line.Split(' '), toolbox, isNative: _ => false));
+        Assert.Equal(1, RemoteTools.Run(context, line.Split(' '), toolbox, isNative: name => name == "pcsd"));
         Assert.Contains(expected, error.ToString());
     }
 
