@@ -32,6 +32,23 @@ public sealed class QuorumDeviceTests
     }
 
     [Fact]
+    public void The_vote_of_a_removed_device_is_no_longer_expected()
+    {
+        var ring = Formed();
+        Assert.Equal(3u, ring[1].VotesOf(0)!.ExpectedVotes);
+        uint[] nodes = [1, 2];
+        foreach (var id in nodes)
+        {
+            var options = ring.OptionsOf(id);
+            var quorum = options.Quorum! with { HasDevice = false, DeviceVotes = 0, TwoNode = true };
+            ring.Do(id, (now, outbox) => ring[id].Reconfigure(now, options with { Quorum = quorum }, outbox));
+            ring.Run(500);
+        }
+
+        Assert.All(nodes, id => Assert.Equal(2u, ring[id].VotesOf(0)!.ExpectedVotes));
+    }
+
+    [Fact]
     public void A_device_that_registers_again_begins_without_its_earlier_vote()
     {
         var ring = Formed();

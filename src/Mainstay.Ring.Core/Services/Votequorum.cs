@@ -235,7 +235,14 @@ internal sealed partial class Votequorum
         DeviceVotes = settings.HasDevice ? settings.DeviceVotes : 0;
         if (!settings.HasDevice) DropDevice(DeviceFlags);
         if (settings.Votes != oldVotes) Reconfigure(VoteParameter.NodeVotes, _self.Id, settings.Votes);
-        if (settings.ExpectedVotes != oldExpected) Reconfigure(VoteParameter.ExpectedVotes, 0, settings.ExpectedVotes);
+
+        // A device's votes raise the expected votes while the ring runs, and nothing else would lower them again.
+        var expectsRemovedDevice = hadDevice && !settings.HasDevice && _self.Expected > settings.ExpectedVotes;
+        if (settings.ExpectedVotes != oldExpected || expectsRemovedDevice)
+        {
+            Reconfigure(VoteParameter.ExpectedVotes, 0, settings.ExpectedVotes);
+        }
+
         Recalculate(true, false);
         if (hadDevice || settings.HasDevice) SendDeviceInfo();
     }
