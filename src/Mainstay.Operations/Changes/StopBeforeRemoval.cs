@@ -90,11 +90,13 @@ public sealed class StopBeforeRemoval(ApiSession session, bool isForced)
         }
 
         _disabled.UnionWith(ids);
-        LeftDisabled = ApiReport.Of("error", ApiCodes.LeftDisabled, Message.Of(
-            "removal-left-disabled",
-            $"this change has disabled {Names(_disabled):resources}: repeat it, or undo that with 'resource enable'"));
+        LeftDisabled = ApiReport.Of("error", ApiCodes.LeftDisabled, DescribeDisabled(_disabled));
         return stopping;
     }
+
+    /// <summary>Says which resources a failed removal leaves disabled.</summary>
+    public static Message DescribeDisabled(IEnumerable<string> ids) => Message.Of(
+        "removal-left-disabled", $"this change has disabled {Names(ids):resources}: repeat it, or undo that with 'resource enable'");
 
     /// <summary>Waits until the cluster has done what it can.</summary>
     public void Wait()

@@ -115,6 +115,13 @@ public sealed partial class RemoteHostTests : IDisposable
     }
 
     [Fact]
+    public void A_deletion_that_ends_during_the_stop_names_what_it_has_disabled()
+    {
+        _manager.Answer("GET /v1/idle?timeout=3600", """{"idle":false,"transitionId":1}""");
+        Type("pcs resource delete vm", exitCode: 1, "has disabled vm");
+    }
+
+    [Fact]
     public void An_existing_key_goes_only_to_the_new_host()
     {
         HostFile.Write(_paths.RemoteKey, "key");

@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Commands.Pcs.Stonith;
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Resources;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
@@ -51,7 +52,7 @@ internal static class ResourceDelete
     {
         var skipsStop = !session.IsLive || session.Options.Force || session.Options.Has("no-stop") || session.Options.Has("dry-run");
         var hasDisabled = false;
-        new RemovalSequence
+        var removal = new RemovalSequence
         {
             Prepare = () =>
             {
@@ -62,17 +63,29 @@ internal static class ResourceDelete
             {
                 Disable(session, running);
                 hasDisabled = true;
+                session.WaitIfAsked();
             },
             Wait = () => ClusterWait.UntilIdle(session, null),
             Store = () =>
             {
                 DependantRemoval.Remove(session, Find(session, ids));
-                session.Push();
+                session.Write();
             },
 
             // If the first write is overtaken, the whole command begins again, with its checks.
             MayRepeat = () => hasDisabled,
-        }.Run();
+        };
+        try
+        {
+            removal.Run();
+        }
+        catch (CommandFailure failure) when (hasDisabled)
+        {
+            var leftDisabled = new Report(ReportSeverity.Error, StopBeforeRemoval.DescribeDisabled(ids));
+            throw new CommandFailure([.. failure.Reports, leftDisabled], failure.ExitCode);
+        }
+
+        if (!session.Options.Has("dry-run")) session.WaitIfAsked();
     }
 
     private static List<XElement> Find(PcsSession session, IReadOnlyList<string> ids)
@@ -107,6 +120,6 @@ internal static class ResourceDelete
             ResourceEdits.SetMeta(session, resource, [new("target-role", "Stopped")]);
         }
 
-        session.Push();
+        session.Write();
     }
 }
