@@ -192,7 +192,13 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
     private void UpdateRemoteNode(ClusterResource connection)
     {
         if (connection.RemoteNode is not { } remote) return;
-        if (connection.AssignedNode is not null && connection.NextRole != Role.Stopped)
+        if (state.SparesConnections && remote is { RemoteFenced: true, IsGuest: false, Unclean: false, ActiveResources.Count: 0 })
+        {
+            // The host may stay down, and every start would wait for its probes. The manager plans again when it has connected.
+            remote.Online = false;
+            remote.ShuttingDown = true;
+        }
+        else if (connection.AssignedNode is not null && connection.NextRole != Role.Stopped)
         {
             remote.Online = true;
             // A node that was unclean only because its connection was lost needs no fencing if it is reconnected.
