@@ -10,12 +10,13 @@ public sealed partial class KnetTransport
 {
     internal Compression.PacketCodec Codec { get; } = new();
 
-    /// <summary>Sends a packet to every reachable host.</summary>
+    /// <summary>Sends a packet to every reachable host, if asked in fragments that every path carries.</summary>
     /// <returns>Whether any host was reachable and the packet had a valid length.</returns>
-    public bool SendToAll(Instant now, ReadOnlySpan<byte> packet, KnetOutbox outbox)
+    public bool SendToAll(Instant now, ReadOnlySpan<byte> packet, KnetOutbox outbox, bool usesSmallFragments = false)
     {
         ArgumentNullException.ThrowIfNull(outbox);
-        return Send(now, null, packet, outbox);
+        var mtu = usesSmallFragments ? Math.Min(DataMtu, MtuRules.UndiscoveredDataMtu(_crypto.Overhead)) : DataMtu;
+        return Send(now, null, packet, mtu, outbox);
     }
 
     /// <summary>Sends a packet to one host.</summary>
@@ -24,12 +25,12 @@ public sealed partial class KnetTransport
     {
         ArgumentNullException.ThrowIfNull(outbox);
         var host = FindHost(target.Value);
-        if (host is not null) return Send(now, host, packet, outbox);
+        if (host is not null) return Send(now, host, packet, DataMtu, outbox);
         Statistics.SentToNobody++;
         return false;
     }
 
-    private bool Send(Instant now, KnetHost? only, ReadOnlySpan<byte> packet, KnetOutbox outbox)
+    private bool Send(Instant now, KnetHost? only, ReadOnlySpan<byte> packet, int mtu, KnetOutbox outbox)
     {
         // No sequence number is consumed if no destination is reachable.
         if (_isStopped || !(only?.IsReachable ?? IsAnyReachable()))
@@ -45,7 +46,7 @@ public sealed partial class KnetTransport
         }
 
         var data = Compress(packet, out var compression);
-        var count = (data.Length + DataMtu - 1) / DataMtu;
+        var count = (data.Length + mtu - 1) / mtu;
         if (count > KnetLimits.FragmentCountMax)
         {
             Statistics.Oversized++;
@@ -53,19 +54,20 @@ public sealed partial class KnetTransport
         }
 
         _sent = _sent.Next;
-        SendFragments(data, count, only, compression, outbox);
+        SendFragments(data, count, mtu, only, compression, outbox);
         if (_sent.Value % KnetLimits.PacketsPerForcedPing == 0) SendForcedPings(now, outbox);
         return true;
     }
 
     /// <summary>Cuts the data and sends the fragments, each protected in the buffer that it is sent from.</summary>
-    private void SendFragments(ReadOnlySpan<byte> data, int count, KnetHost? only, CompressionModel compression, KnetOutbox outbox)
+    private void SendFragments(
+        ReadOnlySpan<byte> data, int count, int mtu, KnetHost? only, CompressionModel compression, KnetOutbox outbox)
     {
         var room = _crypto.IsClear ? 0 : KnetLimits.ProtectionSizeMax;
         for (var number = 1; number <= count; number++)
         {
-            var start = (number - 1) * DataMtu;
-            var part = data[start..Math.Min(data.Length, start + DataMtu)];
+            var start = (number - 1) * mtu;
+            var part = data[start..Math.Min(data.Length, start + mtu)];
             var size = DataHeader.Size + part.Length;
             var target = outbox.Reserve(size + room);
             var fragment = (byte)(count == 1 ? 0 : number);

@@ -34,7 +34,8 @@ internal sealed partial class RingDaemon
                     if (!_restingToken.TryKeep(output, _libraries.NextBatch)) SendToken(output.Node, output.Bytes.Span);
                     break;
                 case OutputKind.Multicast:
-                    _link.Multicast(Now(), output.Bytes.Span);
+                    if (output.WantsSmallFragments) _link.MulticastSmall(Now(), output.Bytes.Span);
+                    else _link.Multicast(Now(), output.Bytes.Span);
                     if (!output.IsHeldBySelf) _loopback.Add(output.Bytes.Span);
                     break;
                 case OutputKind.StoreRingSequence:

@@ -44,6 +44,9 @@ public readonly struct Output
     /// </summary>
     public bool IsHeldBySelf { get; init; }
 
+    /// <summary>Whether a multicast message keeps getting lost, so that the transport should try its smallest fragments.</summary>
+    public bool WantsSmallFragments { get; init; }
+
     /// <summary>
     /// Whether a token has gone round once without any message being ordered, missed or queued. No member waits for it.
     /// </summary>

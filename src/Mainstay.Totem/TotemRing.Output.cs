@@ -17,8 +17,13 @@ public sealed partial class TotemRing
         _outbox.Add(new Output { Kind = OutputKind.Multicast, Bytes = _outbox.Keep(packet) });
 
     /// <summary>Multicasts a message that the window holds.</summary>
-    private void MulticastMessage(ReadOnlyMemory<byte> packet) =>
-        _outbox.Add(new Output { Kind = OutputKind.Multicast, Bytes = packet, IsHeldBySelf = true });
+    private void MulticastMessage(ReadOnlyMemory<byte> packet, bool wantsSmallFragments = false) => _outbox.Add(new Output
+    {
+        Kind = OutputKind.Multicast,
+        Bytes = packet,
+        IsHeldBySelf = true,
+        WantsSmallFragments = wantsSmallFragments,
+    });
 
     private void SendStoredToken(bool isIdle = false) => _outbox.Add(new Output
     {

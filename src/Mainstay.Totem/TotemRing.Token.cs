@@ -8,6 +8,7 @@ public sealed partial class TotemRing
     private const int VisitsBeforeEarlyHold = 3;
 
     private readonly RegularToken _token = new();
+    private readonly RetransmitStreak _retransmitStreak = new();
 
     private TokenSequence _lastTokenSequence;
     private MessageSequence _lastTokenMessageSequence;
@@ -226,12 +227,14 @@ public sealed partial class TotemRing
     {
         uint count = 0;
         var index = 0;
+        var wantsSmallFragments = false;
         while (index < token.RequestCount && count < allowed)
         {
             var request = token.Requests[index];
             if (request.Ring == _ring && window.Holds(request.Sequence))
             {
-                MulticastMessage(window.Memory(request.Sequence));
+                if (count == 0) wantsSmallFragments = _retransmitStreak.CountTry(request.Sequence);
+                MulticastMessage(window.Memory(request.Sequence), wantsSmallFragments);
                 token.RemoveRequestAt(index);
                 Rule(TotemRule.RetransmitAnswered);
                 count++;

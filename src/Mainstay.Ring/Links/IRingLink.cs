@@ -38,6 +38,9 @@ internal interface IRingLink : IPeerContact, IDisposable
     /// <param name="packet">The packet, in memory that neither moves nor changes before the flush.</param>
     void Multicast(Instant now, ReadOnlySpan<byte> packet);
 
+    /// <summary>Like <see cref="Multicast"/>, but in the smallest fragments if the transport makes fragments.</summary>
+    void MulticastSmall(Instant now, ReadOnlySpan<byte> packet) => Multicast(now, packet);
+
     /// <summary>Sends a packet to one other node, at the next <see cref="Flush"/> at the latest.</summary>
     /// <param name="now">The time.</param>
     /// <param name="node">The node.</param>

@@ -126,6 +126,13 @@ internal sealed class KnetLinks : IRingLink
     }
 
     /// <inheritdoc/>
+    public void MulticastSmall(Instant now, ReadOnlySpan<byte> packet)
+    {
+        _transport.SendToAll(now, packet, _sent, usesSmallFragments: true);
+        Queue(now);
+    }
+
+    /// <inheritdoc/>
     public void Send(Instant now, uint node, ReadOnlySpan<byte> packet)
     {
         _transport.Send(now, new NodeId(node), packet, _sent);

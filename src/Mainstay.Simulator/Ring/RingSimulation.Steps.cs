@@ -294,7 +294,7 @@ public sealed partial class RingSimulation
         var packet = BeginSend(node, output);
         if (node.Knet is { } knet)
         {
-            knet.Transport.SendToAll(node.Local(_queue.Now), output.Bytes.Span, knet.Sent);
+            knet.Transport.SendToAll(node.Local(_queue.Now), output.Bytes.Span, knet.Sent, output.WantsSmallFragments);
             Flush(node, knet.Sent);
             Transmit(node.Id, node.Id, packet);
         }

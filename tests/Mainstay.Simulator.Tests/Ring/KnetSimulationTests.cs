@@ -162,6 +162,21 @@ public sealed class KnetSimulationTests(ITestOutputHelper output)
         Assert.Contains(result.Violations, violation => violation.Rule == "stall");
     }
 
+    /// <summary>The fixed MTU stands for the time in which no search has noticed the narrow path.</summary>
+    [Fact]
+    public void A_path_that_drops_large_packets_does_not_stop_delivery()
+    {
+        var calm = Flapping(LinkMode.Passive, link: 0) with { FlapEvery = 0, FaultPhase = 10_000_000_000, MessageSizeMax = 8000 };
+        var wide = calm.Knet! with { FixedMtu = 1500 };
+
+        var undisturbed = RingSimulation.Run(1, calm with { Knet = wide });
+        var result = RingSimulation.Run(1, calm with { Knet = wide with { PathMtu = (600, 600) } });
+
+        Assert.NotEqual(0, result.Faults.Datagrams);
+        Assert.Empty(result.Violations);
+        Assert.Equal(undisturbed.ConfigurationCount, result.ConfigurationCount);
+    }
+
     private static RingScenario Flapping(LinkMode mode, int link)
     {
         const long Millisecond = 1_000_000;
