@@ -5,7 +5,7 @@ from enum import Enum
 from pathlib import Path
 
 from .checks import expect
-from .hosts import HOST_SCRIPT, ROOT, Lab
+from .hosts import ROOT, Lab
 
 TOOL = ROOT / "lab" / "sick" / "sick"
 
@@ -25,8 +25,6 @@ class Sickness(Enum):
 
 def install(lab: Lab, hosts: Sequence[str]) -> None:
     """Only the daemons that start afterwards can become sick."""
-    # A host that still boots would clean /tmp under the compiler.
-    lab.run_on(hosts, f"{shlex.quote(str(HOST_SCRIPT))} await-systemd")
     folder = shlex.quote(str(lab.folder))
     lab.run_on(hosts, f'{shlex.quote(str(TOOL))} install {folder}/"$(cat /run/lab/node)"/sick')
 
