@@ -65,8 +65,9 @@ class Cluster:
             yield from self._motion()
         if situation.must_recover and witnesses:
             asked = self._chance.choice(witnesses)
-            # The cluster is not idle while a change of the writer waits for a disk.
-            if situation.must_take_changes and not any(impact.bad_disks for impact in situation.impacts):
+            # The cluster is not idle while a change waits for a disk, or while it tries to reach a lost remote node.
+            stores_at_once = situation.must_take_changes and not any(impact.bad_disks for impact in situation.impacts)
+            if stores_at_once and self.world.layout.remote not in situation.harmed:
                 yield from self._unfinished_actions(asked)
             yield from self._look_at_status(asked, members=())
         if situation.must_take_changes and not self.writer.is_paused:
