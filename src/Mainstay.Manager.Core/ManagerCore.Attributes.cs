@@ -56,6 +56,7 @@ public sealed partial class ManagerCore
     private void WriteDampened(ReplicatedState state, CoreOutbox outbox)
     {
         var dampenings = state.Data.Dampenings;
+        if (dampenings.Count == 0 && _attributeWaits.Count == 0) return;
         foreach (var name in _attributeWaits.Keys.Where(name => dampenings.GetValueOrDefault(name) is not { ChangedAt: > 0 }).ToList())
         {
             _attributeWaits.Remove(name);

@@ -12,6 +12,10 @@ public sealed partial class ManagerCore
         _inputCount++;
         switch (input)
         {
+            case MessageInput { Decoded: { } command } message when KnowsBatches:
+                Advance(now);
+                Deliver(message.Sender, command, outbox);
+                break;
             case MessageInput message: HandleMessage(now, message.Sender, message.Payload.Span, outbox); break;
             case MembershipInput change: HandleMembership(now, change.Members, change.Joined, change.Left, outbox); break;
             case QuorumInput quorum: HandleQuorum(now, quorum.Quorum, outbox); break;

@@ -13,8 +13,8 @@ internal static class LocalRest
     /// Whether no resource is running or starting. A resource counts as running unless it is known to have stopped.
     /// </summary>
     public static bool IsAtRest(LocalExecutor executor) =>
-        !executor.Pending.Any(action => action.Class != "stonith" && Begins(action.Task))
-        && !RunsServices(executor.History.Values);
+        !RunsServices(executor.History.Values)
+        && !executor.Pending.Any(action => action.Class != "stonith" && Begins(action.Task));
 
     /// <summary>Whether a resource other than a fence device may run, according to the histories of one node.</summary>
     public static bool RunsServices(IEnumerable<ResourceHistory> histories) =>
@@ -24,8 +24,9 @@ internal static class LocalRest
     public static bool IsStopped(ResourceHistory history)
     {
         OperationRecord? last = null;
-        foreach (var record in history.Entries.Values)
+        for (var index = 0; index < history.Entries.Count; index++)
         {
+            var record = history.Entries.GetValueAtIndex(index);
             if (record.IntervalMs == 0 && record.Operation != "notify" && record.CallId > (last?.CallId ?? -1)) last = record;
         }
 

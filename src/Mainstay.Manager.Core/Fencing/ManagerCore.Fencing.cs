@@ -91,6 +91,7 @@ public sealed partial class ManagerCore
     private void ArmPauses(ReplicatedState state)
     {
         var troubles = state.Data.FencingTroubles;
+        if (troubles.Count == 0 && _fencePauses.Count == 0) return;
         foreach (var stale in _fencePauses.Keys.Where(key => !troubles.ContainsKey(key)).ToList()) _fencePauses.Remove(stale);
         foreach (var (key, failure) in troubles)
         {

@@ -32,7 +32,11 @@ public abstract record CoreInput;
 /// <summary>See <see cref="ManagerCore.HandleMessage"/>.</summary>
 /// <param name="Sender">Node id.</param>
 /// <param name="Payload">The bytes as sent. They must not be changed afterwards.</param>
-public sealed record MessageInput(uint Sender, ReadOnlyMemory<byte> Payload) : CoreInput;
+public sealed record MessageInput(uint Sender, ReadOnlyMemory<byte> Payload) : CoreInput
+{
+    /// <summary>The payload's command, if it has been decoded already for several cores in one process.</summary>
+    internal Command? Decoded { get; init; }
+}
 
 /// <summary>See <see cref="ManagerCore.HandleMembership"/>.</summary>
 /// <param name="Members">Node ids after the change, ascending.</param>

@@ -88,7 +88,7 @@ internal sealed class PulseBook(uint self)
     /// it passes the token. It counts for a pulse once this node has received that pulse, sent another and received
     /// that too.
     /// </summary>
-    public void Confirm(RingQuorum quorum, SortedDictionary<uint, ListedNode> directory, SortedSet<uint> group)
+    public void Confirm(RingQuorum quorum, SortedDictionary<uint, ListedNode> directory, Func<uint, bool> answers)
     {
         if (!quorum.IsQuorate || !_heard.TryGetValue(self, out var own)) return;
         var numbers = new List<(long Number, uint Votes)>();
@@ -97,7 +97,7 @@ internal sealed class PulseBook(uint self)
         {
             var weight = directory.TryGetValue(id, out var node) ? node.Votes : 1;
             votes -= Math.Min(votes, weight);
-            var witness = id != self && group.Contains(id) ? id : self;
+            var witness = id != self && answers(id) ? id : self;
             numbers.Add((id == self ? own.Number : _answered.GetValueOrDefault(witness), weight));
         }
 

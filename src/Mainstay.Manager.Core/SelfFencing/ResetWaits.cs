@@ -42,6 +42,7 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses)
     /// <summary>Reports the waits that are over, and drops those whose operations have ended.</summary>
     public void EndDue(CoreOutbox outbox)
     {
+        if (_waits.Count == 0) return;
         foreach (var (id, wait) in _waits.ToList())
         {
             var isWanted = replica.State?.Data.Fencing.GetValueOrDefault(id)?.Running?.Number == wait.Attempt;

@@ -105,7 +105,7 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
     public void Confirm()
     {
         if (replica.RingQuorum is not { } quorum || pulses.IsConfirmed) return;
-        pulses.Confirm(quorum, replica.Directory, [.. rollCall.Present.Where(AnswersPulses)]);
+        pulses.Confirm(quorum, replica.Directory, AnswersPulses);
     }
 
     /// <summary>Sends a pulse if one is due.</summary>
@@ -200,6 +200,7 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
     /// </summary>
     private bool AnswersPulses(uint id)
     {
+        if (!replica.Group.Contains(id) || rollCall.IsAbsent(id)) return false;
         var protocol = rollCall.ProtocolOf(id) ?? replica.Protocol;
         var isOlder = replica.SharesPromises && protocol < HelloCommand.SharedPromisesProtocol;
         return !(isOlder && replica.State?.Data.Nodes.GetValueOrDefault(id)?.SelfResetMs <= 0);

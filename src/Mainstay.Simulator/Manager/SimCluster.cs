@@ -14,6 +14,7 @@ internal sealed class SimCluster
     private const uint FirstRemoteId = 1001;
 
     private readonly EventQueue<Action> _events = new();
+    private readonly ReplicaChecker _replicas;
     private readonly List<ManagerChecker> _checkers = [];
     private readonly Dictionary<string, SimRemoteHost> _remotesByName = new(StringComparer.Ordinal);
 
@@ -22,6 +23,7 @@ internal sealed class SimCluster
         Random = new Prng((ulong)seed, stream: 0);
         Planner = planner ?? new RealPlanner();
         Ring = new ModelRing(this);
+        _replicas = new ReplicaChecker(this);
         Devices = new SimDevices(this);
         for (var id = 1; id <= nodes; id++)
         {
@@ -212,7 +214,7 @@ internal sealed class SimCluster
     public List<string> Where(string resource) => [.. Hosts.Where(node => node.Agents.IsActive(resource)).Select(node => node.Name)];
 
     /// <summary>Compares the replicas as they are now.</summary>
-    public void CheckReplicas() => ReplicaChecker.Compare(this);
+    public void CheckReplicas() => _replicas.Compare();
 
     private bool Step(long limit)
     {

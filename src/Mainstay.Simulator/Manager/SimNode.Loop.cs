@@ -82,7 +82,7 @@ internal sealed partial class SimNode
         {
             case SimMessage message:
                 LastProcessed = message.Order;
-                take(new MessageInput(message.Sender, message.Payload));
+                take(message.ToInput());
                 break;
             case SimMembership change:
                 _cluster.Disturb();

@@ -1,24 +1,49 @@
+using System.Buffers;
+using System.Text.Encodings.Web;
+using System.Text.Json;
 using Mainstay.Manager.Core;
 
 namespace Mainstay.Simulator.Manager.Checkers;
 
 /// <summary>REP-1: replicas of one history at one position are equal.</summary>
-internal static class ReplicaChecker
+internal sealed class ReplicaChecker(SimCluster cluster)
 {
+    /// <summary>Escaping the configuration's XML would take much of the time.</summary>
+    private static readonly JsonWriterOptions s_options =
+        new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping, SkipValidation = true };
+
+    private readonly ArrayBufferWriter<byte> _expected = new();
+    private readonly ArrayBufferWriter<byte> _actual = new();
+
     /// <summary>Compares all replicas as they are now.</summary>
-    public static void Compare(SimCluster cluster)
+    public void Compare()
     {
-        // Two partitions of one history may reach the same position with different commands: the members tell them apart.
-        var digests = new Dictionary<(string, string, long), (string Digest, string Node)>();
-        foreach (var node in cluster.Nodes)
+        var members = cluster.Nodes.Where(node => node.IsRunning && node.Core is { Mode: ReplicaMode.Member, State: not null });
+        foreach (var peers in members.GroupBy(PlaceOf).Where(peers => peers.Count() > 1))
         {
-            if (!node.IsRunning || node.Core.Mode != ReplicaMode.Member || node.Core.State is not { } state) continue;
-            var key = (state.Data.Lineage, string.Join(' ', state.Data.MemberOrder), state.Data.Position);
-            var digest = state.ComputeDigest();
-            if (!digests.TryAdd(key, (digest, node.Name)) && digests[key].Digest != digest)
+            var first = peers.First();
+            var expected = Serialize(first, _expected);
+            foreach (var node in peers.Skip(1))
             {
-                cluster.Violate("REP-1", $"{node.Name} and {digests[key].Node} differ at {key}");
+                if (Serialize(node, _actual).SequenceEqual(expected)) continue;
+                cluster.Violate("REP-1", $"{node.Name} and {first.Name} differ at {peers.Key}");
             }
         }
+    }
+
+    /// <summary>Two partitions of one history may reach the same position with different commands. The members tell them apart.</summary>
+    private static (string Lineage, string Members, long Position) PlaceOf(SimNode node)
+    {
+        var data = node.Core.State!.Data;
+        return (data.Lineage, string.Join(' ', data.MemberOrder), data.Position);
+    }
+
+    private static ReadOnlySpan<byte> Serialize(SimNode node, ArrayBufferWriter<byte> buffer)
+    {
+        buffer.ResetWrittenCount();
+        using var writer = new Utf8JsonWriter(buffer, s_options);
+        JsonSerializer.Serialize(writer, node.Core.State!.Data, CommandJson.Default.StateSnapshot);
+        writer.Flush();
+        return buffer.WrittenSpan;
     }
 }
