@@ -153,6 +153,45 @@ public sealed class ActionQueueTests
         _driver.LookAt("unknown");
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_service_that_dies_during_its_monitor_fails_once(bool isExitSeenFirst)
+    {
+        _driver.Submit("a", "monitor", 10_000);
+        _driver.Complete("a_monitor_10000");
+        _driver.Advance(10);
+
+        if (isExitSeenFirst) _driver.LookAt("a");
+        _driver.Complete("a_monitor_10000", OcfExitCode.Generic);
+        if (!isExitSeenFirst) _driver.LookAt("a");
+        _driver.Advance(9.9);
+        Assert.Empty(_driver.Running);
+
+        // If the cluster leaves the service alone and it comes back, its next end is noticed at once again.
+        _driver.Advance(0.1);
+        _driver.Complete("a_monitor_10000");
+        _driver.LookAt("a");
+        Assert.Single(_driver.Running);
+    }
+
+    [Fact]
+    public void Only_one_of_two_monitors_reports_the_end_of_a_service_early()
+    {
+        _driver.Submit("a", "monitor", 60_000);
+        _driver.Complete("a_monitor_60000");
+        _driver.Submit("a", "monitor", 10_000);
+        _driver.Complete("a_monitor_10000");
+
+        _driver.LookAt("a");
+        _driver.Complete("a_monitor_60000", OcfExitCode.NotRunning);
+        _driver.Advance(9.9);
+        Assert.Empty(_driver.Running);
+
+        _driver.Advance(0.1);
+        Assert.Equal(["a_monitor_10000"], _driver.Running.Keys);
+    }
+
     [Fact]
     public void A_unit_that_is_pending_between_two_successes_is_no_news()
     {

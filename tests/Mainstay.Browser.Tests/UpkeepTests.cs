@@ -82,9 +82,8 @@ public sealed class UpkeepTests(Demo demo) : IAsyncLifetime
         await page.OpenTabAsync("Operations");
         await demo.RunAsync("status wait", "60");
         var query = await Demo.ToolAsync(["crm_failcount", "--query", "--resource", "server", "--node", "node1"], demo.VariablesOf("node3"));
-        var count = Regex.Match(query.Output, @"value=([1-9]\d*)");
-        Assert.True(count.Success, query.Output);
-        await Expect(page.GetByRole(AriaRole.Table, new() { Name = "Fail counts" })).ToContainTextAsync(new Regex($@"server\s*node1\s*{count.Groups[1]}\s*INFINITY"));
+        Assert.Matches(@"value=1\b", query.Output);
+        await Expect(page.GetByRole(AriaRole.Table, new() { Name = "Fail counts" })).ToContainTextAsync(new Regex(@"server\s*node1\s*1\s*INFINITY"));
         await Expect(page.GetByRole(AriaRole.Tabpanel)).ToContainTextAsync(new Regex(@"monitor every 1 s\s*\d+ ms\s*failed"));
         await SortByEachColumnAsync(page);
 

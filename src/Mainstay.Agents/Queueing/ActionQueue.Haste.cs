@@ -13,6 +13,7 @@ internal sealed partial class ActionQueue
     public void LookAt(Moment now, string resourceId, List<QueueEffect> effects)
     {
         if (!_lanes.TryGetValue(resourceId, out var lane)) return;
+        if (RecurringOf(lane).Any(static entry => entry.HasNewFailure)) return;
         foreach (var entry in RecurringOf(lane).Where(static e => e.Action.Name == "monitor"))
         {
             // A running monitor may have checked before the event, so it must run again.
@@ -21,6 +22,20 @@ internal sealed partial class ActionQueue
         }
 
         HandleTimeout(now, effects);
+    }
+
+    /// <summary>
+    /// The cluster already knows of the failure, and would count the result of an early run as a second one. A dying service
+    /// first gives an error and then "not running", and each of several monitors would report its end.
+    /// </summary>
+    private void CancelEarlyRuns(Moment now, ResourceLane lane)
+    {
+        foreach (var entry in RecurringOf(lane).Where(entry => !entry.MustReport && entry.RegularAt > now.Elapsed).ToList())
+        {
+            entry.IsHasty = false;
+            lane.Waiting.Remove(entry);
+            AwaitInterval(lane, entry);
+        }
     }
 
     private void Hasten(Moment now, QueueEntry entry)

@@ -124,6 +124,8 @@ internal sealed partial class ActionQueue
             }));
         }
 
+        var isFailure = status != ExecutionStatus.Pending && !ParameterMemory.IsRunning(exitCode);
+        entry.HasNewFailure = isFailure && entry.LastResult != (exitCode, status);
         entry.LastResult = (exitCode, status);
         entry.MustReport = false;
         if (!action.IsRecurring || _isClosed)
@@ -132,10 +134,17 @@ internal sealed partial class ActionQueue
             return;
         }
 
+        entry.RegularAt = now.Elapsed + TimeSpan.FromMilliseconds(action.IntervalMs);
+        AwaitInterval(lane, entry);
+        if (entry.HasNewFailure) CancelEarlyRuns(now, lane);
+        else if (entry.IsHasty) Hasten(now, entry);
+    }
+
+    private void AwaitInterval(ResourceLane lane, QueueEntry entry)
+    {
+        if (entry.State != EntryState.Idle) lane.Idle.Add(entry);
         entry.State = EntryState.Idle;
-        lane.Idle.Add(entry);
-        SetDeadline(entry, now.Elapsed + TimeSpan.FromMilliseconds(action.IntervalMs));
-        if (entry.IsHasty) Hasten(now, entry);
+        SetDeadline(entry, entry.RegularAt);
     }
 
     private static bool IsPendingTooLong(Moment now, QueueEntry entry, ExecutionStatus status, TimeSpan? timeout)

@@ -92,6 +92,7 @@ internal sealed class ParameterMemory
     private static bool IsInstanceParameter(string name) =>
         !name.StartsWith(MetaPrefix, StringComparison.Ordinal) && name != FeatureSet;
 
-    private static bool IsRunning(int exitCode) => exitCode is OcfExitCode.Success or OcfExitCode.RunningPromoted
+    /// <summary>Whether a monitor with this exit code has found its resource running.</summary>
+    public static bool IsRunning(int exitCode) => exitCode is OcfExitCode.Success or OcfExitCode.RunningPromoted
         or OcfExitCode.Degraded or OcfExitCode.DegradedPromoted;
 }

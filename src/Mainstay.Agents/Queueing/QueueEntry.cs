@@ -81,6 +81,12 @@ internal sealed class QueueEntry(ResourceAction action)
     /// <summary>Its next run is to follow at once.</summary>
     public bool IsHasty { get; set; }
 
+    /// <summary>Whether its last run has found a failure that the run before had not.</summary>
+    public bool HasNewFailure { get; set; }
+
+    /// <summary>When its interval ends, however early its next run is.</summary>
+    public TimeSpan RegularAt { get; set; }
+
     /// <summary>The time for which the last early run was scheduled.</summary>
     public TimeSpan? HastenedTo { get; set; }
 
