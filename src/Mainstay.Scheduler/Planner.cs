@@ -39,6 +39,12 @@ public sealed record PlannerOptions
     /// because no probe has shown that they are not on that guest. They can never run there.
     /// </summary>
     public bool SparesConnections { get; init; }
+
+    /// <summary>
+    /// Whether a healthy resource runs on if its probe on another node ends with that node's connection. Pacemaker takes the
+    /// probe for a second copy, and restarts the resource.
+    /// </summary>
+    public bool IgnoresDroppedProbes { get; init; }
 }
 
 /// <summary>The result of a run of the scheduler.</summary>
@@ -155,6 +161,7 @@ public static class Planner
             Now = options.Now,
             IsSanitized = options.IsSanitized,
             SparesConnections = options.SparesConnections,
+            IgnoresDroppedProbes = options.IgnoresDroppedProbes,
         };
         if (options.RecordReasons) state.Reasons = new ReasonRecorder(state, cib);
         var now = new CibDateTime(options.Now, options.LocalOffsetSeconds);

@@ -154,6 +154,9 @@ public sealed partial class ClusterState
     /// <summary>See <see cref="PlannerOptions.SparesConnections"/>.</summary>
     internal bool SparesConnections { get; init; }
 
+    /// <summary>See <see cref="PlannerOptions.IgnoresDroppedProbes"/>.</summary>
+    internal bool IgnoresDroppedProbes { get; init; }
+
     /// <summary>The first resource, in list order, whose history was found under a name.</summary>
     internal ClusterResource? FindByHistoryId(string id) => _byHistoryId.GetValueOrDefault(id);
 

@@ -16,6 +16,7 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
         var removedLaunched = new List<(ClusterResource Resource, string Container)>();
         foreach (var history in histories)
         {
+            if (TryDeferDroppedProbe(history)) continue;
             var resource = UnpackResource(history);
             if (resource is { IsRemoved: true } && history.Record.Text("container") is { } container)
             {

@@ -21,6 +21,7 @@ internal sealed class StatusPass(ClusterState state, ConfigReader config, Action
 
         while (UnpackReadyHistories(nodeStates)) { }
         UnpackRemaining(nodeStates);
+        _history.UnpackDroppedProbes();
         _history.StopFailedContainers();
         FinishRemoteNodes();
         ReadHealth();

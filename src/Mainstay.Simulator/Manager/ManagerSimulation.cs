@@ -86,7 +86,7 @@ public sealed class ManagerSimulation
         }
         else if (scenario.Remote is not null)
         {
-            _cluster.Add(new HealthyRemoteChecker(scenario.Remote.ProbesMachinesOnRemotes));
+            _cluster.Add(new HealthyRemoteChecker());
         }
     }
 

@@ -8,7 +8,7 @@ namespace Mainstay.Simulator.Manager.Checkers;
 /// failed. A guest is also excused if its carrier had to give it up. All are excused once the cluster has been without quorum,
 /// or without a member that may hold a connection.
 /// </summary>
-internal sealed class HealthyRemoteChecker(bool areMachinesProbedOnRemotes = false) : ManagerChecker
+internal sealed class HealthyRemoteChecker : ManagerChecker
 {
     private readonly HashSet<SimHost> _excused = [];
 
@@ -41,13 +41,7 @@ internal sealed class HealthyRemoteChecker(bool areMachinesProbedOnRemotes = fal
         if (Cluster.FindHost(node) is SimNode) _excused.UnionWith(Cluster.Remotes.Where(host => host.Machine is not null));
     }
 
-    /// <summary>A probe of the machine that a failing remote node does not answer counts as a failure of the machine.</summary>
-    public override void Struck(SimRemoteHost host)
-    {
-        Excuse(host);
-        if (host.Machine is not null || !areMachinesProbedOnRemotes) return;
-        _excused.UnionWith(Cluster.Remotes.Where(guest => guest.Machine is not null));
-    }
+    public override void Struck(SimRemoteHost host) => Excuse(host);
 
     public override void Crashed(SimService service) => ExcuseGuestIn(service.Id);
 
