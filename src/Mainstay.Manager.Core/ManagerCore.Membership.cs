@@ -236,6 +236,7 @@ public sealed partial class ManagerCore
             Fenced = SharesPromises ? _selfFencer.Declarations.ForHello : null,
             IsBusy = SharesPromises && !_selfFencer.IsNodeAtRest,
             Connections = _remotes.ForHello(),
+            FencingHistory = FencingHistories.ForHello(state?.Data),
         };
     }
 

@@ -124,7 +124,7 @@ public sealed partial class ManagerCore
     {
         var views = new OrdinalMap<TargetFencing>();
         if (Mode != ReplicaMode.Member || _state is not { } state) return views;
-        var history = GetFencingHistory().Where(entry => entry.Action != "on").ToList();
+        var history = WithPendingFencings(state, state.Data.FencingHistory).Where(entry => entry.Action != "on").ToList();
         foreach (var node in _directory.Values)
         {
             var own = history.FindAll(entry => entry.Target.Equals(node.Name, StringComparison.OrdinalIgnoreCase));
@@ -211,9 +211,11 @@ public sealed partial class ManagerCore
     }
 
     /// <inheritdoc/>
-    public IReadOnlyList<FencingEntry> GetFencingHistory()
+    public IReadOnlyList<FencingEntry> GetFencingHistory() =>
+        _state is { } state ? WithPendingFencings(state, FencingHistories.Combine(state.Data)) : [];
+
+    private static List<FencingEntry> WithPendingFencings(ReplicatedState state, List<FencingEntry> ended)
     {
-        if (_state is not { } state) return [];
         var pending = state.Data.Fencing.Values.Select(operation => new FencingEntry
         {
             Id = operation.Id,
@@ -226,7 +228,7 @@ public sealed partial class ManagerCore
             Device = operation.Running?.Device,
             Requested = operation.Requested,
         });
-        return [.. pending, .. Enumerable.Reverse(state.Data.FencingHistory)];
+        return [.. pending, .. Enumerable.Reverse(ended)];
     }
 
     private TargetFencing FencingOf(ReplicatedState state, NodeRecord? target, List<FencingEntry> history)

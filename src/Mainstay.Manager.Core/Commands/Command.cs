@@ -162,6 +162,9 @@ internal sealed record HelloCommand : Command
 
     /// <summary>Its open connections to remote nodes; null for none.</summary>
     public List<HeldConnection>? Connections { get; init; }
+
+    /// <summary>The newest entries of its fencing history; null for none.</summary>
+    public List<FencingEntry>? FencingHistory { get; init; }
 }
 
 /// <summary>The donor's state at the position at which the exchange completed.</summary>

@@ -44,6 +44,9 @@ internal sealed class StateSnapshot
 
     public List<FencingEntry> FencingHistory { get; set; } = [];
 
+    /// <summary>The entries that other partitions have brought along (<see cref="FencingHistories"/>); null for none.</summary>
+    public List<FencingEntry>? MergedFencingHistory { get; set; }
+
     /// <summary>The current fencing failures, by <see cref="FencingBackOff.Key"/>.</summary>
     public OrdinalMap<FencingFailure> FencingTroubles { get; set; } = [];
 }

@@ -308,10 +308,13 @@ internal sealed partial class ReplicatedState
     private void ApplyForgetFencing(ForgetFencingCommand command, List<Effect> effects)
     {
         if (RefusesLimited(command, command.Request, effects)) return;
-        Data.FencingHistory.RemoveAll(entry =>
-            command.Target is null || entry.Target.Equals(command.Target, StringComparison.OrdinalIgnoreCase));
+        Data.FencingHistory.RemoveAll(IsForgotten);
+        Data.MergedFencingHistory?.RemoveAll(IsForgotten);
         effects.Add(new Noted(TraceTopic.Fencing, FencingEventText.HistoryCleaned(command.Target), command.Target));
         Answer(command.Request, new Accepted(), effects);
+
+        bool IsForgotten(FencingEntry entry) =>
+            command.Target is null || entry.Target.Equals(command.Target, StringComparison.OrdinalIgnoreCase);
     }
 
     /// <summary>

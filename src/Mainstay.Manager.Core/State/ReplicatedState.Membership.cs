@@ -55,6 +55,7 @@ internal sealed partial class ReplicatedState
         Data.Durability.IsActive = false;
         Data.Durability.Term = hellos.Max(hello => Math.Max(hello.Term, hello.Promised));
         ResetTerm(hellos);
+        FencingHistories.Merge(Data, hellos, others: hellos.Where(hello => !IsKeeper(hello, keptDigest)));
         var present = new SortedSet<uint>(hellos.Select(hello => hello.NodeId));
         Data.MemberOrder.RemoveAll(id => !present.Contains(id));
         var newcomers = new List<NodeRecord>();
