@@ -17,7 +17,7 @@ public sealed partial class HostService(HostPaths paths, string name)
     private static readonly string[] s_unitFolders =
         ["/etc/systemd/system", "/run/systemd/system", "/lib/systemd/system", "/usr/lib/systemd/system"];
 
-    // The quorum device needs seconds of processor time to unpack its key, and a busy host stretches that many times.
+    // The quorum device may need seconds of processor time to unpack its key, and a busy host stretches that many times.
     // The limit stays below the 60 s for which another host waits for the answer.
     private static readonly TimeSpan s_startLimit = TimeSpan.FromSeconds(55);
     private static readonly TimeSpan s_restartLimit = TimeSpan.FromSeconds(10);

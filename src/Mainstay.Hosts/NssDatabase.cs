@@ -72,7 +72,7 @@ public sealed record NssDatabase(string Folder, string Nickname)
         var copy = this with { Folder = Path.GetDirectoryName(output)! };
         foreach (var file in Directory.GetFiles(Folder, "*.db")) HostFile.Write(copy.In(Path.GetFileName(file)), HostFile.Read(file) ?? []);
 
-        // The certificates are public. Encrypting them would add 600,000 rounds of hashing to each start of a daemon.
+        // The certificates are public. Encrypting them would add 600,000 rounds of hashing.
         copy.Run("pk12util", ["-o", output, "-n", Nickname, "-W", "", "-k", PasswordFile, "-C", "NONE"]);
     });
 

@@ -23,11 +23,8 @@ internal sealed class QnetIdentity(X509Certificate2 authority, X509Certificate2?
     {
         try
         {
-            // The loader's limits guard against untrusted files. NSS uses more iterations than they allow.
             var authority = X509Certificate2.CreateFromPem(database.ReadAuthority());
-            return new QnetIdentity(authority, needsOwn || database.HasOwn
-                ? X509CertificateLoader.LoadPkcs12(database.Export(), "", loaderLimits: Pkcs12LoaderLimits.DangerousNoLimits)
-                : null);
+            return new QnetIdentity(authority, needsOwn || database.HasOwn ? LoadOwn(database) : null);
         }
         catch (CryptographicException error)
         {
@@ -77,6 +74,10 @@ internal sealed class QnetIdentity(X509Certificate2 authority, X509Certificate2?
                     : throw new AuthenticationException($"its certificate is for '{name}', not '{expected}'");
             },
         });
+
+    // The loader's limits guard against untrusted files. pk12util uses more iterations than they allow.
+    private static X509Certificate2 LoadOwn(NssDatabase database) => NssLibrary.TryReadOwn(database)
+        ?? X509CertificateLoader.LoadPkcs12(database.Export(), "", loaderLimits: Pkcs12LoaderLimits.DangerousNoLimits);
 
     // Corosync's certificates have no extensions, so only the common name identifies the peer.
     private static string Verify(X509Certificate? certificate, X509Chain? chain, X509ChainStatusFlags tolerated)
