@@ -24,8 +24,11 @@ internal sealed unsafe class ClientConnection : IDisposable
     private const int InputSizeMax = 256 * 1024;
     private const int MessageHeaderSize = RingProtocol.HeaderSize + 8;
 
-    private byte[] _input = new byte[4096];
+    private readonly MappedBuffer _input = new(RingProtocol.RequestSizeMax + RingProtocol.SizeFieldSize);
     private readonly UnsentBytes _unsent;
+
+    // Only this much of the buffer is used, so that a quiet client costs one page.
+    private int _inputLimit = 4096;
     private int _inputSize;
     private bool _isInputShort;
     private int _inputUsed;
@@ -128,34 +131,34 @@ internal sealed unsafe class ClientConnection : IDisposable
     {
         if (_inputUsed > 0)
         {
-            _input.AsSpan(_inputUsed, _inputSize - _inputUsed).CopyTo(_input);
+            _input.Span[_inputUsed.._inputSize].CopyTo(_input.Span);
             _inputSize -= _inputUsed;
             _inputUsed = 0;
         }
 
-        if (_inputSize == _input.Length)
+        if (_inputSize == _inputLimit)
         {
-            Array.Resize(ref _input, Math.Min(_input.Length * 2, RingProtocol.RequestSizeMax + RingProtocol.SizeFieldSize));
+            _inputLimit = Math.Min(_inputLimit * 2, _input.Length);
         }
-        else if (_isInputShort && _input.Length < InputSizeMax)
+        else if (_isInputShort && _inputLimit < InputSizeMax)
         {
             // A busy client gets a larger buffer, which saves system calls.
-            Array.Resize(ref _input, _input.Length * 4);
+            _inputLimit *= 4;
         }
 
         // Only a stalled client can fill the largest buffer, and a stalled client is read only after it has hung up.
-        if (_inputSize == _input.Length) return false;
+        if (_inputSize == _inputLimit) return false;
 
         nint count;
-        fixed (byte* target = &_input[_inputSize])
+        fixed (byte* target = _input.Span[_inputSize..])
         {
-            count = Native.ReceiveFrom(Descriptor, target, (nuint)(_input.Length - _inputSize), Native.MessageDontWait, null, null);
+            count = Native.ReceiveFrom(Descriptor, target, (nuint)(_inputLimit - _inputSize), Native.MessageDontWait, null, null);
         }
 
         if (count > 0)
         {
             _inputSize += (int)count;
-            _isInputShort = _inputSize == _input.Length;
+            _isInputShort = _inputSize == _inputLimit;
             return true;
         }
 
@@ -168,7 +171,7 @@ internal sealed unsafe class ClientConnection : IDisposable
         kind = default;
         request = 0;
         body = default;
-        var input = _input.AsSpan(_inputUsed, _inputSize - _inputUsed);
+        var input = _input.Span[_inputUsed.._inputSize];
         if (input.Length < RingProtocol.HeaderSize) return false;
         var size = BinaryPrimitives.ReadUInt32LittleEndian(input);
         if (size is < RingProtocol.HeaderSize - RingProtocol.SizeFieldSize or > RingProtocol.RequestSizeMax)
@@ -198,7 +201,7 @@ internal sealed unsafe class ClientConnection : IDisposable
     public void Consume()
     {
         Requests++;
-        _inputUsed += (int)BinaryPrimitives.ReadUInt32LittleEndian(_input.AsSpan(_inputUsed)) + RingProtocol.SizeFieldSize;
+        _inputUsed += (int)BinaryPrimitives.ReadUInt32LittleEndian(_input.Span[_inputUsed..]) + RingProtocol.SizeFieldSize;
     }
 
     /// <summary>Queues bytes to send. Marks the client for closing if it has too much unread output.</summary>
@@ -255,6 +258,7 @@ internal sealed unsafe class ClientConnection : IDisposable
     public void Dispose()
     {
         _unsent.Clear();
+        _input.Dispose();
         _ = Native.Close(Descriptor);
     }
 

@@ -45,8 +45,6 @@ internal sealed unsafe partial class ClientServer : IDisposable
     // Any local user can connect, and rejecting clients must not delay the token.
     private const int AcceptsPerTurnMax = 16;
 
-    private static readonly TimeSpan s_trimPeriod = TimeSpan.FromSeconds(10);
-
     private readonly RingCore _node;
     private readonly RingOutbox _outbox;
     private readonly IDaemonRequests _daemon;
@@ -57,7 +55,6 @@ internal sealed unsafe partial class ClientServer : IDisposable
     private readonly FrameWriter _frame = new();
     private readonly ChunkPool _chunks = new();
     private readonly ClientAdmission _admission;
-    private Instant _nextTrim;
     private bool _isCutShort;
     private int _lastNumber;
 
@@ -199,12 +196,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
     /// <summary>Sends pending output and closes the connections that are marked for closing.</summary>
     public void Flush(Instant now)
     {
-        if (_nextTrim <= now)
-        {
-            _chunks.Trim();
-            _nextTrim = now + s_trimPeriod;
-        }
-
+        _chunks.Trim(now);
         if (NextDeadline <= now) CloseTimedOutHandshakes(now);
         for (var i = _clients.Count - 1; i >= 0; i--)
         {

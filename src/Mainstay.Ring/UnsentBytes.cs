@@ -1,3 +1,5 @@
+using Mainstay.Totem;
+
 namespace Mainstay.Ring;
 
 /// <summary>
@@ -11,42 +13,50 @@ internal sealed class ChunkPool
     // This many free chunks are never released.
     private const int KeptMax = 256;
 
-    private readonly Stack<byte[]> _free = new();
+    // Releasing a large backlog at once would delay the token.
+    private const int ReleasedPerTurnMax = 256;
+
+    /// <summary>The period is long, so that repeated bursts still find free chunks.</summary>
+    public static readonly TimeSpan TrimPeriod = TimeSpan.FromSeconds(10);
+
+    private readonly Stack<MappedBuffer> _free = new();
+    private Instant _nextTrim;
     private int _unused;
 
     /// <summary>Chunks that nobody uses.</summary>
     public int Free => _free.Count;
 
-    public byte[] Rent()
+    public MappedBuffer Rent()
     {
-        if (!_free.TryPop(out var chunk)) return GC.AllocateUninitializedArray<byte>(ChunkSize);
+        if (!_free.TryPop(out var chunk)) return new MappedBuffer(ChunkSize);
         _unused = Math.Min(_unused, _free.Count);
         return chunk;
     }
 
-    public void Return(byte[] chunk) => _free.Push(chunk);
+    public void Return(MappedBuffer chunk) => _free.Push(chunk);
 
-    /// <summary>
-    /// Releases the chunks that were unused since the last call. It is called rarely, so that bursts still find free
-    /// chunks.
-    /// </summary>
-    public void Trim()
+    /// <summary>Gives the host the chunks that were unused for a whole period. The loop calls this in every turn.</summary>
+    public void Trim(Instant now)
     {
-        while (_unused > 0 && _free.Count > KeptMax)
+        if (now < _nextTrim) return;
+        var surplus = Math.Min(_unused, _free.Count - KeptMax);
+        for (var count = Math.Min(surplus, ReleasedPerTurnMax); count > 0; count--)
         {
-            _free.Pop();
+            _free.Pop().Dispose();
             _unused--;
         }
 
+        if (surplus > ReleasedPerTurnMax) return;
         _unused = _free.Count;
+        _nextTrim = now + TrimPeriod;
     }
 }
 
 /// <summary>The bytes that wait to be sent to one client, in order.</summary>
 internal sealed class UnsentBytes(ChunkPool pool)
 {
-    private readonly Queue<byte[]> _chunks = new();
-    private byte[] _last = [];
+    private readonly Queue<MappedBuffer> _chunks = new();
+    private MappedBuffer? _last;
     private int _start;
     private int _end;
 
@@ -55,7 +65,7 @@ internal sealed class UnsentBytes(ChunkPool pool)
 
     /// <summary>The oldest contiguous unsent bytes. The span is empty if there are none.</summary>
     public ReadOnlySpan<byte> First => _chunks.TryPeek(out var chunk)
-        ? chunk.AsSpan(_start, (_chunks.Count == 1 ? _end : ChunkPool.ChunkSize) - _start)
+        ? chunk.Span.Slice(_start, (_chunks.Count == 1 ? _end : ChunkPool.ChunkSize) - _start)
         : default;
 
     public void Append(ReadOnlySpan<byte> bytes)
@@ -71,7 +81,7 @@ internal sealed class UnsentBytes(ChunkPool pool)
             }
 
             var part = bytes[..Math.Min(bytes.Length, ChunkPool.ChunkSize - _end)];
-            part.CopyTo(_last.AsSpan(_end));
+            part.CopyTo(_last!.Span[_end..]);
             _end += part.Length;
             bytes = bytes[part.Length..];
         }

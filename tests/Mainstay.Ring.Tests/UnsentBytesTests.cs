@@ -1,4 +1,5 @@
 using Mainstay.Testing;
+using Mainstay.Totem;
 
 namespace Mainstay.Ring.Tests;
 
@@ -75,17 +76,23 @@ public sealed class UnsentBytesTests
 
         // The runtime compiles loops anew while they run, and allocates for that on their thread: long enough before it is counted.
         for (var i = 0; i < 20; i++) Exchange(unsent, bytes);
-        pool.Trim();
+        var now = new Instant(0);
+        pool.Trim(now);
         for (var period = 0; period < 3; period++)
         {
             var before = GC.GetAllocatedBytesForCurrentThread();
             Exchange(unsent, bytes);
-            pool.Trim();
+            now += ChunkPool.TrimPeriod;
+            pool.Trim(now);
             Assert.Equal(0, GC.GetAllocatedBytesForCurrentThread() - before);
             Assert.Equal(Chunks, pool.Free);
         }
 
-        pool.Trim();
+        // The release takes two turns of the loop.
+        now += ChunkPool.TrimPeriod;
+        pool.Trim(now);
+        Assert.InRange(pool.Free, KeptForGood + 1, Chunks - 1);
+        pool.Trim(now);
         Assert.Equal(KeptForGood, pool.Free);
     }
 

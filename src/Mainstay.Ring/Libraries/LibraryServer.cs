@@ -26,8 +26,6 @@ internal sealed class LibraryServer : IMapTrackers, IDisposable
     private const int ErrorAccess = 13;
     private const int ErrorTooManyFiles = 24;
 
-    private static readonly TimeSpan s_trimPeriod = TimeSpan.FromSeconds(10);
-
     private readonly LibraryContext _context;
     private readonly LibraryListener _listener;
     private readonly ClientAdmission _admission;
@@ -35,7 +33,6 @@ internal sealed class LibraryServer : IMapTrackers, IDisposable
     private readonly Dictionary<int, LibraryConnection> _byNumber = [];
     private readonly ChunkPool _chunks = new();
     private readonly int _places;
-    private Instant _nextTrim;
     private int _firstToServe;
     private int _lastNumber = FirstNumber;
 
@@ -153,9 +150,7 @@ internal sealed class LibraryServer : IMapTrackers, IDisposable
             if (client.NextDeadline < NextDeadline) NextDeadline = client.NextDeadline;
         }
 
-        if (now < _nextTrim) return;
-        _chunks.Trim();
-        _nextTrim = now + s_trimPeriod;
+        _chunks.Trim(now);
     }
 
     /// <summary>Hands an output of the node to the session or the sessions that it concerns.</summary>
