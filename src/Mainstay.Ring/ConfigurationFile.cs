@@ -14,15 +14,17 @@ internal static class ConfigurationFile
     /// <param name="arguments">Where the file is.</param>
     /// <param name="running">The running configuration. Settings that are fixed at run time keep its values.</param>
     /// <param name="problems">All findings.</param>
+    /// <param name="files">Receives what was read.</param>
     public static RingConfiguration? Load(
-        RingArguments arguments, RingConfiguration? running, out IReadOnlyList<ConfigurationProblem> problems)
+        RingArguments arguments, RingConfiguration? running, out IReadOnlyList<ConfigurationProblem> problems, ReadFiles? files = null)
     {
+        files ??= new ReadFiles();
         var read = arguments.ConfigFile;
         byte[] content;
         List<KeyValuePair<string, ReadOnlyMemory<byte>>> identities = [];
         try
         {
-            content = RegularFile.Read(read, SizeMax);
+            content = files.Read(read, SizeMax);
             var folder = Path.Combine(Path.GetDirectoryName(Path.GetFullPath(arguments.ConfigFile)) ?? "/", IdentityFolder);
             if (Directory.Exists(folder))
             {
@@ -30,7 +32,7 @@ internal static class ConfigurationFile
                 {
                     read = file;
                     if (!FileStatus.Of(file).IsRegular) continue;
-                    identities.Add(new(file, RegularFile.Read(file, SizeMax)));
+                    identities.Add(new(file, files.Read(file, SizeMax)));
                 }
             }
         }
@@ -43,7 +45,7 @@ internal static class ConfigurationFile
             return null;
         }
 
-        var environment = HostEnvironment.Gather(arguments, running) with { IdentityFiles = identities };
+        var environment = HostEnvironment.Gather(arguments, running, files) with { IdentityFiles = identities };
         return RingConfiguration.Load(arguments.ConfigFile, content, environment, out problems);
     }
 

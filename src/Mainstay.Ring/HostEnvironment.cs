@@ -10,13 +10,14 @@ internal static class HostEnvironment
     /// <summary>Collects the facts from the operating system.</summary>
     /// <param name="arguments">The command line, which may name the local node.</param>
     /// <param name="running">The configuration that is in force already.</param>
-    public static ConfigurationEnvironment Gather(RingArguments arguments, RingConfiguration? running) => new()
+    /// <param name="files">Reads the key file.</param>
+    public static ConfigurationEnvironment Gather(RingArguments arguments, RingConfiguration? running, ReadFiles files) => new()
     {
         // The full host name is needed. The runtime's machine name ends at the first dot.
         HostName = NameResolution.OwnName(),
         LocalAddresses = InterfaceAddresses.List(),
         Resolve = NameResolution.Resolve,
-        ReadKeyFile = ReadKeyFile,
+        ReadKeyFile = path => ReadKeyFile(path, files),
         ResolveIdentity = FindIdentity,
         NodeName = arguments.NodeName,
         NodeId = arguments.NodeId,
@@ -40,12 +41,12 @@ internal static class HostEnvironment
         }
     }
 
-    private static KeyFile ReadKeyFile(string path)
+    private static KeyFile ReadKeyFile(string path, ReadFiles files)
     {
         try
         {
             // Reading one byte beyond the limit reveals a file that is too long.
-            return new KeyFile(RegularFile.ReadStart(path, KnetLimits.KeySizeMax + 1), null);
+            return new KeyFile(files.ReadStart(path, KnetLimits.KeySizeMax + 1), null);
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException)
         {

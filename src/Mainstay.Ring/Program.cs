@@ -33,15 +33,17 @@ DescriptorLimit.Raise();
 // A start that fails for a reason outside the file is tried again, after pauses of 1, 2, 4 ... seconds.
 for (var pauseS = 1; ; pauseS = Math.Min(2 * pauseS, PauseMaxS))
 {
-    var status = Attempt(arguments, out var mayPass);
+    if (Attempt(arguments, out var mayPass) is not { } status) continue;
     if (!mayPass || !arguments.IsSupervised || arguments.ChecksOnly) return status;
     Journal.WriteError(LogPriority.Warning, $"the host is not ready for the ring; the next attempt is in {pauseS} s");
     await Task.Delay(TimeSpan.FromSeconds(pauseS));
 }
 
-static int Attempt(RingArguments arguments, out bool mayPass)
+// Returns the exit status, or null if the configuration has changed during the start.
+static int? Attempt(RingArguments arguments, out bool mayPass)
 {
-    var configuration = ConfigurationFile.Load(arguments, null, out var problems);
+    var files = new ReadFiles();
+    var configuration = ConfigurationFile.Load(arguments, null, out var problems, files);
     PrintProblems(problems);
 
     // An unresolved name can cause other errors, so they are final only once the name resolves.
@@ -56,7 +58,7 @@ static int Attempt(RingArguments arguments, out bool mayPass)
     if (arguments.ChecksOnly) return 0;
     using var log = new RingLog("mainstay-ring");
     log.Apply(configuration.Logging);
-    return Start(arguments, configuration, log, out mayPass);
+    return Start(arguments, configuration, files, log, out mayPass);
 }
 
 static void PrintProblems(IEnumerable<ConfigurationProblem> problems)
@@ -67,7 +69,7 @@ static void PrintProblems(IEnumerable<ConfigurationProblem> problems)
     }
 }
 
-static int Start(RingArguments arguments, RingConfiguration configuration, RingLog log, out bool mayPass)
+static int? Start(RingArguments arguments, RingConfiguration configuration, ReadFiles files, RingLog log, out bool mayPass)
 {
     mayPass = false;
     try
@@ -89,6 +91,14 @@ static int Start(RingArguments arguments, RingConfiguration configuration, RingL
         }
 
         using var daemon = new RingDaemon(arguments, configuration, options, store, log);
+
+        // Nobody could ask for a reload until the socket was open. The daemon has sent nothing yet, so it can still begin again.
+        if (files.FindChanged() is { } changed)
+        {
+            log.Notice($"{changed} has changed during the start, and is read again");
+            return null;
+        }
+
         return RunOnItsThread(daemon, configuration, log);
     }
     catch (SocketException problem)

@@ -76,8 +76,8 @@ public sealed class RingChange
     /// Makes all running members read their files again. A reload reaches only the ring of the host that is asked, so a
     /// member that is still joining, or is cut off, is asked too.
     /// </summary>
-    /// <returns>Whether any member runs.</returns>
-    public static bool Reload(Peers peers, IReadOnlyList<string> members) => ReloadEachRing(peers, members, name =>
+    /// <returns>The members that have read their files.</returns>
+    public static List<string> Reload(Peers peers, IReadOnlyList<string> members) => ReloadEachRing(peers, members, name =>
     {
         var answer = Peers.One(name, host => peers.Ask(host, HostCall.Of("reload_corosync_conf")));
         return answer.TextAt("code") switch
@@ -176,28 +176,40 @@ public sealed class RingChange
         catch (CommandFailure) when (isWritten)
         {
             // Some nodes may have taken the file that another has refused, so all read the old one again.
-            ReloadEachRing(_session.Peers, Members, TryReload);
+            ReloadEachRing(_session.Peers, Members, name => TryReload(_session.Peers, name));
             throw;
-        }
-
-        bool TryReload(string name)
-        {
-            var answer = Peers.Try(name, host => _session.Peers.Ask(host, HostCall.Of("reload_corosync_conf")));
-            return answer.Value.TextAt("code") == "reloaded";
         }
 
         void Change()
         {
             Peers.All(Members, putNew);
             isWritten = true;
-            var nodes = Message.Join(ListStyle.Commas, Members);
-            _session.Emit(Reload(_session.Peers, Members)
-                ? Report.Info("ring-file-reloaded", $"{file:file} has been changed and reloaded on {nodes:nodes}")
-                : Report.Info("ring-file-changed", $"{file:file} has been changed on {nodes:nodes}"));
+            ReportReplaced(file, Reload(_session.Peers, Members));
         }
     }
 
-    private static bool ReloadEachRing(Peers peers, IReadOnlyList<string> members, Func<string, bool> reload)
+    private void ReportReplaced(string file, List<string> reloaded)
+    {
+        if (reloaded.Count > 0)
+        {
+            var nodes = Message.Join(ListStyle.Commas, reloaded);
+            _session.Emit(Report.Info("ring-file-reloaded", $"{file:file} has been changed and reloaded on {nodes:nodes}"));
+        }
+
+        if (Members.FindAll(name => !reloaded.Contains(name)) is { Count: > 0 } others)
+        {
+            var nodes = Message.Join(ListStyle.Commas, others);
+            _session.Emit(Report.Info("ring-file-changed", $"{file:file} has been changed on {nodes:nodes}"));
+        }
+    }
+
+    private static bool TryReload(Peers peers, string name)
+    {
+        var answer = Peers.Try(name, host => peers.Ask(host, HostCall.Of("reload_corosync_conf")));
+        return answer.Value.TextAt("code") == "reloaded";
+    }
+
+    private static List<string> ReloadEachRing(Peers peers, IReadOnlyList<string> members, Func<string, bool> reload)
     {
         var reached = new HashSet<string>(StringComparer.Ordinal);
         foreach (var name in members.OrderByDescending(peers.IsLocal))
@@ -207,14 +219,15 @@ public sealed class RingChange
             // The ring is read first, because a node that joins it after the reload has missed the reload.
             var ring = Peers.Try(name, host => QuorumReport.Ask(peers, host));
 
-            // A further host that says that it has no ring must not make the change fail. One that fails to say is asked.
-            if (ring is { Value: null, Failure: null } && reached.Count > 0) continue;
-            if (!reload(name)) continue;
+            // A further host that has no ring must not make the change fail. It is still asked, because its daemon may be starting.
+            var isOptional = ring is { Value: null, Failure: null } && reached.Count > 0;
+            var hasReloaded = isOptional ? TryReload(peers, name) : reload(name);
+            if (!hasReloaded) continue;
             reached.Add(name);
             if (ring.Value is { } report) reached.UnionWith(report.Votes.Keys);
         }
 
-        return reached.Count > 0;
+        return [.. members.Where(reached.Contains)];
     }
 
     private static void RequireUtf8(CorosyncConf conf, string file)

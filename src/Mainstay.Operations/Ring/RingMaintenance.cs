@@ -123,7 +123,7 @@ public sealed class RingMaintenance(HostSession session)
     public void Reload()
     {
         session.RefuseDuringRoutine();
-        if (!RingChange.Reload(session.Peers, [session.Paths.Name]))
+        if (RingChange.Reload(session.Peers, [session.Paths.Name]).Count == 0)
         {
             throw CommandFailure.Of("cluster-not-running-here", "the cluster is not running on this node");
         }

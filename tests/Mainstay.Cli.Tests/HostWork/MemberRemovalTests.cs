@@ -17,7 +17,10 @@ public sealed class MemberRemovalTests : IDisposable
 
         _hosts.Run("pcs cluster node remove n3", exitCode: 0);
 
-        Assert.Equal(["component=pacemaker", "component=corosync", "reload_corosync_conf", "cluster_destroy"], _hosts.Calls(Steps));
+        // Neither of the other hosts reports a ring, so each is asked to reload.
+        Assert.Equal(
+            ["component=pacemaker", "component=corosync", "reload_corosync_conf", "reload_corosync_conf", "cluster_destroy"],
+            _hosts.Calls(Steps));
     }
 
     [Fact]
