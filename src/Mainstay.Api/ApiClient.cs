@@ -26,6 +26,7 @@ public sealed class ApiClient(HttpClient http, string secret)
         }
 
         var handler = Handler();
+        if (fingerprints.Count > 0) handler.SslOptions.CertificateChainPolicy = CertificateSuccession.WithoutAuthorities();
         handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
         {
             var shown = "sha256:" + Convert.ToHexStringLower(certificate?.GetCertHash(HashAlgorithmName.SHA256) ?? []);
