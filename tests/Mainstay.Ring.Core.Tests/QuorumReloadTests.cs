@@ -101,6 +101,23 @@ public sealed class QuorumReloadTests
         Assert.Equal(["Quorate", "WaitForAll", "AutoTieBreaker"], ring[1].QuorumFlags);
     }
 
+    [Fact]
+    public void The_last_node_keeps_quorum_throughout_the_removal_of_its_peer()
+    {
+        var ring = new VirtualRing([1, 2], _ => VirtualRing.Majority(2) with { TwoNode = true });
+        ring.RunUntilFormed(1, 2);
+        ring.Crash(2);
+        ring.RunUntilFormed(1);
+        var earlier = ring.QuorumChanges(1).Count;
+
+        Reload(ring, 1, VirtualRing.Majority(1));
+        Assert.True(ring[1].Quorum.IsQuorate);
+        ring.Run(500);
+
+        Assert.All(ring.QuorumChanges(1).Skip(earlier), change => Assert.StartsWith("1 quorate", change, StringComparison.Ordinal));
+        Assert.Equal(1u, ring[1].VotesOf(0)!.ExpectedVotes);
+    }
+
     private static void Reload(VirtualRing ring, uint id, QuorumSettings quorum) =>
         ring.Do(id, (now, outbox) => ring[id].Reconfigure(now, ring.OptionsOf(id) with { Quorum = quorum }, outbox));
 }

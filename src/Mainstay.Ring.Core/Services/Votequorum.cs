@@ -243,6 +243,12 @@ internal sealed partial class Votequorum
             Reconfigure(VoteParameter.ExpectedVotes, 0, settings.ExpectedVotes);
         }
 
+        // Without two_node, the last node would lose quorum until that message has come back.
+        if (settings.ExpectedVotes < oldExpected && !_settings.ExpectedVotesTracking)
+        {
+            _self.Expected = Math.Min(_self.Expected, settings.ExpectedVotes);
+        }
+
         Recalculate(true, false);
         if (hadDevice || settings.HasDevice) SendDeviceInfo();
     }
