@@ -19,7 +19,7 @@ internal sealed class OwnCluster(ToolContext context, Toolbox toolbox) : IHistor
     public ConfigurationExport Export(bool masksSecrets) => ExportedConfiguration.Of(_session, masksSecrets);
 
     /// <inheritdoc/>
-    public ChangePreview Preview(ChangeRequest change) => new ChangePrediction(_session, change).Make();
+    public ChangePreview Preview(ChangeRequest change) => ChangePrediction.Make(_session, change);
 
     /// <inheritdoc/>
     public TaskView Run(ChangeRequest change, Action ask)

@@ -103,7 +103,7 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
         run.Run(process, task => sink.SendTask(task, run.OnlyReads));
     }
 
-    private ChangePreview Preview(ChangeRequest change) => new ChangePrediction(session, change).Make();
+    private ChangePreview Preview(ChangeRequest change) => ChangePrediction.Make(session, change);
 
     private ChangePreview PreviewNodeFailure() =>
         Preview(new ChangeRequest { Assumptions = [new("node-fails", Name)] });

@@ -10,13 +10,29 @@ namespace Mainstay.Operations.Changes;
 /// <summary>Previews a change: makes it on a draft, plans the draft, and words the change for pcs and crm.</summary>
 public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
 {
+    /// <summary>The number is low because a preview may run agents.</summary>
+    private const int AttemptsMax = 5;
+
     private readonly ChangeScript _script = new(session, request);
     private readonly StringBuilder _crm = new();
     private CheckedStep? _previous;
     private bool _isPredicted = true;
 
     /// <summary>Makes the preview. It changes nothing, and really runs only the test of a fence device.</summary>
-    public ChangePreview Make()
+    /// <remarks>A preview that names no version is made again if another writer comes between.</remarks>
+    public static ChangePreview Make(ApiSession session, ChangeRequest request)
+    {
+        var attempts = 0;
+        return CibSource.RetryOvertaken(
+            number =>
+            {
+                attempts = number;
+                return new ChangePrediction(session, request).MakeOnce();
+            },
+            mayRepeat: () => request.Version is null or "*" && attempts < AttemptsMax);
+    }
+
+    private ChangePreview MakeOnce()
     {
         // Anybody may ask what an operator's action would do. Trying definitions runs agents, and shows secrets.
         foreach (var step in _script.Steps.Where(NeedsPermission)) _script.Authorize(step);

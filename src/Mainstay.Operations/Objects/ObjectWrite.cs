@@ -71,7 +71,7 @@ internal sealed class ObjectWrite<T>(
         var stop = new StopBeforeRemoval(session, _isForced);
         try
         {
-            return _isDryRun ? Rehearse(Prepare(edit, stop)) : WriteAfterStops(edit, stop);
+            return _isDryRun ? CibSource.RetryOvertaken(_ => Rehearse(Prepare(edit, stop))) : WriteAfterStops(edit, stop);
         }
         catch (Exception error)
             when (stop.LeftDisabled is { } disabled && error is ApiException or CommandFailure or HostException)

@@ -88,6 +88,19 @@ public sealed class SharedRequestTests : IDisposable
     }
 
     [Fact]
+    public void A_preview_without_a_version_is_made_again_after_another_write()
+    {
+        const string Trial = "POST /v1/cib/operations";
+        GoLive();
+        var trials = 0;
+        _manager.Answer(Trial, """{"version":"0.2.0","changed":true}""");
+        _manager.OnRequest = request => _manager.IsOvertaken = request == Trial && ++trials == 1;
+
+        Assert.NotEmpty(_api.Preview(Change(Step("resource disable", "a"))).Difference);
+        Assert.Equal(2, trials);
+    }
+
+    [Fact]
     public void A_confirmation_needs_no_yes_for_its_preview_but_for_its_task()
     {
         GoLive();
