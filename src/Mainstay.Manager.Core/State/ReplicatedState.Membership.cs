@@ -67,6 +67,7 @@ internal sealed partial class ReplicatedState
             newcomers.Add(node);
         }
 
+        if (hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol)) ForgetSupersededNodes();
         foreach (var command in since) Repeat(command, newcomers, effects);
         newcomers.ForEach(DoubtMigrationsTo);
         if (newcomers.Count > 0 && hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol))
@@ -87,6 +88,26 @@ internal sealed partial class ReplicatedState
 
         StatusChanged();
         Trigger();
+    }
+
+    /// <summary>Whether the name of a former ring node now belongs to a member with another id, or to a remote node.</summary>
+    public bool IsSuperseded(NodeRecord node)
+    {
+        if (node is not { Remote: null, IsMember: false }) return false;
+        var isRemoteNow = node.IsExpectedDown && FindRemote(node.Name) is not null;
+        return isRemoteNow
+            || RingNodes.Any(other => other.IsMember && string.Equals(other.Name, node.Name, StringComparison.OrdinalIgnoreCase));
+    }
+
+    /// <summary>Fencing and the scheduler find nodes by name, and would take the old record for the present node.</summary>
+    private void ForgetSupersededNodes()
+    {
+        foreach (var node in RingNodes.Where(IsSuperseded).ToList())
+        {
+            Data.Nodes.Remove(node.Id);
+            _ringNodes = null;
+            ForgetMigrated();
+        }
     }
 
     private static bool IsKeeper(HelloCommand hello, string keptDigest) =>

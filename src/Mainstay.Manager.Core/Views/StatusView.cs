@@ -87,7 +87,7 @@ internal static class StatusView
         var status = (XElement)document.PackedRoot.LastNode!;
         foreach (var node in state.Data.Nodes.Values)
         {
-            if (!NodePresence.IsShown(node)) continue;
+            if (!NodePresence.IsShown(node) || state.IsSuperseded(node)) continue;
             var element = Node(node, state, showsPrivate, showsTimes);
             status.Add(element);
             var recorded = histories.Of(node);

@@ -110,7 +110,7 @@ internal sealed class SimCluster
 
     public SimNode this[int id] => Nodes[id - 1];
 
-    public IReadOnlyList<ListedNode> Directory { get; }
+    public IReadOnlyList<ListedNode> Directory { get; set; }
 
     public T Add<T>(T checker)
         where T : ManagerChecker

@@ -17,7 +17,7 @@ internal abstract class SimHost
 
     public uint Id { get; }
 
-    public string Name { get; }
+    public string Name { get; set; }
 
     public SimAgents Agents { get; }
 
