@@ -45,6 +45,15 @@ public sealed record PlannerOptions
     /// probe for a second copy, and restarts the resource.
     /// </summary>
     public bool IgnoresDroppedProbes { get; init; }
+
+    /// <summary>
+    /// Whether a fenced remote node gets no resources and no probes until it is connected. Pacemaker counts on each try to
+    /// connect, so starts on other nodes wait for it.
+    /// </summary>
+    public bool AvoidsFencedRemotes { get; init; }
+
+    /// <summary>Adds the deviations from Pacemaker's plans that a running manager makes.</summary>
+    public PlannerOptions AsManager() => this with { SparesConnections = true, IgnoresDroppedProbes = true, AvoidsFencedRemotes = true };
 }
 
 /// <summary>The result of a run of the scheduler.</summary>
@@ -162,6 +171,7 @@ public static class Planner
             IsSanitized = options.IsSanitized,
             SparesConnections = options.SparesConnections,
             IgnoresDroppedProbes = options.IgnoresDroppedProbes,
+            AvoidsFencedRemotes = options.AvoidsFencedRemotes,
         };
         if (options.RecordReasons) state.Reasons = new ReasonRecorder(state, cib);
         var now = new CibDateTime(options.Now, options.LocalOffsetSeconds);

@@ -10,7 +10,7 @@ public sealed class DirectPlanner : ITransitionPlanner
 {
     /// <summary>The options with which a manager plans.</summary>
     public static PlannerOptions OptionsAt(CibDateTime now) =>
-        new() { Now = now.EpochSeconds, LocalOffsetSeconds = now.OffsetSeconds, SparesConnections = true, IgnoresDroppedProbes = true };
+        new PlannerOptions { Now = now.EpochSeconds, LocalOffsetSeconds = now.OffsetSeconds }.AsManager();
 
     /// <inheritdoc/>
     public TransitionGraph Plan(CibDocument cib, CibDateTime now)

@@ -16,7 +16,7 @@ public sealed class PlannedCluster
     {
         _document = document;
         _options = options;
-        Plan = Planner.Plan(document, options with { RecordReasons = true, SparesConnections = true, IgnoresDroppedProbes = true });
+        Plan = Planner.Plan(document, options.AsManager() with { RecordReasons = true });
         Explanation = Plan.Explanation!; // asked for one line above
         Text = new ReasonText(showsLines);
     }

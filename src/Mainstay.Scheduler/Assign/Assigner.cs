@@ -192,7 +192,7 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
     private void UpdateRemoteNode(ClusterResource connection)
     {
         if (connection.RemoteNode is not { } remote) return;
-        if (state.SparesConnections && remote is { RemoteFenced: true, IsGuest: false, Unclean: false, ActiveResources.Count: 0 })
+        if (state.AvoidsFencedRemotes && remote is { RemoteFenced: true, IsGuest: false, Unclean: false, ActiveResources.Count: 0 })
         {
             // The host may stay down, and every start would wait for its probes. The manager plans again when it has connected.
             remote.Online = false;

@@ -157,6 +157,9 @@ public sealed partial class ClusterState
     /// <summary>See <see cref="PlannerOptions.IgnoresDroppedProbes"/>.</summary>
     internal bool IgnoresDroppedProbes { get; init; }
 
+    /// <summary>See <see cref="PlannerOptions.AvoidsFencedRemotes"/>.</summary>
+    internal bool AvoidsFencedRemotes { get; init; }
+
     /// <summary>The first resource, in list order, whose history was found under a name.</summary>
     internal ClusterResource? FindByHistoryId(string id) => _byHistoryId.GetValueOrDefault(id);
 
