@@ -16,6 +16,12 @@ internal sealed class RingFile
 
     public RingFile(SimCluster cluster, RingTimings wanted)
     {
+        // The manual demands that sbd's watchdog outlasts the wait for the arbiter's vote.
+        if (cluster.Devices.Sbd is not null)
+        {
+            wanted = wanted with { DeviceTimeoutMs = SimSbd.WatchdogMs / 4, DeviceSyncTimeoutMs = SimSbd.WatchdogMs * 3 / 4 };
+        }
+
         var text = Encoding.ASCII.GetBytes(Print(cluster, wanted));
         _byNode = [.. cluster.Nodes.Select(node => Load(text, node.Id))];
         ToleratedPauseMs = wanted.TokenMs;
