@@ -11,6 +11,7 @@
 #   NEMESIS_JOBS       how many of them run side by side (one for each processor)
 #   NEMESIS_MINUTES    how long each of them lives (30)
 #   NEMESIS_SEED       the seed of the first of them (a random one)
+#   SIM_ROUNDS         how many rounds of 200 runs "sim-cluster" plays (100)
 set -u -o pipefail
 root=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
 export PYTHONDONTWRITEBYTECODE=1
@@ -149,20 +150,10 @@ simulate() {
     shift
     for campaign in "$@"; do
         read -r -a options <<<"$campaign"
-        printf '\n$ mainstay-sim %s %s\n' "$subject" "$campaign"
-        "$programs/mainstay-sim" "$subject" "${options[@]}" || failed=1
+        printf '\n$ mainstay-sim %s --seed=random %s\n' "$subject" "$campaign"
+        "$programs/mainstay-sim" "$subject" --seed=random "${options[@]}" || failed=1
     done
     return "$failed"
-}
-
-# These are the campaigns of docs/internals/reliability.md.
-simulate_clusters() {
-    simulate cluster \
-        '--profile self-fencing --count 1000' \
-        '--profile remote --time 5m --count 3500' \
-        '--seed 1 --count 750' '--seed 751 --count 750' \
-        '--profile endurance --seed 30001 --count 260' '--profile endurance --seed 30261 --count 260' \
-        '--profile failover --seed 1 --count 3450' '--profile failover --seed 3451 --count 3450'
 }
 
 # These are the campaigns of docs/internals/reliability-ring.md.
@@ -204,10 +195,10 @@ run_part() {
     vm-*) build_package && vm_fixture "$1" ;;
     nemesis-life) build_package && build_earlier_package 8adc3c2 && nemesis_life ;;
     nemesis-scripts) build_package && nemesis_scripts ;;
-    sim-cluster) build_programs && simulate_clusters ;;
+    sim-cluster) build_programs && "$root/eng/sim-campaign.sh" "$programs/mainstay-sim" "${SIM_ROUNDS:-100}" ;;
     sim-ring) build_programs && simulate_rings ;;
     sim-quorum) build_programs && simulate quorum --count=20000 ;;
-    sim-predictions) build_programs && simulate predictions --count=8500 '--profile=utilization --seed=10001 --count=1000' ;;
+    sim-predictions) build_programs && simulate predictions --count=8500 '--profile=utilization --count=1000' ;;
     esac
 }
 
