@@ -101,7 +101,6 @@ class Cell:
         self.lab.power_off(self.third)
         without = self.look(hosts, len(hosts))
         self.start_arbiter()
-        self.shell(",".join(hosts), "ip neighbour flush all")  # a host of the lab comes back with another hardware address
         return [without, self.look(hosts, len(hosts))]
 
     def play(self) -> list[str]:
