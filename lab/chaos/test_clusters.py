@@ -87,8 +87,8 @@ class WorkTests(unittest.TestCase):
         with mock.patch.object(facts, "content", return_value=b"old"), mock.patch.object(work, "EFFECT_SECONDS", 0):
             self.assertRaises(Interrupted, event.play, world, shell)
             self.assertRaisesRegex(FalseWord, "the key is new", event.repair, world, shell)
-        self.assertEqual(["pcs cluster sync", "pcs cluster reload corosync", "pcs cluster authkey corosync"],
-                         [call.args[1].strip() for call in shell.run.call_args_list])
+        self.assertEqual([("n1", "sync"), ("n1", "reload"), ("n2", "reload"), ("n3", "reload"), ("n1", "authkey")],
+                         [(call.args[0], call.args[1].split()[2]) for call in shell.run.call_args_list])
 
     def test_the_weaker_promise_counts_while_the_files_differ(self) -> None:
         world = world_of(THREE)

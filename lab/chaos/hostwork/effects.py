@@ -5,16 +5,15 @@ from ..world import World
 from . import facts
 
 
-def same_file(world: World, path: str, nodes: Sequence[str] = ()) -> str:
-    """Compares the named nodes, or else the healthy ones."""
-    files = {node: facts.content(world.lab, node, path) for node in nodes or world.healthy_nodes}
+def same_file(world: World, path: str) -> str:
+    files = {node: facts.content(world.lab, node, path) for node in world.layout.nodes}
     first = next(iter(files.values()), b"")
     return facts.lacking(files, f"{path} equals that of the first node", lambda node: first and files[node] == first)
 
 
 def in_use(world: World, key: str, value: object) -> str:
     return same_file(world, facts.CONF) or facts.lacking(
-        world.healthy_nodes, f"the ring uses {key}={value}",
+        world.layout.nodes, f"the ring uses {key}={value}",
         lambda node: facts.runtime_key(world.lab, node, key) == str(value))
 
 
@@ -24,7 +23,7 @@ def membership(world: World) -> str:
     votes = len(layout.voters)
     return (facts.lacking(layout.nodes, f"corosync.conf lists {', '.join(layout.nodes)}",
                           lambda node: set(facts.settings(lab, node, "name")) == set(layout.nodes))
-            or same_file(world, facts.CONF, layout.nodes)
+            or same_file(world, facts.CONF)
             or facts.lacking(layout.nodes, f"the ring has {votes} of {votes} votes",
                              lambda node: facts.has_all_votes(lab, node, votes))
             or facts.lacking(layout.hosts, "all daemons start at boot",
@@ -57,6 +56,6 @@ def resets(world: World, host: str, since: float, expected: range) -> str:
 
 
 def trust(world: World) -> str:
-    nodes = world.healthy_nodes
+    nodes = world.layout.nodes
     return facts.lacking(nodes, "the other nodes obey this one",
                          lambda node: world.lab.try_run(node, f"mainstay cluster run true {' '.join(nodes)}").succeeded)

@@ -30,6 +30,7 @@ class HostWork(Event):
     tool: Tool
     _is_prepared: bool = field(init=False, default=False)
     _is_done: bool = field(init=False, default=False)
+    _is_check_due: bool = field(init=False, default=False)
 
     @classmethod
     def draw(cls, world: World, chance: Random) -> Self | None:
@@ -79,20 +80,26 @@ class HostWork(Event):
         self._is_done = True
 
     def check(self, world: World, undisturbed: bool) -> str:
-        return self.missing(world)
+        """A fault may hide the effect, so the check then waits for the repair. A fault may even undo a harm."""
+        self._is_check_due = not undisturbed and self.impact(world).harm is Harm.NONE
+        return self.missing(world) if undisturbed else ""
 
     def repair(self, world: World, shell: Shell) -> None:
         terminal = Terminal(shell, self.via, self.tool)
         if self._is_prepared and not self._is_done:
             self._complete(world, terminal)
-        self.finish(world, terminal)
+        try:
+            if self._is_check_due:
+                self._is_check_due = False
+                await_effect(lambda: self.missing(world))
+        finally:
+            self.finish(world, terminal)
 
     def _complete(self, world: World, terminal: Terminal) -> None:
         self.go_on(world, terminal)
         self.note(world, terminal)
         self._is_done = True
-        if not self.may_be_refused:
-            await_effect(lambda: self.missing(world))
+        self._is_check_due = not self.may_be_refused
 
 
 @dataclass
@@ -101,6 +108,10 @@ class RingChange(HostWork):
 
     def go_on(self, world: World, terminal: Terminal) -> None:
         level_files(terminal)
+        # With different keys, the nodes may have formed several rings.
+        for node in world.layout.nodes:
+            if node != self.via:
+                terminal.on(node).run(commands.RELOAD)
         if not self.is_written(world):
             self.work(world, terminal)
 

@@ -29,8 +29,6 @@ class BackUp(HostWork):
         terminal.run(self.command, file=FILE, passphrase=PASSPHRASE)
 
     def missing(self, world: World) -> str:
-        if self.via in world.harmed:
-            return ""
         listed = world.lab.try_run(self.via, f"mainstay backup verify {FILE} passphrase-file={PASSPHRASE} --full")
         has_all = listed.succeeded and listed.output.count(facts.RING_KEY) == len(world.layout.nodes)
         return "" if has_all else f"the backup lacks the files of a node: {listed.text}"

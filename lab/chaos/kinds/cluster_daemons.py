@@ -54,9 +54,6 @@ class RestartNode(NodeWork):
     def prepare(self, world: World, terminal: Terminal) -> None:
         self._ring = facts.process(world.lab, self.node, facts.RING)
 
-    def check(self, world: World, undisturbed: bool) -> str:
-        return self.missing(world) if undisturbed else ""
-
     def missing(self, world: World) -> str:
         return facts.lacking([self.node], "a new ring daemon runs",
                              lambda node: facts.process(world.lab, node, facts.RING) not in (None, self._ring))
@@ -140,3 +137,6 @@ class DisableNode(NodeWork):
     def finish(self, world: World, terminal: Terminal) -> None:
         terminal.run(commands.ENABLE, nodes=self.node)
         require(_boot_setting(world, self.node, is_enabled=True))
+        if not facts.daemons(world.lab, self.node):
+            # Another event has reset the host meanwhile.
+            terminal.run(commands.START, nodes=self.node)

@@ -51,8 +51,8 @@ class FenceNode(NodeWork):
         if boot is not None and world.lab.process_of(self.node) == boot:
             require(f"{self.node} counts as fenced, but was not reset")
 
-    def check(self, world: World, undisturbed: bool) -> str:
-        return effects.resets(world, self.node, self._begin, range(1, 2)) if undisturbed else ""
+    def missing(self, world: World) -> str:
+        return effects.resets(world, self.node, self._begin, range(1, 2))
 
     def repair(self, world: World, shell: Shell) -> None:
         """The host boots and joins by itself."""
@@ -183,10 +183,6 @@ class SwitchSelfFencing(HostWork):
 
     def note(self, world: World, terminal: Terminal) -> None:
         world.layout = replace(world.layout, fencing=Fencing.BOTH if self.on else Fencing.DEVICE)
-
-    def check(self, world: World, undisturbed: bool) -> str:
-        # A node keeps its promise for as long as an absent peer may rely on it.
-        return self.missing(world) if undisturbed else ""
 
     def missing(self, world: World) -> str:
         return facts.lacking(world.layout.nodes, f"the watchdog is {'armed' if self.on else 'closed'}",

@@ -110,7 +110,7 @@ class RotateKey(RingChange):
     def missing(self, world: World) -> str:
         # A ring that went on with the old key would shut out the next node that boots.
         return effects.same_file(world, facts.RING_KEY) or facts.lacking(
-            world.healthy_nodes, "the key is new",
+            world.layout.nodes, "the key is new",
             lambda node: facts.content(world.lab, node, facts.RING_KEY) != self._old)
 
 
@@ -179,7 +179,7 @@ class NewUuid(RingChange):
 
     def missing(self, world: World) -> str:
         return effects.same_file(world, facts.CONF) or facts.lacking(
-            world.healthy_nodes, "the UUID is new",
+            world.layout.nodes, "the UUID is new",
             lambda node: facts.settings(world.lab, node, "cluster_uuid") not in ([], self._old))
 
 

@@ -256,7 +256,7 @@ class ScheduleDrills(HostWork):
     command = commands.SCHEDULE_DRILLS
 
     def missing(self, world: World) -> str:
-        return facts.lacking(world.healthy_nodes, "the timer runs", lambda node: _has_timer(world, node))
+        return facts.lacking(world.layout.nodes, "the timer runs", lambda node: _has_timer(world, node))
 
     def finish(self, world: World, terminal: Terminal) -> None:
         terminal.run(commands.UNSCHEDULE_DRILLS)

@@ -1,4 +1,5 @@
 """Work on the node agents: their certificates, their logins, and what they do for each other."""
+from collections.abc import Sequence
 from dataclasses import dataclass
 from random import Random
 from typing import Self
@@ -13,7 +14,7 @@ from ..world import World
 OWN = "/var/tmp/own"
 
 
-def _serves(world: World, hosts: list[str], certificate: bytes) -> str:
+def _serves(world: World, hosts: Sequence[str], certificate: bytes) -> str:
     def is_served(host: str) -> bool:
         served = world.lab.try_run(host, f"openssl s_client -connect {host}:2224 | openssl x509").output.strip()
         return bool(served) and served.encode() in certificate
@@ -36,8 +37,7 @@ class RotateCertificate(HostWork):
         terminal.run(self.command, name=OWN)
 
     def missing(self, world: World) -> str:
-        hosts = [node for node in world.healthy_nodes if node == self.via]
-        return _serves(world, hosts, facts.content(world.lab, self.via, f"{OWN}.crt"))
+        return _serves(world, [self.via], facts.content(world.lab, self.via, f"{OWN}.crt"))
 
 
 @dataclass
@@ -48,7 +48,7 @@ class ShareCertificate(HostWork):
 
     def missing(self, world: World) -> str:
         certificate = world.lab.path_on_disk(self.via, "/var/lib/pcsd/pcsd.crt").read_bytes()
-        return _serves(world, world.healthy_nodes, certificate)
+        return _serves(world, world.layout.nodes, certificate)
 
 
 @dataclass
@@ -100,5 +100,5 @@ class SpreadFile(HostWork):
         terminal.run(self.command, script="cp /etc/spread /etc/spread.copy")
 
     def missing(self, world: World) -> str:
-        return facts.lacking(world.healthy_nodes, "the file has arrived",
+        return facts.lacking(world.layout.nodes, "the file has arrived",
                              lambda node: facts.content(world.lab, node, "/etc/spread.copy") == b"%d" % self.number)
