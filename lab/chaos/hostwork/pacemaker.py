@@ -19,7 +19,9 @@ def prepare(world: World) -> None:
     share = quoted(share_of(world))
     packaged.prepare(world.lab, nodes)
     world.lab.run(nodes[0], f"{quoted(SCRIPT)} share_tools {share} {quoted(world.package)}")
+    # A lab host reaches no archive, and each call of apt would read all lists of the machine again.
     world.lab.run_on(nodes, f"""
+        rm -rf /var/lib/apt/lists/*
         systemctl disable corosync corosync-qdevice pacemaker pcsd
         systemctl enable pcsd
         {quoted(SCRIPT)} set_up_ssh {share}
