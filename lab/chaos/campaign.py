@@ -12,7 +12,7 @@ from .findings import Rule, Violation
 from .growth import Growth
 from .resets import Verdict, judge_resets, parse_reset
 from .rounds import WORD_SECONDS, Round
-from .script import END_OF_ROUND, Step, cluster_line
+from .script import END_OF_ROUND, FAILED, Step, cluster_line
 from .service_rules import doubles, needless_interruptions
 from .shell import clock
 from .situation import Situation
@@ -80,7 +80,7 @@ class Campaign:
         violations += self._judge_timelines(current.situation)
         for refusal in current.refusals:
             self._comment(f"refused: {' '.join(refusal.split())[:300]}")
-        self._sum_up("FAILED" if violations else "ok", time.time() - begin)
+        self._sum_up(FAILED if violations else "ok", time.time() - begin)
         self._report(violations, f"round{number}")
         return is_whole
 
@@ -130,7 +130,7 @@ class Campaign:
         self._comment("All hosts are rebooted.")
         for command in ("heal", "fencemode all ok", "poweroff all", "poweron all"):
             self._world.lab.try_command(*command.split())
-        troubles = lasting(self._cluster.look_whole, self._settle_seconds + 4 * self._world.reform_seconds)
+        troubles = lasting(self._cluster.look_whole, self._settle_seconds + 8 * self._world.reform_seconds)
         self._forget_the_past()
         return not troubles
 

@@ -85,8 +85,8 @@ class Round:
 
     @property
     def _limit(self) -> float:
-        # A takeover by watchdog waits for a multiple of the time that the ring needs to form again.
-        return self._settle_seconds + 4 * self._reform_seconds
+        # A takeover by watchdog and a hold-out last a multiple of the time that the ring needs to form again.
+        return self._settle_seconds + 8 * self._reform_seconds
 
     def _begin(self, step: Play) -> None:
         if step.event.pauses_writer:

@@ -10,6 +10,7 @@ from .shell import Interruption
 from .words import from_words, to_words
 
 END_OF_ROUND = "repair"
+FAILED = "FAILED"
 
 
 @dataclass(frozen=True)
@@ -52,6 +53,12 @@ class Script:
 
 def cluster_line(layout: Layout) -> str:
     return shlex.join(["cluster", *to_words(layout)])
+
+
+def failed_rounds(text: str) -> str:
+    """Shortens the script that a run has written, in which an empty line precedes each round."""
+    cluster, *rounds = text.strip().split("\n\n")
+    return "\n\n".join([cluster, *(each for each in rounds if f"\n# {FAILED}" in each)])
 
 
 def parse(text: str, kinds: Mapping[str, type[Event]]) -> Script:

@@ -14,7 +14,7 @@ from .event import Change, Event, Family, Harm, Impact, Verb, all_kinds
 from .findings import Rule
 from .layout import Fencing, Layout
 from .rounds import Round
-from .script import Play, Rest, Script, Sleep, Step, cluster_line, parse
+from .script import Play, Rest, Script, Sleep, Step, cluster_line, failed_rounds, parse
 from .shell import Interrupted, Interruption, Refused, Shell
 from .timeline import Service
 from .world import World
@@ -106,6 +106,10 @@ class ScriptTests(unittest.TestCase):
             Play(Order("n1", "it's #1 & more", Harm.FAILS), True, Interruption("INT", 0.25)), Sleep(0.3), Rest()]
         lines = [cluster_line(LAYOUT), "# round 1", *map(str, steps), "repair", "", "order node=n2"]
         self.assertEqual(Script(LAYOUT, [steps, [Play(Order("n2"))]]), parse("\n".join(lines), KINDS))
+
+    def test_a_script_is_shortened_to_its_failed_rounds(self) -> None:
+        text = "cluster nodes=n1,n2\n\norder node=n1\nrepair\n# ok\n\norder node=n2\nrepair\n# FAILED after 9 s\n"
+        self.assertEqual([[Play(Order("n2"))]], parse(failed_rounds(text), KINDS).rounds)
 
     def test_an_error_names_its_line_and_its_cause(self) -> None:
         for line, error in (("dance", "no kind of event"), ("order", "node is missing"), ("sleep", "seconds"),
