@@ -106,7 +106,9 @@ internal sealed class CombinedConfiguration
     /// <summary>Gives each agent a template. That of a fence agent also has the parameters, which its devices have in common.</summary>
     private void UseTemplates()
     {
-        foreach (var users in Primitives.GroupBy(primitive => primitive.Value("type"), StringComparer.Ordinal).ToList())
+        // A connection that has its agent from a template defines no node (spec/cib-model.md section 7.8).
+        var primitives = Primitives.Where(primitive => primitive.Value("type") != "remote");
+        foreach (var users in primitives.GroupBy(primitive => primitive.Value("type"), StringComparer.Ordinal).ToList())
         {
             var id = $"{users.Key}-template";
             var first = users.First();

@@ -27,7 +27,7 @@ internal enum CombinedFeature
     /// <summary>The ring reloads its timeouts, and agents reload a parameter.</summary>
     Reloads,
 
-    /// <summary>Services, connections and fence devices take their agents from templates.</summary>
+    /// <summary>Services and fence devices take their agents from templates.</summary>
     Templates,
 
     /// <summary>Wall clocks step in both directions.</summary>
