@@ -36,6 +36,30 @@ public sealed class ReloadTests
         Assert.Empty(cluster.Violations);
     }
 
+    [Fact]
+    public void A_member_that_has_taken_a_connection_over_reloads_by_the_announced_action()
+    {
+        var setup = new RemoteSetup { Remotes = 1, Singles = 0 };
+        var plans = setup.Compose(3);
+        plans.AddSingle("db");
+        plans.Locate("db", "remote1", "INFINITY");
+        var cluster = new SimCluster(3, plans.ToXml(3));
+        setup.Equip(cluster);
+        cluster.StartAll();
+        cluster.RunFor(5000);
+        var host = cluster.Remotes[0];
+        var standby = new AttributeChange { Name = "standby", Node = Assert.Single(host.Owners).Name, Value = "on" };
+        cluster[1].Request(id => new SetAttribute(id, standby, DampeningMs: null));
+        cluster.RunFor(5000);
+        host.Agents.History.Clear();
+
+        cluster[1].Request(id => new ChangeCib(id, Parameter(SimAgentType.ReloadableParameter, "1"), IsDryRun: false));
+        cluster.RunFor(30_000);
+
+        Assert.Equal(["monitor db", "reload db"], host.Agents.History);
+        Assert.Empty(cluster.Violations);
+    }
+
     private static CibChange Parameter(string name, string value) => new()
     {
         Operation = "modify",

@@ -11,6 +11,8 @@ namespace Mainstay.Manager.Core;
 /// <param name="nodeId">The node on which the actions run: this member, or a remote node that it is connected to.</param>
 internal sealed class LocalExecutor(string nodeName, uint nodeId)
 {
+    private const string ReloadProbePrefix = "before-reload:";
+
     private readonly NodeRecord _own = new() { Id = nodeId, Name = nodeName };
     private readonly OrdinalMap<InFlightAction> _known = [];
     private readonly OrdinalMap<int> _callIds = [];
@@ -129,23 +131,20 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         if (_unanswered.Contains(action.TransitionKey)) return null;
         if (action.IntervalMs == 0 && action.Task is not ("monitor" or "notify")) CancelRecurring(action.ResourceId, outbox);
         TrackAction(action);
-        outbox.Add(new RunAction
-        {
-            CallId = _lastCallId,
-            TransitionKey = action.TransitionKey,
-            ResourceId = action.ResourceId,
-            Class = action.Class ?? "",
-            Provider = action.Provider,
-            Type = action.Type ?? "",
-            Name = AgentActionOf(action),
-            IntervalMs = Clamp(action.IntervalMs),
-            TimeoutMs = Clamp(action.TimeoutMs),
-            StartDelayMs = Clamp(action.StartDelayMs),
-            Patience = patience,
-            Parameters = action.Attributes,
-            OnFailBlock = string.Equals(action.Attribute("CRM_meta_on_fail"), "block", StringComparison.OrdinalIgnoreCase),
-        });
+        var order = OrderFor(action) with { Patience = patience };
+
+        // A member that has taken a connection over has seen no result of the agent yet. That of a probe names the reload.
+        var mustAsk = IsRemote && action.Task == "reload-agent" && !_reloadActions.ContainsKey(action.ResourceId);
+        outbox.Add(mustAsk ? order with { Name = "monitor", TransitionKey = ReloadProbePrefix + action.TransitionKey } : order);
         return null;
+    }
+
+    /// <summary>Returns the reload that has waited for this outcome to learn its name; null for any other outcome.</summary>
+    public RunAction? ResumeReload(ActionOutcome outcome)
+    {
+        if (!outcome.TransitionKey.StartsWith(ReloadProbePrefix, StringComparison.Ordinal)) return null;
+        if (Find(outcome.TransitionKey[ReloadProbePrefix.Length..]) is not { } reload) return null;
+        return OrderFor(reload) with { Name = outcome.ReloadAction ?? reload.Task };
     }
 
     /// <summary>Converts an outcome into a result command; null if the outcome is no longer relevant.</summary>
@@ -225,10 +224,25 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         checkpoint.Keep(ref _lastCallId);
     }
 
+    private RunAction OrderFor(InFlightAction action) => new()
+    {
+        CallId = _callIds[action.TransitionKey],
+        TransitionKey = action.TransitionKey,
+        ResourceId = action.ResourceId,
+        Class = action.Class ?? "",
+        Provider = action.Provider,
+        Type = action.Type ?? "",
+        Name = AgentActionOf(action),
+        IntervalMs = Clamp(action.IntervalMs),
+        TimeoutMs = Clamp(action.TimeoutMs),
+        StartDelayMs = Clamp(action.StartDelayMs),
+        Parameters = action.Attributes,
+        OnFailBlock = string.Equals(action.Attribute("CRM_meta_on_fail"), "block", StringComparison.OrdinalIgnoreCase),
+    };
+
     /// <summary>
     /// A plan always says <c>reload-agent</c>, but an OCF 1.0 agent knows only <c>reload</c>
-    /// (spec/agents.md section 2). The name is known by then: a reload is planned from a restart digest, which comes
-    /// with the same result.
+    /// (spec/agents.md section 2). A reload is planned from a restart digest, and the name comes with the same result.
     /// </summary>
     private string AgentActionOf(InFlightAction action) =>
         action.Task == "reload-agent" ? _reloadActions.GetValueOrDefault(action.ResourceId, action.Task) : action.Task;

@@ -80,6 +80,12 @@ internal sealed partial class RemoteLinks
     private void TakeResult(RemoteLink link, RemoteResultInput result, CoreOutbox outbox)
     {
         var executor = _executors[link.Session.Node];
+        if (executor.ResumeReload(result.Outcome) is { } reload)
+        {
+            outbox.Add(new RemoteOrder(link.Session, reload));
+            return;
+        }
+
         var key = result.Outcome.TransitionKey;
         if (result.Parameters is { } parameters && executor.Complete(key, parameters) is { } inherited) context.Observe(inherited);
 
