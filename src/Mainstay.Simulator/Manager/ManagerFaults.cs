@@ -67,6 +67,7 @@ internal sealed class ManagerFaults
         if (_kinds.Count == 0) return;
         var kind = _kinds[_random.Below(_kinds.Count)];
         Counts[(int)kind]++;
+        _cluster.Notify(checker => checker.FaultDrawn(kind));
         var owner = Combined is null || _random.Below(2) == 0 ? Remote?.AnyOwner() : null;
         var node = owner ?? _cluster.Nodes[_random.Below(_cluster.Nodes.Count)];
         if (kind != ManagerFault.Changes) _cluster.Disturb();

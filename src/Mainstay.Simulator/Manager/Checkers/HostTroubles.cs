@@ -11,6 +11,12 @@ internal sealed class HostTroubles : ManagerChecker
     /// <summary>The hosts that were told to shut down or to go into standby.</summary>
     private readonly HashSet<SimHost> _leaving = [];
 
+    /// <summary>The managers that have been connected to each remote host.</summary>
+    private readonly HashSet<(SimHost Host, SimHost Owner, int Run)> _connections = [];
+
+    private int _faults;
+    private bool _hasRingReloaded;
+
     public bool MayBeFenced(SimHost host) => _failed.Contains(host);
 
     public bool MayBeEmptied(SimHost host) => _failed.Contains(host) || _leaving.Contains(host);
@@ -19,6 +25,25 @@ internal sealed class HostTroubles : ManagerChecker
     {
         _failed.Clear();
         _leaving.Clear();
+        _connections.Clear();
+        _faults = 0;
+    }
+
+    public override void FaultDrawn(ManagerFault kind)
+    {
+        _faults++;
+        _hasRingReloaded |= kind == ManagerFault.RingReload;
+        foreach (var host in Cluster.Remotes) host.Owners.ForEach(owner => _connections.Add((host, owner, owner.Run)));
+    }
+
+    /// <summary>
+    /// The promise of a remote host allows for the loss of its owner, with the timeouts that the ring had when it was made. It
+    /// does not allow for a second fault, such as a maintenance or a failing fence device.
+    /// </summary>
+    public override void Resetting(SimHost node)
+    {
+        var hasLostOwner = _connections.Any(held => held.Host == node && (_failed.Contains(held.Owner) || held.Owner.Run != held.Run));
+        if (hasLostOwner && (_faults > 1 || _hasRingReloaded)) Fail(node);
     }
 
     public override void Struck(SimRemoteHost host) => Fail(host);

@@ -104,6 +104,11 @@ internal abstract class ManagerChecker
     {
     }
 
+    /// <summary>A fault of any kind is about to happen.</summary>
+    public virtual void FaultDrawn(ManagerFault kind)
+    {
+    }
+
     /// <summary>A fault is about to hit a remote host or a guest, its daemon or its network.</summary>
     public virtual void Struck(SimRemoteHost host)
     {
