@@ -228,14 +228,10 @@ public sealed partial class ManagerCore
         var policy = PolicyNow(options);
         _engine.Returning = ReturningManagers(state, options);
         var isPlanDue = _engine.NeedsPlan(state, _now.MonotonicMs);
-        foreach (var command in _engine.FireGivenUp(state, policy, isPlanDue, _now.WallMs)) Send(command, outbox);
+        foreach (var command in _engine.FireGivenUp(state, policy, isPlanDue, _now.WallMs)) Send(WithPromiseTerms(state, command), outbox);
         if (_undelivered > 0) return;
         if (isPlanDue && !Plan(state, options, outbox)) return;
-        foreach (var command in _engine.Fire(state, policy, _now.WallMs))
-        {
-            var mayMark = _rollCall.AllSpeak(HelloCommand.Release4Protocol);
-            Send(mayMark ? RemoteResets.MarkUnlisted(state, command) : command, outbox);
-        }
+        foreach (var command in _engine.Fire(state, policy, _now.WallMs)) Send(WithPromiseTerms(state, command), outbox);
 
         // A plan is complete only when its last commands are delivered. This method runs again then and announces the
         // end.

@@ -93,6 +93,14 @@ public sealed partial class ManagerCore : IRemoteContext
         if (ordered.Attempt.NodeId == _identity.NodeId) _remoteResets.Begin(ordered.Operation, ordered.Attempt, _now.MonotonicMs);
     }
 
+    /// <summary>Adds to a dispatch what members of earlier releases would not understand about the promises of remote nodes.</summary>
+    private Command WithPromiseTerms(ReplicatedState state, Command command)
+    {
+        if (command is not DispatchCommand dispatch || !_rollCall.AllSpeak(HelloCommand.Release4Protocol)) return command;
+        if (SelfFencing.IsInForce(state)) RemoteResets.AllowForTakeover(dispatch, _selfFencer.TakeoverMs);
+        return RemoteResets.MarkUnlisted(state, dispatch);
+    }
+
     private void RemoteTimeouts(CoreOutbox outbox)
     {
         _remotes.PassTime(outbox);

@@ -190,7 +190,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         var link = new RemoteLink { Start = start, LimitMs = NowMs + TimeoutOf(start) };
         if (link.Container is null && context.State is { } state)
         {
-            link.SelfResetMs = RemoteResets.PromiseMs(state, start.ResourceId);
+            link.SelfResetMs = RemoteResets.PromiseMs(state, start.ResourceId, start.Parameters);
         }
 
         _links[start.ResourceId] = link;

@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace Mainstay.Manager.Core;
 
 /// <summary>
@@ -8,7 +10,7 @@ namespace Mainstay.Manager.Core;
 internal sealed class RemoteResets
 {
     /// <summary>
-    /// The reset time to request if the cluster property is set to automatic. The node also loses the cluster when its
+    /// The least time to request if the cluster property is set to automatic. The node also loses the cluster when its
     /// owner is lost, so the time must be long enough to fence that member and to connect again.
     /// </summary>
     public const int AutomaticMs = 60_000;
@@ -18,12 +20,21 @@ internal sealed class RemoteResets
     /// </summary>
     private const int MarginMs = 2000;
 
+    /// <summary>The part of a promise that the daemon keeps for its watchdog, and the time to connect again.</summary>
+    private const int ReconnectionMs = 20_000;
+
+    /// <summary>The attribute of an action that replaces <see cref="AutomaticMs"/>.</summary>
+    private const string AutomaticAttribute = "CRM_meta_automatic_reset_ms";
+
     private readonly OrdinalMap<Wait> _waits = [];
 
     public long DeadlineMs => _waits.Count == 0 ? long.MaxValue : _waits.Values.Min(wait => wait.DueMs);
 
     /// <summary>The time within which a remote node must promise to reset itself; 0 if the cluster does not count on it.</summary>
-    public static int PromiseMs(ReplicatedState state, string node)
+    /// <param name="state">The state of the cluster.</param>
+    /// <param name="node">The remote node.</param>
+    /// <param name="attributes">The attributes of the action that opens its connection.</param>
+    public static int PromiseMs(ReplicatedState state, string node, IReadOnlyDictionary<string, string> attributes)
     {
         if (!SelfFencing.IsInForce(state)) return 0;
 
@@ -34,7 +45,23 @@ internal sealed class RemoteResets
         var isListed = isRenewal ? SelfFencing.IsListedLiterally(configuration, node) : SelfFencing.IsListed(configuration, node);
         if (!isListed) return 0;
         var option = SelfFencing.Option(state.TimelessOptions);
-        return option < 0 ? AutomaticMs : (int)Math.Min(option, int.MaxValue / 2);
+        if (option > 0) return (int)Math.Min(option, int.MaxValue / 2);
+        var text = attributes.GetValueOrDefault(AutomaticAttribute);
+        return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var automaticMs) ? automaticMs : AutomaticMs;
+    }
+
+    /// <summary>
+    /// Lengthens the automatic promises that a dispatch asks for, if the cluster needs that long to replace a lost owner.
+    /// Otherwise every loss of a member would reset the healthy nodes that it was connected to.
+    /// </summary>
+    public static void AllowForTakeover(DispatchCommand dispatch, long takeoverMs)
+    {
+        var neededMs = Math.Min(takeoverMs + ReconnectionMs, int.MaxValue / 2);
+        if (neededMs <= AutomaticMs) return;
+        foreach (var action in dispatch.Actions.Where(AsksForPromise))
+        {
+            action.Attributes[AutomaticAttribute] = neededMs.ToString(CultureInfo.InvariantCulture);
+        }
     }
 
     /// <summary>Whether an action opens a connection, which tells the daemon its reset time.</summary>
@@ -48,7 +75,7 @@ internal sealed class RemoteResets
 
         bool RenewsWrongly(InFlightAction action) =>
             AsksForPromise(action)
-            && PromiseMs(state, action.ResourceId) > 0
+            && PromiseMs(state, action.ResourceId, action.Attributes) > 0
             && !SelfFencing.IsListed(state.Configuration, action.ResourceId);
     }
 

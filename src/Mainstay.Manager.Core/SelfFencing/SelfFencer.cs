@@ -48,6 +48,19 @@ internal sealed class SelfFencer
     /// <inheritdoc cref="PromiseMaker.RingPauseMs"/>
     public long RingPauseMs => _maker.RingPauseMs;
 
+    /// <summary>The longest time from the loss of a member until its watchdog has fenced it.</summary>
+    public long TakeoverMs
+    {
+        get
+        {
+            // In a cluster that is just starting, no member has made its promise yet.
+            var hasWatchdog = _watchdog.State is WatchdogState.Available or WatchdogState.Armed;
+            var ownMs = hasWatchdog ? SelfFencingBounds.PromiseMs(_watchdog, RingPauseMs, optionMs: -1) : 0;
+            var longestMs = _promises.All.Select(promise => promise.DownWithinMs).Append(ownMs).Max();
+            return RingPauseMs + SelfFencingBounds.WaitMs(longestMs);
+        }
+    }
+
     /// <summary>
     /// When <see cref="Renew"/> or <see cref="EndWaits"/> has something to do; the maximum for never.
     /// </summary>

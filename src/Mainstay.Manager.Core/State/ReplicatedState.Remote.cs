@@ -68,11 +68,12 @@ internal sealed partial class ReplicatedState
     /// A new connection sends the daemon a reset time, and can fail before the daemon's answer arrives. Until the
     /// answer, the cluster must wait for the longer of the two promises. A time of zero ends the promise.
     /// </summary>
-    private void ExpectNewPromise(string connection, bool followsReferences)
+    private void ExpectNewPromise(InFlightAction opening, bool followsReferences)
     {
+        var connection = opening.ResourceId;
         if (FindRemote(connection)?.Remote is not { Facts: { SelfResetMs: > 0 } facts } remote) return;
         var isUnlisted = followsReferences && !SelfFencing.IsListed(Configuration, connection);
-        var askedMs = isUnlisted ? 0 : RemoteResets.PromiseMs(this, connection);
+        var askedMs = isUnlisted ? 0 : RemoteResets.PromiseMs(this, connection, opening.Attributes);
         remote.Facts = facts with { SelfResetMs = askedMs == 0 ? 0 : Math.Max(askedMs, facts.SelfResetMs) };
     }
 
