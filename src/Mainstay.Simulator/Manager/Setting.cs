@@ -145,8 +145,7 @@ internal static class Settings
     ];
 
     /// <summary>Settings whose changes are no reason to interrupt any of the planned services.</summary>
-    public static List<Setting> WithoutInterruption(ServicePlans plans) =>
-        [Token(1), Extra(plans.MonitorSeconds), Option("maintenance-mode", "false", "true", "false")];
+    public static List<Setting> WithoutInterruption() => [Token(1), Option("maintenance-mode", "false", "true", "false")];
 
     /// <summary>An existing parameter whose id is its name.</summary>
     public static Setting Parameter(string name, IReadOnlyList<string> interrupts) => new()

@@ -161,9 +161,11 @@ internal sealed partial class SimNode : SimHost
     }
 
     /// <summary>The host resets itself.</summary>
-    public void Reset()
+    /// <param name="isOrdered">Whether another node has ordered it by a poison pill, which is a fencing.</param>
+    public void Reset(bool isOrdered = false)
     {
-        _cluster.Notify(checker => checker.Resetting(this));
+        if (isOrdered) _cluster.Notify(checker => checker.Switching(this));
+        else _cluster.Notify(checker => checker.Resetting(this));
         _cluster.Notify(checker => checker.Confirmed(this));
         PowerOff();
         if (RestartsAfterFencing) _cluster.At(_cluster.Random.Between(200, 599), PowerOn);

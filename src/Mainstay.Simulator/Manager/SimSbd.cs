@@ -76,11 +76,12 @@ internal sealed class SimSbd(SimCluster cluster)
             daemon = daemon with { VouchedUntilMs = Verdict(node.Core) ? now + WatchdogMs : 0 };
         }
 
-        if ((hasDisks && _pills.Contains(node)) || now - daemon.FedAtMs >= WatchdogMs)
+        var hasPill = hasDisks && _pills.Contains(node);
+        if (hasPill || now - daemon.FedAtMs >= WatchdogMs)
         {
             cluster.Note($"SBD resets {node.Name}");
             Resets++;
-            node.Reset();
+            node.Reset(isOrdered: hasPill);
         }
 
         var isVouchedFor = now < daemon.VouchedUntilMs && !node.IsPaused;

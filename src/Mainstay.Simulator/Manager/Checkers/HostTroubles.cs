@@ -65,7 +65,10 @@ internal sealed class HostTroubles : ManagerChecker
 
     public override void ManagerGone(SimHost node)
     {
-        if (node is not SimNode) return;
+        if (node is not SimNode member) return;
+
+        // An sbd without its disks needs a manager that vouches for the host.
+        if (Cluster.Devices.Sbd?.WithoutDisks.Contains(member) == true) Fail(node);
         Cluster.At(ManagerReturnMs, () =>
         {
             if (!node.IsRunning) Fail(node);

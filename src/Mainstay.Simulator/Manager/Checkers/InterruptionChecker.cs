@@ -14,10 +14,13 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
     /// <summary>The copies that have failed. They are no reason to touch the other copies of a clone.</summary>
     private readonly HashSet<(string Service, SimHost Host)> _copies = [];
 
+    private readonly HashSet<(string Service, SimHost Host)> _started = [];
+
     public override void Recovered()
     {
         _services.Clear();
         _copies.Clear();
+        _started.Clear();
     }
 
     public override void InterruptionOrdered(string service) => _services.Add(service);
@@ -45,9 +48,11 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
     public override void Begun(AgentRun run)
     {
         var (id, host) = (run.Action.ResourceId, run.Node);
+        if (run.Action.Name == "start") _started.Add((id, host));
         if (run.Action.Name is not ("stop" or "demote" or "migrate_to") || !host.Agents.IsActive(id)) return;
         if (!plans.Services.Exists(service => service.Id == id)) return;
         if (run.Action.Name == "demote" && !host.Agents.IsPromoted(id)) return;
+        if (IsHalfRecovered(id, host)) return;
 
         // Other rules say whether there may be a second copy. Both are then stopped.
         if (plans.IsSingle(id) && Cluster.Where(id).Count > 1) _services.Add(id);
@@ -62,6 +67,12 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
     {
         if (!hosts.MayBeFenced(host)) Report("NEED-1", $"{host.Name} is {fate}, although no event required it");
     }
+
+    /// <summary>Whether a service has just been started for a dependent that does not run yet. A new plan may still move both.</summary>
+    private bool IsHalfRecovered(string service, SimHost host) =>
+        plans.IsSingle(service)
+        && _started.Contains((service, host))
+        && plans.Leaders.Any(pair => pair.Value == service && !_started.Contains((pair.Key, host)));
 
     private bool HasReason(string service, SimHost host)
     {

@@ -33,7 +33,7 @@ internal sealed class CombinedConfiguration
         AddStickiness();
         if (setup.Has(CombinedFeature.FencingLevels)) AddLevels();
         if (setup.Has(CombinedFeature.Templates)) UseTemplates();
-        Edits = [.. Settings.WithoutInterruption(plans), .. AddParameters()];
+        Edits = [.. Settings.WithoutInterruption(), .. AddParameters()];
         Xml = cib.ToString(SaveOptions.DisableFormatting);
     }
 
