@@ -110,6 +110,7 @@ public sealed partial class ManagerCore
         checkpoint.Keep(_fenceDeadlines);
         checkpoint.Keep(_fencePauses);
         checkpoint.Keep(_heldBack);
+        checkpoint.Keep(ref _heldBackWithoutQuorum);
         checkpoint.Keep(_silentSinceHit);
         _fencedMembers.Keep(checkpoint.Of(nameof(_fencedMembers)));
         _selfFencer.Keep(checkpoint);

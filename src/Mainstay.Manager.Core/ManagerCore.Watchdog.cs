@@ -7,6 +7,9 @@ public sealed partial class ManagerCore
 {
     private readonly SortedSet<string> _heldBack = new(StringComparer.Ordinal);
 
+    /// <summary>Whether this node was without quorum and lease while it held these actions, so that others may have taken over.</summary>
+    private bool _heldBackWithoutQuorum;
+
     /// <summary>
     /// Whether this node may start resources. It must not while the others may consider it fenced, because the dispatch
     /// may be stale. It resumes when a majority replies or, without a watchdog, when its own message is delivered.
@@ -56,7 +59,12 @@ public sealed partial class ManagerCore
 
     private void RunHeldBack(CoreOutbox outbox)
     {
+        var isCutOff = !_selfFencer.HoldsLease && _ringQuorum is not { IsQuorate: true };
+        _heldBackWithoutQuorum = _heldBack.Count > 0 && (_heldBackWithoutQuorum || isCutOff);
         if (_heldBack.Count == 0 || !MayStartResources) return;
+
+        // Quorum alone does not show what the lost nodes have started meanwhile. They must join or be fenced first.
+        if (_heldBackWithoutQuorum && _state?.RingNodes.Any(node => node is { IsMember: false, IsExpectedDown: false }) == true) return;
 
         // This node's hello has already listed its actions, so the others would not know of an action that begins now.
         if (_exchange.IsUnderWay) return;

@@ -25,7 +25,8 @@ public sealed class CheckpointTests
         MessagesDropped Mode _absent _alertSource _askedAt _attributeWaits _bootstrapped _codec _deadlines
         _declaredFenced _delayedUntilMs _digestNonce _digestRound _echo _engine _exchangeCount _executor _feeding
         _eventAges _failureAges _lastRuns
-        _fenceDeadlines _fencedMembers _fencePauses _group _heard _heldBack _idleWaiters _isAgreeing _isCondemned _isLapsed
+        _fenceDeadlines _fencedMembers _fencePauses _group _heard _heldBack _heldBackWithoutQuorum
+        _idleWaiters _isAgreeing _isCondemned _isLapsed
         _isPromiseNew _isQuorumOld _isReceiving _isUnsure _isWatchdogLeft _isWatchdogWanted _lastCoordinator
         _lostManagers _managersDueMs _needsAnswerSoon _now _observed _observedNodes _owedSince _owesAnswer _ownAttributes _ownDigest
         _planRetryMs _promise _promises _protocols _pulseAt _pulses _quorumSinceMs _registered _reportedMembership

@@ -42,6 +42,13 @@ internal sealed class PulseBook(uint self)
         return _last;
     }
 
+    /// <summary>Lets none of the pulses that were sent so far extend the present deadline.</summary>
+    public void VoidUnconfirmed()
+    {
+        var deadlineMs = DeadlineMs;
+        for (var index = 0; index < _sent.Count; index++) _sent[index] = _sent[index] with { DeadlineMs = deadlineMs };
+    }
+
     /// <summary>The number of the last pulse received from each node, to be sent as acknowledgements.</summary>
     public SortedDictionary<uint, long> Heards()
     {

@@ -111,6 +111,9 @@ internal sealed class SelfFencer
     {
         _waits.NoticeQuorum(before, quorum);
 
+        // The report can come before the managers of the new ring have joined. Their votes would confirm pulses that they never heard.
+        if (before is { IsQuorate: false } && quorum.IsQuorate) _pulses.VoidUnconfirmed();
+
         // The ring also forms again for a node without a manager, which causes no change of the process group.
         _lease.Renew();
     }
