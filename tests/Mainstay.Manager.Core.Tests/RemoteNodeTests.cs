@@ -18,6 +18,20 @@ public sealed class RemoteNodeTests
     private SimNode Owner => Assert.Single(Host.Owners);
 
     [Fact]
+    public void A_node_is_not_fenced_while_its_only_possible_owner_restarts()
+    {
+        Start(s_one);
+        var owner = Owner;
+        foreach (var other in _cluster.Nodes.Where(node => node != owner)) SetStandby(other.Name, "on");
+        _cluster.RunFor(1000);
+
+        owner.KillManager();
+        _cluster.At(1000, owner.StartManager);
+        _cluster.RunFor(30_000);
+        Assert.True(Host.Boot == 1 && Owner == owner, _cluster.Tail());
+    }
+
+    [Fact]
     public void A_failed_connection_is_not_tried_again_before_its_reconnect_interval()
     {
         Start(s_one with { ReconnectSeconds = 60 });
