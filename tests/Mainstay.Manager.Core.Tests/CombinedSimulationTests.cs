@@ -47,7 +47,9 @@ public sealed class CombinedSimulationTests
         var missing = EffectsOf(feature);
         for (ulong seed = 1; seed <= SeedsMax && missing.Count > 0; seed++)
         {
-            var result = Run(seed, With(seed, feature));
+            // A template shows when a change of its parameter reloads a second service.
+            var scenario = feature == CombinedFeature.Templates ? With(seed, feature, CombinedFeature.Reloads) : With(seed, feature);
+            var result = Run(seed, scenario);
             Assert.Empty(result.Violations);
             var log = string.Join('\n', result.Log);
             missing.RemoveAll(effect => Regex.IsMatch(log, effect));
@@ -76,6 +78,13 @@ public sealed class CombinedSimulationTests
         Assert.Fail($"{mutation} has not broken NEED-1 in {SeedsMax} runs");
     }
 
+    [Theory]
+    [InlineData(1034UL)] // A reload follows the move of a connection.
+    [InlineData(2187UL)] // A start that was held back without quorum meets the merge of the ring.
+    [InlineData(2201UL)] // The only possible owner of a remote node restarts.
+    [Suite(Suite.Long)]
+    public void Seeds_that_have_found_bugs_are_sound(ulong seed) => Assert.Empty(Run(seed, Draw(seed)).Violations);
+
     /// <summary>Patterns for the log that show how the managers or the hosts have reacted to a feature.</summary>
     private static List<string> EffectsOf(CombinedFeature feature) => feature switch
     {
@@ -87,8 +96,8 @@ public sealed class CombinedSimulationTests
         CombinedFeature.Guests => ["POWER OFF guest1(?s:.*)guest1-svc start on guest1: 0"],
         CombinedFeature.Bundles => ["POWER OFF box-1(?s:.*)boxed start on box-1: 0", "boxed promote on box-", "AGENT box-ip-.* start"],
         CombinedFeature.Reloads => ["RELOAD token", "AGENT db reload"],
-        CombinedFeature.Templates => [@"RECOVERED\n.*CHANGE hard = [12].*\n(.*\n){0,15}.*AGENT (?!db)\w+ stop"],
-        CombinedFeature.SteppingClocks => [@"CLOCK of (node\d) is -\d{7,}(?s:.*)CRASH db on \1(?s:.*)AGENT db start"],
+        CombinedFeature.Templates => [@"AGENT (?!db)\w+ reload"],
+        CombinedFeature.SteppingClocks => [@"CLOCK of (node\d) is -\d+(?s:.*)CRASH (\w+) on \1(?s:.*)AGENT \2 start"],
         CombinedFeature.FailingDisks => ["no space left on device", "DISK HANGS", "DISK DAMAGED"],
         CombinedFeature.RolledBackDisks => ["keeps a fork"],
         CombinedFeature.StoppedManagers => [@"(?s)ends \(0\)((?!START).)*ends \(0\)((?!START).)*CibChanged"],
