@@ -82,6 +82,8 @@ public sealed class CombinedSimulationTests
     [InlineData(1034UL)] // A reload follows the move of a connection.
     [InlineData(2187UL)] // A start that was held back without quorum meets the merge of the ring.
     [InlineData(2201UL)] // The only possible owner of a remote node restarts.
+    [InlineData(2298UL)] // A guest dies while its probes are pending.
+    [InlineData(3044UL)] // A member with a fast clock waits for the reset of a remote node.
     [Suite(Suite.Long)]
     public void Seeds_that_have_found_bugs_are_sound(ulong seed) => Assert.Empty(Run(seed, Draw(seed)).Violations);
 

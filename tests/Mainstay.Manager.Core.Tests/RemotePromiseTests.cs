@@ -21,12 +21,14 @@ public sealed class RemotePromiseTests
         Assert.Empty(cluster.Violations);
     }
 
-    [Fact]
-    public void The_cluster_waits_for_the_longer_promise()
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void Members_with_fast_clocks_wait_for_the_whole_promise(int members)
     {
-        var cluster = Start(members: 2, HelloCommand.Release4Protocol);
+        var cluster = Start(members, HelloCommand.Release4Protocol, clockPercent: 110);
 
-        cluster.Remotes[0].Cut(cluster.Nodes);
+        cluster.Remotes[0].EndDaemon();
         cluster.RunUntil(() => cluster.Nodes.Exists(node => node.Agents.IsActive("svc1")), "the service runs on a member", 300_000);
 
         Assert.Empty(cluster.Violations);
@@ -38,14 +40,14 @@ public sealed class RemotePromiseTests
     public void The_time_is_a_minute_if_that_is_enough_or_an_older_member_counts_on_it(int members, int protocol) =>
         Assert.Equal(60_000, Start(members, protocol).Remotes[0].PromisedMs);
 
-    private static SimCluster Start(int members, int protocol)
+    private static SimCluster Start(int members, int protocol, int clockPercent = 100)
     {
         var remote = new RemoteSetup { Remotes = 1, Singles = 1, HasWatchdogs = true };
         var cluster = new SimCluster(members, remote.Compose(members).ToXml(members));
         var watchdogs = new SelfFencingSetup
         {
             Drivers = [.. Enumerable.Repeat(SimDriver.Exact, members)],
-            Clocks = [.. Enumerable.Repeat(100, members)],
+            Clocks = [.. Enumerable.Repeat(clockPercent, members)],
             TimeoutMs = 5000,
             TokenMs = 3000,
             HasQuorumDevice = members == 2,

@@ -16,7 +16,7 @@ internal sealed class RemoteResets
     public const int AutomaticMs = 60_000;
 
     /// <summary>
-    /// A margin, because the members close their connections at slightly different times and clocks differ.
+    /// A margin, because the members close their connections at slightly different times.
     /// </summary>
     private const int MarginMs = 2000;
 
@@ -81,7 +81,7 @@ internal sealed class RemoteResets
 
     /// <summary>How long to wait for a node; null if it has promised nothing.</summary>
     public static long? WaitMs(RemoteRecord remote) =>
-        remote.Facts is { SelfResetMs: > 0 and var promisedMs } ? promisedMs + (promisedMs / 100) + MarginMs : null;
+        remote.Facts is { SelfResetMs: > 0 and var promisedMs } ? SelfFencingBounds.WaitMs(promisedMs) + MarginMs : null;
 
     /// <summary>
     /// Whether the wait must follow the fencing of a lost owner, which may still keep the node from resetting itself.
