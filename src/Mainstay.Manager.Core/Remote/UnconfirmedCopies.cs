@@ -8,18 +8,36 @@ internal sealed class UnconfirmedCopies(ReplicatedState state)
 {
     private ILookup<string, NodeRecord>? _nodes;
 
+    /// <summary>
+    /// Whether a guest is connected, but a cleanup has erased the history of its connection. Actions that were under way can give it
+    /// active resources again. A plan must not see those before the connection is probed, or it would restart the guest as failed.
+    /// </summary>
+    public static bool AwaitsConnectionProbe(ReplicatedState state, NodeRecord node) =>
+        node.Remote is { Facts.Container: not null, Owner: not 0 } remote
+        && state.Data.Nodes.TryGetValue(remote.Owner, out var owner)
+        && !owner.History.ContainsKey(node.Name);
+
     /// <summary>Whether a step would start or promote a resource that may be active on another node.</summary>
     public bool Forbid(Step step, uint nodeId)
     {
         if (step is not { Action.Task: "start" or "promote", Resource: { } resource }) return false;
         _nodes ??= state.RemoteNodes
-            .SelectMany(node => node.Remote!.Unconfirmed.Keys, (node, id) => (Node: node, Resource: id))
+            .SelectMany(UnknownToPlans, (node, id) => (Node: node, Resource: id))
             .ToLookup(copy => copy.Resource, copy => copy.Node, StringComparer.Ordinal);
         if (!_nodes[resource].Any(node => node.Id != nodeId && !IsMachineDown(node.Remote!))) return false;
 
         // The instances of an anonymous clone share one id, and may well run side by side.
         var isShared = step.Action.Attribute("CRM_meta_clone") is not null && InstanceName.Base(resource) == resource;
         return step.Action.Task == "promote" || !isShared;
+    }
+
+    private IEnumerable<string> UnknownToPlans(NodeRecord node)
+    {
+        var setAside = node.Remote!.Unconfirmed.Keys;
+        if (!AwaitsConnectionProbe(state, node)) return setAside;
+        var active = node.History.Where(pair => !LocalRest.IsStopped(pair.Value)).Select(pair => pair.Key);
+        var pending = state.Data.InFlight.Values.Where(action => action.NodeId == node.Id && LocalRest.Begins(action.Task));
+        return setAside.Concat(active).Concat(pending.Select(action => action.ResourceId));
     }
 
     /// <summary>Whether a guest's machine is known to run on no node. A member that has no history of it has not been probed yet.</summary>

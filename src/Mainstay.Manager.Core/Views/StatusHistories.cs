@@ -30,6 +30,7 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
     public List<RecordedResource> Of(NodeRecord node)
     {
         if (Only is { Count: 0 }) return [];
+        if (forScheduler && UnconfirmedCopies.AwaitsConnectionProbe(state, node)) return [];
         _pending ??= state.Data.InFlight.Values
             .Concat(state.RemoteNodes.Where(remote => !remote.IsMember).SelectMany(remote => remote.Remote!.Unanswered.Values))
             .Where(action => IsPendingShown(action) && IsWanted(action.ResourceId))
