@@ -2,6 +2,7 @@
 import json
 import tempfile
 import unittest
+from functools import partial
 from pathlib import Path
 from unittest import mock
 
@@ -49,11 +50,11 @@ class StepTests(unittest.TestCase):
     def test_only_a_true_step_passes(self) -> None:
         self.take()
         for rule, words, take in [
-            (Rule.FALSE_WORD, "lacks", lambda: self.take(stores="a")),
-            (Rule.FALSE_WORD, "nothing did start try-a", lambda: self.take(calls="")),
-            (Rule.FALSE_WORD, "half a change", lambda: self.take(stores="a", killed=True)),
-            (Rule.NEEDLESS_INTERRUPTION, "stop try-b", lambda: self.take(calls="start try-a\nstop try-b\n")),
-            (Rule.FALSE_PREVIEW, "try-a on n2", lambda: self.take(planned="n2")),
+            (Rule.FALSE_WORD, "lacks", partial(self.take, stores="a")),
+            (Rule.FALSE_WORD, "nothing did start try-a", partial(self.take, calls="")),
+            (Rule.FALSE_WORD, "half a change", partial(self.take, stores="a", killed=True)),
+            (Rule.NEEDLESS_INTERRUPTION, "stop try-b", partial(self.take, calls="start try-a\nstop try-b\n")),
+            (Rule.FALSE_PREVIEW, "try-a on n2", partial(self.take, planned="n2")),
         ]:
             with self.subTest(words):
                 with self.assertRaisesRegex(Mismatch, words) as raised:

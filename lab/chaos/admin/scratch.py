@@ -4,6 +4,7 @@ import shlex
 import shutil
 from collections.abc import Sequence
 from pathlib import Path
+from typing import ClassVar
 
 from labkit import LabError
 
@@ -32,7 +33,7 @@ class ScratchJob(Job):
     """Its resources start on `node`, and can also run on `other`. It has no licence to interrupt a real service."""
 
     weight = 0.5
-    claimed = ("scratch", "standby:{node}", "standby:{other}")
+    claimed: ClassVar[tuple[str, ...]] = ("scratch", "standby:{node}", "standby:{other}")
 
     @classmethod
     def subjects(cls, world: World) -> list[dict[str, str]]:

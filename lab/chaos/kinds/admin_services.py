@@ -29,7 +29,7 @@ DROP_CONSTRAINT = Step(delete_all(f"//{PLACED.path}"), then=[no(PLACED)])
 
 class Standby(Job):
     kind = "standby"
-    weight = 4
+    weight = 4.0
     claimed = ("node:{node}", "standby:{node}")
     steps = [Step(pcs("node standby {node}"),
                   client("node standby {node}"),
