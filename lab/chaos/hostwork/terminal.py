@@ -5,8 +5,8 @@ from enum import Enum
 from ..api import Api
 from ..shell import Shell
 
-# Rolling work on five busy hosts takes minutes.
-COMMAND_SECONDS = 600
+# On a busy machine, a takeover can need more than ten minutes.
+COMMAND_SECONDS = 1200
 
 
 class Tool(Enum):
