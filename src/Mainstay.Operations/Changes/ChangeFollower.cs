@@ -41,7 +41,7 @@ internal sealed class ChangeFollower
         _followsAll = _reach is null || steps.Any(step => step.ActsWithoutLastingEdit);
     }
 
-    private PlannerOptions Planning => PlanningInput.Circumstances(_session.Now / 1000, isSanitized: false);
+    private PlannerOptions Planning => PlanningInput.ManagerOptions(_session.Now / 1000);
 
     /// <summary>Notes the state before a change. Returns null for a file, in which nothing happens.</summary>
     public static ChangeFollower? Begin(ApiSession session, IReadOnlyList<CheckedStep> steps) =>

@@ -43,7 +43,7 @@ internal sealed class PlannedFuture
         _present = present;
         _hosts = session.Source.IsLive ? OpenHosts() : null;
         var date = _assumed.FindLast(assumption => assumption.Kind == "time-is")?.Subject;
-        _options = PlanningInput.Circumstances(TimeOf(present, date), isSanitized: false);
+        _options = PlanningInput.ManagerOptions(TimeOf(present, date));
         _known = present.Descendants("lrm_resource").Select(history => ResourceStatus.BaseId(CibTree.Id(history)))
             .ToHashSet(StringComparer.Ordinal);
     }

@@ -15,8 +15,8 @@ public sealed class PlannedCluster
     public PlannedCluster(CibDocument document, PlannerOptions options, bool showsLines)
     {
         _document = document;
-        _options = options;
-        Plan = Planner.Plan(document, options.AsManager() with { RecordReasons = true });
+        _options = options.AsManager();
+        Plan = Planner.Plan(document, _options with { RecordReasons = true });
         Explanation = Plan.Explanation!; // asked for one line above
         Text = new ReasonText(showsLines);
     }

@@ -48,7 +48,7 @@ public sealed class ClusterFacts(CibDocument cib, long time)
     public string Situation =>
         field ??= HostInspector.DigestOf(string.Join('\n', SituationParts().Order(StringComparer.Ordinal)));
 
-    internal PlannerOptions Planning => PlanningInput.Circumstances(time / 1000, isSanitized: false);
+    internal PlannerOptions Planning => PlanningInput.ManagerOptions(time / 1000);
 
     internal FencingMeans Means => field ??= new FencingMeans(cib, time / 1000);
 

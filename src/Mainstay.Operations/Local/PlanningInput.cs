@@ -89,6 +89,9 @@ public sealed record PlanningInput(CibDocument Document, PlannerOptions Options)
         IsSanitized = isSanitized,
     };
 
+    /// <summary>The options with which the running cluster plans at a time, given in seconds since 1970.</summary>
+    public static PlannerOptions ManagerOptions(long now) => Circumstances(now, isSanitized: false).AsManager();
+
     /// <summary>The error about a text that is no date.</summary>
     public static Report NoDate(string date) => Report.Error(
         "planning-date-invalid", $"'{date:value}' is not a valid date: give YYYY-MM-DD hh:mm:ss or another ISO 8601 form");

@@ -34,7 +34,7 @@ public sealed record PredictionRequest
     /// <param name="now">The effective time, in seconds since 1970.</param>
     public SimulationOptions ToSimulation(long now) => new()
     {
-        Planning = PlanningInput.Circumstances(now, isSanitized: !IsLive) with
+        Planning = PlanningInput.Circumstances(now, isSanitized: !IsLive).AsManager() with
         {
             RecordScores = RecordsScores,
             RecordUtilization = RecordsUtilization,

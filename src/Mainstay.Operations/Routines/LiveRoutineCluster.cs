@@ -10,11 +10,11 @@ namespace Mainstay.Operations.Routines;
 /// <summary>The cluster of this host.</summary>
 internal sealed class LiveRoutineCluster(OperationContext context) : IRoutineCluster
 {
-    private PlannerOptions Planning => new()
+    private PlannerOptions Planning => new PlannerOptions
     {
         Now = context.Now.ToUnixTimeSeconds(),
         LocalOffsetSeconds = (int)context.Now.Offset.TotalSeconds,
-    };
+    }.AsManager();
 
     /// <summary>This cluster, or the context's stand-in for it.</summary>
     public static IRoutineCluster Of(OperationContext context) =>

@@ -12,7 +12,7 @@ namespace Mainstay.Operations.Sessions;
 public sealed record CibMoment(CibDocument Document, long Time, IReadOnlyList<FencingView> Fencing)
 {
     /// <summary>The circumstances of a plan at that time.</summary>
-    public PlannerOptions Planning => PlanningInput.Circumstances(Time / 1000, isSanitized: false);
+    public PlannerOptions Planning => PlanningInput.ManagerOptions(Time / 1000);
 
     /// <summary>The CIB in the form that the scheduler reads.</summary>
     public CibDocument Upgraded => field ??= CibUpgrade.UpgradeInPlace(Document).Document;
