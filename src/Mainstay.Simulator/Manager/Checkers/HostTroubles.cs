@@ -77,6 +77,8 @@ internal sealed class HostTroubles : ManagerChecker
 
     public override void ConditionChanged()
     {
+        // A manager that has not seen a node stop in order must fence it. HEALTHY-1 checks that such a node does not reset itself.
+        _failed.UnionWith(Cluster.Nodes.Where(node => node is { IsRunning: false, ExitCode: 0 }));
         _failed.UnionWith(Cluster.Nodes.Where(node => node.IsPowered && !HealthyNodeChecker.IsHostWell(Cluster, node)));
         ReviewRemotes();
     }
