@@ -85,6 +85,7 @@ public sealed class CombinedSimulationTests
     [InlineData(2298UL)] // A guest dies while its probes are pending.
     [InlineData(3044UL)] // A member with a fast clock waits for the reset of a remote node.
     [InlineData(3181UL)] // A node has just stopped in order, unseen by the manager that now has quorum.
+    [InlineData(3303UL)] // A plan is made while the machine of a guest is stopped on the source of its migration.
     [Suite(Suite.Long)]
     public void Seeds_that_have_found_bugs_are_sound(ulong seed) => Assert.Empty(Run(seed, Draw(seed)).Violations);
 

@@ -141,7 +141,7 @@ internal sealed class TransitionEngine
         while (isProgress && run.Resume(node => policy.RoomForProbes(state, node))) isProgress = FireReady(run, IsFree, firing);
         return firing.Finish();
 
-        bool IsFree(Step step) => !MustWaitForFamily(step, state);
+        bool IsFree(Step step) => !MustWaitForFamily(step, state) && !MustWaitForMachine(run, step, state);
     }
 
     /// <summary>An action in flight has ended.</summary>
@@ -218,6 +218,17 @@ internal sealed class TransitionEngine
         && run.IsFencing(state.NodeName(remote.LastOwner));
 
     private bool IsHeld(string resource) => _held.Count > 0 && _held.Contains(_families.Find(resource));
+
+    /// <summary>
+    /// A plan that is made during the last stop of a live migration wants to restart the machine and all that runs in its guest.
+    /// The machine is held and will be planned again, so the guest's services wait for that plan too.
+    /// </summary>
+    private bool MustWaitForMachine(GraphRun run, Step step, ReplicatedState state) =>
+        step.Action is { Task: "stop" or "demote", RouterNode: not null }
+        && state.Data.Quorum.IsQuorate
+        && state.FindRemote(step.Action.NodeName)?.Remote is { Owner: not 0, Facts.Container: { } machine }
+        && IsHeld(machine)
+        && run.Beginnings(machine).Any();
 
     private bool MustWaitForFamily(Step step, ReplicatedState state)
     {
