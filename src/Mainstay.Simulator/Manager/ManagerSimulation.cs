@@ -224,7 +224,7 @@ public sealed class ManagerSimulation
                 continue;
             }
 
-            if (_cluster.Now - since > RecoveryMaxMs + _cluster.Ring.HoldOutAfter(since))
+            if (_cluster.Now - since > RecoveryMaxMs + _cluster.Ring.HoldOutAfter(since) + ExtraResetWaitMs())
             {
                 Describe();
                 _cluster.Violate("LIVE-1", $"{problem} {RecoveryMaxMs / 1000} s {when}");
@@ -244,6 +244,13 @@ public sealed class ManagerSimulation
         _faults.Combined?.TakeSnapshots();
         foreach (var node in _cluster.Nodes) node.HasLostTime = false;
         return _cluster.Violations.Count == 0;
+    }
+
+    /// <summary>On a slow ring, a remote host promises a later reset than usual. Its services must not start elsewhere before.</summary>
+    private long ExtraResetWaitMs()
+    {
+        var longestMs = _cluster.Remotes.Select(host => host.LongestPromiseMs).Append(RemoteResets.AutomaticMs).Max();
+        return SelfFencingBounds.WaitMs(longestMs) - SelfFencingBounds.WaitMs(RemoteResets.AutomaticMs);
     }
 
     /// <summary>Whether all stays well until every monitor has had its turn.</summary>

@@ -32,6 +32,9 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
     /// <summary>The time within which the daemon has promised to reset the host; 0 for none.</summary>
     public int PromisedMs { get; private set; }
 
+    /// <summary>The longest time that any of its daemons has promised.</summary>
+    public int LongestPromiseMs { get; private set; }
+
     public override bool IsRunning => IsPowered && _isDaemonRunning;
 
     public override bool IsDownInTime => HasWatchdog;
@@ -144,6 +147,7 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
 
         _clients.Add(client);
         PromisedMs = watchdogMs;
+        LongestPromiseMs = Math.Max(LongestPromiseMs, watchdogMs);
         ReviewContact();
         return new RemoteDaemonFacts("sim") { UptimeSeconds = TellsUptime ? (Cluster.Now - _startedAt) / 1000 : null };
     }
