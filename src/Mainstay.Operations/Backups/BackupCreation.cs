@@ -32,7 +32,7 @@ public sealed class BackupCreation(OperationContext context, HostSession session
             session.Emit(Report.Info(
                 "backup-collecting", $"Collecting the files of {Message.Join(ListStyle.And, nodes):nodes}"));
             var images = new HostImages(session).Collect(nodes, cib, included);
-            if (!XNode.DeepEquals(CibTree.Configuration(cib), CibTree.Configuration(ReadCib()))) continue;
+            if (!SectionsWithFiles(cib).SequenceEqual<XNode>(SectionsWithFiles(ReadCib()), XNode.EqualityComparer)) continue;
             RequireOneRing(images);
             var release = typeof(BackupCreation).Assembly.GetName().Version!.ToString(3);
             return new ClusterBackup(session.Context.Now, release, CibXml.Print(cib.Root!), images);
@@ -41,6 +41,10 @@ public sealed class BackupCreation(OperationContext context, HostSession session
         throw CommandFailure.Of(
             "backup-overtaken", "the configuration keeps changing, so no backup was made: try again later");
     }
+
+    // Agents may write node attributes all the time. Those name no files, so the earlier CIB still fits the collected ones.
+    private static IEnumerable<XElement> SectionsWithFiles(XDocument cib) =>
+        CibTree.Configuration(cib).Elements().Where(section => section.Name != "nodes");
 
     private static void RequireOneRing(List<HostImage> images)
     {
