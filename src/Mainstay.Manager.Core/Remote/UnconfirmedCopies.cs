@@ -15,7 +15,8 @@ internal sealed class UnconfirmedCopies(ReplicatedState state)
     public static bool AwaitsConnectionProbe(ReplicatedState state, NodeRecord node) =>
         node.Remote is { Facts.Container: not null, Owner: not 0 } remote
         && state.Data.Nodes.TryGetValue(remote.Owner, out var owner)
-        && !owner.History.ContainsKey(node.Name);
+        && !owner.History.ContainsKey(node.Name)
+        && !owner.History.Keys.Contains(node.Name, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Whether a step would start or promote a resource that may be active on another node.</summary>
     public bool Forbid(Step step, uint nodeId)
