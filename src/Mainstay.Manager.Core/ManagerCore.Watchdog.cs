@@ -57,6 +57,11 @@ public sealed partial class ManagerCore
         return true;
     }
 
+    /// <summary>Neither an action that has been given up nor a node that was removed is a reason to wait.</summary>
+    private bool AwaitsLostNode(ReplicatedState state) =>
+        _heldBack.Any(state.Data.InFlight.ContainsKey)
+        && RemainingNodes(state).Any(node => node is { IsMember: false, IsExpectedDown: false });
+
     private void RunHeldBack(CoreOutbox outbox)
     {
         var isCutOff = !_selfFencer.HoldsLease && _ringQuorum is not { IsQuorate: true };
@@ -64,7 +69,7 @@ public sealed partial class ManagerCore
         if (_heldBack.Count == 0 || !MayStartResources) return;
 
         // Quorum alone does not show what the lost nodes have started meanwhile. They must join or be fenced first.
-        if (_heldBackWithoutQuorum && _state?.RingNodes.Any(node => node is { IsMember: false, IsExpectedDown: false }) == true) return;
+        if (_heldBackWithoutQuorum && _state is { } state && AwaitsLostNode(state)) return;
 
         // This node's hello has already listed its actions, so the others would not know of an action that begins now.
         if (_exchange.IsUnderWay) return;
