@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Sockets;
 
 namespace Mainstay.Platform;
@@ -21,6 +22,7 @@ public static class TcpDialer
             var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
             try
             {
+                await SourceAddress.BindAsync(socket, new IPEndPoint(address, port)).ConfigureAwait(false);
                 await socket.ConnectAsync(address, port, cancellationToken).ConfigureAwait(false);
                 return socket;
             }
