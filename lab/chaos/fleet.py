@@ -13,6 +13,8 @@ from labkit import Lab
 from .counts import Counts
 from .life import results_folder
 
+POLL_SECONDS = 1
+
 _VERDICTS = {0: "no violation", 1: "VIOLATIONS"}
 
 
@@ -34,7 +36,7 @@ class Fleet:
             while waiting or self._running:
                 if waiting and len(self._running) < jobs and not self._is_building():
                     self._start(waiting.popleft())
-                time.sleep(1)
+                time.sleep(POLL_SECONDS)
                 for seed in [seed for seed, process in self._running.items() if process.poll() is not None]:
                     self._collect(seed)
         finally:
