@@ -17,7 +17,7 @@ internal sealed unsafe partial class MappedBuffer : SafeHandle
     {
         Length = length;
         SetHandle(Map(0, (nuint)length, ReadAndWrite, PrivateAndAnonymous, file: -1, offset: 0));
-        if (IsInvalid) throw new InsufficientMemoryException($"{length} bytes for a client cannot be mapped: {Native.LastErrorText}");
+        if (IsInvalid) throw new InvalidOperationException($"{length} bytes for a client cannot be mapped: {Native.LastErrorText}");
     }
 
     public int Length { get; }

@@ -123,7 +123,7 @@ public sealed class ExplanationLanguageTests
     private static IEnumerable<Message> LossOf(ToolContext context, string node)
     {
         var session = new ApiSession(context, new ChangeCommands(Cli.ToolRegistry.Toolbox), user: null, ApiScopes.All);
-        var preview = new ChangePrediction(session, new ChangeRequest { Assumptions = [new("node-fails", node)] }).Make();
+        var preview = ChangePrediction.Make(session, new ChangeRequest { Assumptions = [new("node-fails", node)] });
         return
         [
             .. preview.Moves.SelectMany(move => move.WhyDetail),
