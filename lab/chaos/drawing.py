@@ -25,6 +25,7 @@ class Menu:
     kinds: Sequence[type[Event]]
     most_events: int = 3
     reload_share: float = 0.05
+    idle_seconds: float = 0
 
 
 class RoundDrawer:
@@ -39,6 +40,8 @@ class RoundDrawer:
         self._situation = Situation(world.layout)
 
     def steps(self) -> Iterator[Step]:
+        if self._menu.idle_seconds > 0:
+            yield Sleep(self._menu.idle_seconds)
         chance = Random(self._seed)
         count = chance.randint(1, self._menu.most_events)
         provokes = chance.random() < PROVOKED_SHARE

@@ -131,6 +131,10 @@ class DrawingTests(unittest.TestCase):
         self.assertEqual(draw(1), draw(1))
         self.assertGreater(len({str(draw(seed)) for seed in range(20)}), 5)
 
+    def test_idle_time_changes_no_event(self) -> None:
+        steps = RoundDrawer(make_world(), Menu([Order], idle_seconds=10), "1").steps()
+        self.assertEqual([Sleep(10), *draw(1)], list(steps))
+
     def test_no_two_events_of_a_round_have_the_same_claim(self) -> None:
         for seed in range(50):
             events = [str(step.event) for step in draw(seed) if isinstance(step, Play)]
