@@ -393,6 +393,7 @@ public sealed partial class ManagerCore
         _deadlines.Clear();
         ArmAllDeadlines();
         _timers.Set(CoreTimer.Digest, _now.MonotonicMs + DigestPeriodMs);
+        ForgetLostConnections(outbox);
         RegisterDevices(outbox);
         ConfigureAlerts(outbox);
         if (_state is { } state) _selfFencer.ReadOption(state);

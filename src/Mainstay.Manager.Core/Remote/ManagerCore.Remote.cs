@@ -70,6 +70,17 @@ public sealed partial class ManagerCore : IRemoteContext
         }
     }
 
+    /// <summary>Forgets the connections that an exchange has erased, so that the next hello does not bring them back.</summary>
+    private void ForgetLostConnections(CoreOutbox outbox)
+    {
+        if (_state?.Data.Nodes.GetValueOrDefault(_identity.NodeId) is not { } own) return;
+        foreach (var (connection, history) in _executor.History.ToList())
+        {
+            if (!history.IsConnection || own.History.ContainsKey(connection) || _remotes.Has(connection)) continue;
+            if (_state.HasOtherOwner(connection, own.Id)) _executor.Forget(connection, outbox);
+        }
+    }
+
     private void OnHistoryErased(HistoryErased erased, CoreOutbox outbox)
     {
         if (erased.NodeId == _identity.NodeId)

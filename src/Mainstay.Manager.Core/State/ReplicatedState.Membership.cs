@@ -73,6 +73,7 @@ internal sealed partial class ReplicatedState
         if (newcomers.Count > 0 && hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol))
         {
             UnrecordedArrivals.ForgetStopped(this, _configuration.Section("resources"), _configuration.Section("rsc_defaults"));
+            foreach (var node in newcomers) ForgetLostConnections(node, hellos.First(hello => hello.NodeId == node.Id));
         }
 
         foreach (var id in present)

@@ -322,6 +322,27 @@ internal sealed partial class ReplicatedState
         }
     }
 
+    /// <summary>Whether a member other than this one is connected to a remote node.</summary>
+    public bool HasOtherOwner(string node, uint member) => FindRemote(node)?.Remote is { Owner: not 0 } remote && remote.Owner != member;
+
+    /// <summary>
+    /// Erases a new member's failures of connections that another member holds by now. The scheduler would take them for
+    /// failures of the present connections, and would fence healthy nodes.
+    /// </summary>
+    private void ForgetLostConnections(NodeRecord newcomer, HelloCommand hello)
+    {
+        var held = (hello.Connections ?? []).Select(connection => connection.Node).ToHashSet(StringComparer.Ordinal);
+        foreach (var (connection, history) in newcomer.History.ToList())
+        {
+            if (!history.IsConnection || held.Contains(connection) || !HasOtherOwner(connection, newcomer.Id)) continue;
+            if (LocalRest.IsStopped(history) && !HasFailure(history, operation: null, intervalMs: null)) continue;
+            newcomer.History.Remove(connection);
+            ClearFailures(newcomer, connection, operation: null, intervalMs: null);
+        }
+
+        ForgetMigrated();
+    }
+
     /// <summary>Applies a command again that a new member sent about its connections after its hello.</summary>
     private void RepeatRemote(Command command, NodeRecord newcomer, List<Effect> effects)
     {
