@@ -74,6 +74,7 @@ internal sealed partial class ReplicatedState
         {
             UnrecordedArrivals.ForgetStopped(this, _configuration.Section("resources"), _configuration.Section("rsc_defaults"));
             foreach (var node in newcomers) ForgetLostConnections(node, hellos.First(hello => hello.NodeId == node.Id));
+            ForgetUnmatchedMigrations();
         }
 
         foreach (var id in present)

@@ -129,6 +129,24 @@ internal sealed partial class ReplicatedState
         }
     }
 
+    /// <summary>
+    /// Does the same after nodes have joined with their own histories. The source may bring its record back, or the target may
+    /// have been probed in another partition.
+    /// </summary>
+    private void ForgetUnmatchedMigrations()
+    {
+        foreach (var source in Data.Nodes.Values)
+        {
+            foreach (var resource in source.History.Keys.Where(Migrated.Contains))
+            {
+                if (EntryOf(source, resource, "migrate_to")?.MigrateTarget is not { } name || FindNode(name) is not { } target) continue;
+                var runsThere = target.History.TryGetValue(resource, out var history) && !LocalRest.IsStopped(history);
+                var hasArrival = EntryOf(target, resource, "migrate_from")?.MigrateSource == source.Name;
+                if (runsThere && !hasArrival) ForgetFinishedMigration(source, target, resource);
+            }
+        }
+    }
+
     private void DoubtMigrationsFrom(NodeRecord source)
     {
         if (source.OpenMigrations is null) return;
