@@ -52,8 +52,20 @@ public sealed record PlannerOptions
     /// </summary>
     public bool AvoidsFencedRemotes { get; init; }
 
+    /// <summary>
+    /// Whether a frozen partition leaves a resource stopped that only failed probes show as active. Pacemaker recovers it there,
+    /// although it may run in the partition with quorum.
+    /// </summary>
+    public bool FreezesAfterFailedProbes { get; init; }
+
     /// <summary>Adds the deviations from Pacemaker's plans that a running manager makes.</summary>
-    public PlannerOptions AsManager() => this with { SparesConnections = true, IgnoresDroppedProbes = true, AvoidsFencedRemotes = true };
+    public PlannerOptions AsManager() => this with
+    {
+        SparesConnections = true,
+        IgnoresDroppedProbes = true,
+        AvoidsFencedRemotes = true,
+        FreezesAfterFailedProbes = true,
+    };
 }
 
 /// <summary>The result of a run of the scheduler.</summary>
@@ -172,6 +184,7 @@ public static class Planner
             SparesConnections = options.SparesConnections,
             IgnoresDroppedProbes = options.IgnoresDroppedProbes,
             AvoidsFencedRemotes = options.AvoidsFencedRemotes,
+            FreezesAfterFailedProbes = options.FreezesAfterFailedProbes,
         };
         if (options.RecordReasons) state.Reasons = new ReasonRecorder(state, cib);
         var now = new CibDateTime(options.Now, options.LocalOffsetSeconds);

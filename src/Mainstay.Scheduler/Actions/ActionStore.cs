@@ -214,7 +214,7 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
             // Actions of an active resource keep their flag. A restart that was forced before placement had no node
             // then, so it stays unrunnable.
             case QuorumPolicy.Freeze:
-                if (resource.IsFullyActive() && resource.NextRole <= resource.CurrentRole) break;
+                if (resource.IsFullyActive() && resource.NextRole <= resource.CurrentRole && !IsOnlySuspected(resource)) break;
                 action.Clear(ActionFlags.Runnable);
                 action.SetReason(DueTo.QuorumFreeze, true);
                 break;
@@ -223,6 +223,9 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
                 break;
         }
     }
+
+    private bool IsOnlySuspected(ClusterResource resource) =>
+        state.FreezesAfterFailedProbes && resource.SuspectedCopies > 0 && resource.SuspectedCopies >= resource.Active.Count;
 
     private QuorumPolicy EffectivePolicy(ClusterResource resource, ClusterNode node)
     {

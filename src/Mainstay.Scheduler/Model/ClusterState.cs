@@ -160,6 +160,9 @@ public sealed partial class ClusterState
     /// <summary>See <see cref="PlannerOptions.AvoidsFencedRemotes"/>.</summary>
     internal bool AvoidsFencedRemotes { get; init; }
 
+    /// <summary>See <see cref="PlannerOptions.FreezesAfterFailedProbes"/>.</summary>
+    internal bool FreezesAfterFailedProbes { get; init; }
+
     /// <summary>The first resource, in list order, whose history was found under a name.</summary>
     internal ClusterResource? FindByHistoryId(string id) => _byHistoryId.GetValueOrDefault(id);
 

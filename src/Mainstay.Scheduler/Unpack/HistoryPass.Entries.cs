@@ -142,6 +142,7 @@ internal sealed partial class HistoryPass
     {
         _ = recorded;
         var resource = run.Resource;
+        run.EndsWithFailedProbe = false;
         bool clears = false;
         if (exitStatus == 5 || (!run.IsBundled && IsMaskable(entry, entry.Status!.Value, entry.ExitStatus)))
         {
@@ -276,6 +277,7 @@ internal sealed partial class HistoryPass
     {
         var resource = run.Resource;
         run.LastFailure = entry;
+        run.EndsWithFailedProbe = entry.IsProbe;
         if (state.Options.Symmetric || entry.ExitStatus != 5) AddFailed(run, entry);
         if (strategy > run.OnFail) run.OnFail = strategy;
         switch (entry.Task)

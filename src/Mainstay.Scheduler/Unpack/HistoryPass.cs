@@ -62,6 +62,7 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
         run.Begin(resource, history);
         resource.CurrentRole = Role.Unknown;
         foreach (var entry in history.Sorted) UnpackEntry(run, entry);
+        if (run.EndsWithFailedProbe && resource.CurrentRole > Role.Stopped) resource.SuspectedCopies++;
         CreateActiveRecurring(run);
         ApplyConsequences(run);
         if (ResourcesPass.TargetRole(resource) is { } target && (resource.NextRole == Role.Unknown || resource.NextRole > target))
@@ -211,6 +212,8 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
 
         public HistoryEntry? LastFailure { get; set; }
 
+        public bool EndsWithFailedProbe { get; set; }
+
         public Role ActiveRole => Resource.Top.IsPromotable ? Role.Unpromoted : Role.Started;
 
         public bool IsBundled => Resource.IsBundled;
@@ -222,6 +225,7 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
             SavedRole = resource.CurrentRole;
             OnFail = default;
             LastFailure = null;
+            EndsWithFailedProbe = false;
         }
     }
 }
