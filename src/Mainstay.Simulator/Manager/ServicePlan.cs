@@ -45,6 +45,9 @@ internal sealed class ServicePlans
     /// <summary>For each service that depends on another one on the same host, that other service.</summary>
     public Dictionary<string, string> Leaders { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>For each address of a bundle, the container that it serves.</summary>
+    public Dictionary<string, string> Containers { get; } = new(StringComparer.Ordinal);
+
     /// <summary>For each service that returns to a certain host in spite of its stickiness, that host.</summary>
     public Dictionary<string, string> Homes { get; } = new(StringComparer.Ordinal);
 

@@ -25,7 +25,9 @@ internal sealed class HealthyNodeChecker : ManagerChecker
             var isStopped = node is { IsPowered: true, IsRunning: false, ExitCode: 0 };
             if (isStopped) _stopped.Add(node.Id);
             else if (!node.IsRunning || !IsHostWell(Cluster, node)) _unwell.Add(node.Id);
-            if (HasNoWitness(Cluster, node)) _unwell.Add(node.Id);
+
+            // A frozen host cannot feed sbd's watchdog, nor one that cannot be stopped.
+            if (node.IsPaused || HasNoWitness(Cluster, node)) _unwell.Add(node.Id);
         }
     }
 

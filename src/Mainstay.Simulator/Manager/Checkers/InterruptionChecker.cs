@@ -80,8 +80,9 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
         if (plans.Homes.TryGetValue(service, out var home) && home != host.Name) return true;
         if (plans.Leaders.TryGetValue(service, out var leader) && HasReason(leader, host)) return true;
 
-        // A guest is fenced by a stop of its machine, and its services go down with that machine.
-        if (Cluster.Remotes.Exists(guest => guest.Machine == service && hosts.MayBeFenced(guest))) return true;
+        // A guest is fenced by a stop of its machine. Its services and its address go down with that machine.
+        var ownMachine = plans.Containers.GetValueOrDefault(service, service);
+        if (Cluster.Remotes.Exists(guest => guest.Machine == ownMachine && hosts.MayBeFenced(guest))) return true;
         return host is SimRemoteHost { Machine: { } machine, Carrier: { } carrier } && HasReason(machine, carrier);
     }
 }

@@ -29,6 +29,7 @@ internal sealed record BundleSetup(int Replicas, bool HasAddresses, bool IsPromo
             var address = $"{Id}-ip-{AddressOf(replica)}";
             plans.Services.Add(new ServicePlan(address, ServiceKind.Single, Id));
             plans.Leaders[ContainerOf(replica)] = address;
+            plans.Containers[address] = ContainerOf(replica);
         }
     }
 
