@@ -29,6 +29,8 @@ internal sealed class MemberClient(RemoteChannel channel)
         return _shutdownAnswer.Task;
     }
 
+    public void LimitSilence(TimeSpan limit) => channel.LimitSilence(limit);
+
     /// <summary>Connects to one of the cluster's services.</summary>
     public ServiceSession Open(string service)
     {

@@ -14,6 +14,9 @@ internal sealed class RemoteDaemon : IAsyncDisposable
     /// <summary>How long the cluster may take to say whether it will stop the resources.</summary>
     private static readonly TimeSpan s_answerLimit = TimeSpan.FromSeconds(20);
 
+    /// <summary>A daemon that stops takes no new connection, so no member can replace an owner that has lost its power.</summary>
+    private static readonly TimeSpan s_lostOwnerLimit = TimeSpan.FromSeconds(120);
+
     private readonly RemoteLog _log;
     private readonly string _agentsDirectory;
     private readonly AgentRuntime _runtime;
@@ -151,6 +154,7 @@ internal sealed class RemoteDaemon : IAsyncDisposable
         }
         else if (await answer)
         {
+            owner.LimitSilence(s_lostOwnerLimit);
             await owner.Closed;
             End("The cluster has closed the connection: the daemon ends.");
         }

@@ -106,6 +106,27 @@ public sealed class RemoteChannel : IDisposable
         }
     }
 
+    /// <summary>Makes the connection end when the peer's host has not answered for this long. A slow program does not end it.</summary>
+    public void LimitSilence(TimeSpan limit)
+    {
+        const int Probes = 6;
+        const int TcpUserTimeout = 18;
+        var period = Math.Max(1, (int)limit.TotalSeconds / Probes);
+        try
+        {
+            _socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
+            _socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, period);
+            _socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, period);
+
+            // The kernel sends no keepalive while it repeats data. This option covers that case too.
+            _socket.SetRawSocketOption((int)ProtocolType.Tcp, TcpUserTimeout, BitConverter.GetBytes((int)limit.TotalMilliseconds));
+        }
+        catch (Exception error) when (error is SocketException or ObjectDisposedException)
+        {
+            // The connection has ended already.
+        }
+    }
+
     /// <summary>Closes the connection. Queued data gets up to one second to be sent.</summary>
     public void Dispose()
     {

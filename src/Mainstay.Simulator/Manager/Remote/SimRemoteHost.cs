@@ -6,6 +6,7 @@ namespace Mainstay.Simulator.Manager;
 internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : SimHost(cluster, id, name)
 {
     private const int ShutdownPatienceMs = 20_000;
+    private const int LostOwnerMs = 120_000;
     private const int QuestionPeriodMs = 500;
 
     private readonly List<SimConnection> _clients = [];
@@ -121,7 +122,11 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
     public void TakeShutdownAnswer(bool isAccepted)
     {
         _isShutdownAccepted = isAccepted;
-        if (isAccepted) return;
+        if (isAccepted)
+        {
+            EndIfOwnerIsLost(Run);
+            return;
+        }
 
         // The cluster has released the host, which goes on with its resources.
         PromisedMs = 0;
@@ -215,6 +220,20 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
         ReviewContact();
         Cluster.At(QuestionPeriodMs, KeepAskingForQuorum);
     }
+
+    /// <summary>A daemon that stops gives up an owner whose host is silent. The restart that has waited for it then goes on.</summary>
+    private void EndIfOwnerIsLost(int run) => Cluster.At(LostOwnerMs, () =>
+    {
+        if (Run != run || !IsRunning) return;
+        if (Owners.Count > 0)
+        {
+            EndIfOwnerIsLost(run);
+            return;
+        }
+
+        EndDaemon();
+        StartDaemon();
+    });
 
     private bool IsContact(SimConnection client)
     {
