@@ -47,10 +47,10 @@ public sealed record PlannerOptions
     public bool IgnoresDroppedProbes { get; init; }
 
     /// <summary>
-    /// Whether a fenced remote node gets no resources and no probes until it is connected. Pacemaker counts on each try to
-    /// connect, so starts on other nodes wait for it.
+    /// Whether an empty remote node that was fenced, or has failed to reconnect, gets no resources and no probes until it is
+    /// connected. Pacemaker counts on each try to connect, so starts on other nodes wait for it.
     /// </summary>
-    public bool AvoidsFencedRemotes { get; init; }
+    public bool AvoidsAbsentRemotes { get; init; }
 
     /// <summary>
     /// Whether a frozen partition leaves a resource stopped that only failed probes show as active. Pacemaker recovers it there,
@@ -63,7 +63,7 @@ public sealed record PlannerOptions
     {
         SparesConnections = true,
         IgnoresDroppedProbes = true,
-        AvoidsFencedRemotes = true,
+        AvoidsAbsentRemotes = true,
         FreezesAfterFailedProbes = true,
     };
 }
@@ -183,7 +183,7 @@ public static class Planner
             IsSanitized = options.IsSanitized,
             SparesConnections = options.SparesConnections,
             IgnoresDroppedProbes = options.IgnoresDroppedProbes,
-            AvoidsFencedRemotes = options.AvoidsFencedRemotes,
+            AvoidsAbsentRemotes = options.AvoidsAbsentRemotes,
             FreezesAfterFailedProbes = options.FreezesAfterFailedProbes,
         };
         if (options.RecordReasons) state.Reasons = new ReasonRecorder(state, cib);

@@ -192,7 +192,7 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
     private void UpdateRemoteNode(ClusterResource connection)
     {
         if (connection.RemoteNode is not { } remote) return;
-        if (state.AvoidsFencedRemotes && remote is { RemoteFenced: true, IsGuest: false, Unclean: false, ActiveResources.Count: 0 })
+        if (state.AvoidsAbsentRemotes && IsAbsent(remote))
         {
             // The host may stay down, and every start would wait for its probes. The manager plans again when it has connected.
             remote.Online = false;
@@ -211,6 +211,11 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
 
         _summaries.NodesChanged();
     }
+
+    /// <summary>A node that was never connected is not absent, because nobody knows what runs there.</summary>
+    private static bool IsAbsent(ClusterNode remote) =>
+        remote is { IsGuest: false, Unclean: false, ActiveResources.Count: 0 }
+            and ({ RemoteFenced: true } or { RemoteLeft: true, HasFailedToConnect: true, Online: false });
 
     private ClusterNode? AssignGroup(ClusterResource group, ClusterNode? preferred, bool stopIfFail)
     {

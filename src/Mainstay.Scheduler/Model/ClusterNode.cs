@@ -91,6 +91,12 @@ public sealed class ClusterNode
 
     internal bool RemoteFenced { get; set; }
 
+    /// <summary>The remote node was connected, and its connection has been stopped since.</summary>
+    internal bool RemoteLeft { get; set; }
+
+    /// <summary>A failed start of the remote node's connection is on record.</summary>
+    internal bool HasFailedToConnect { get; set; }
+
     internal bool RemoteMaintenanceSent { get; set; }
 
     internal List<ClusterResource> Running { get; } = [];

@@ -157,8 +157,8 @@ public sealed partial class ClusterState
     /// <summary>See <see cref="PlannerOptions.IgnoresDroppedProbes"/>.</summary>
     internal bool IgnoresDroppedProbes { get; init; }
 
-    /// <summary>See <see cref="PlannerOptions.AvoidsFencedRemotes"/>.</summary>
-    internal bool AvoidsFencedRemotes { get; init; }
+    /// <summary>See <see cref="PlannerOptions.AvoidsAbsentRemotes"/>.</summary>
+    internal bool AvoidsAbsentRemotes { get; init; }
 
     /// <summary>See <see cref="PlannerOptions.FreezesAfterFailedProbes"/>.</summary>
     internal bool FreezesAfterFailedProbes { get; init; }

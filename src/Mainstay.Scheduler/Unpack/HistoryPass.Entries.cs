@@ -282,6 +282,9 @@ internal sealed partial class HistoryPass
         if (strategy > run.OnFail) run.OnFail = strategy;
         switch (entry.Task)
         {
+            case TaskKind.Start when resource.RemoteNode is { } remote:
+                remote.HasFailedToConnect = true;
+                break;
             case TaskKind.Stop:
                 resource.AddLocation(state, run.Node, -Scores.Infinity);
                 state.Reasons?.FailureBanned(resource, run.Node, entry);

@@ -63,6 +63,7 @@ internal static class NodeStates
     public static void ReadRemoteAttributes(ClusterState state, ConfigReader config, ClusterNode node, XElement element)
     {
         node.RemoteMaintenanceSent = ConfigReader.Integer(element.Value("node_in_maintenance")) != 0;
+        node.RemoteLeft = element.Value("node_fenced") is not null && CibBoolean.Parse(element.Value("in_ccm")) == false;
         if (!node.RemoteReset)
         {
             node.Unclean = false;
