@@ -86,6 +86,10 @@ public sealed class CombinedSimulationTests
     [InlineData(3044UL)] // A member with a fast clock waits for the reset of a remote node.
     [InlineData(3181UL)] // A node has just stopped in order, unseen by the manager that now has quorum.
     [InlineData(3303UL)] // A plan is made while the machine of a guest is stopped on the source of its migration.
+    [InlineData(3508561830765259UL)] // A member that has lost its connections to another one joins again unfenced.
+    [InlineData(2197973601499669UL)] // The owner of a remote node loses power while the daemon stops.
+    [InlineData(2197973601499738UL)] // The source of a finished migration joins again after the target's manager has restarted.
+    [InlineData(2197973601499771UL)] // A probe times out on a rebooted node in a frozen partition.
     [Suite(Suite.Long)]
     public void Seeds_that_have_found_bugs_are_sound(ulong seed) => Assert.Empty(Run(seed, Draw(seed)).Violations);
 
