@@ -90,6 +90,7 @@ public sealed class CombinedSimulationTests
     [InlineData(2197973601499669UL)] // The owner of a remote node loses power while the daemon stops.
     [InlineData(2197973601499738UL)] // The source of a finished migration joins again after the target's manager has restarted.
     [InlineData(2197973601499771UL)] // A probe times out on a rebooted node in a frozen partition.
+    [InlineData(2197973601500292UL)] // A guest asks to shut down while all ring daemons restart.
     [Suite(Suite.Long)]
     public void Seeds_that_have_found_bugs_are_sound(ulong seed) => Assert.Empty(Run(seed, Draw(seed)).Violations);
 

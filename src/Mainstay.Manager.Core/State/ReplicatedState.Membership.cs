@@ -73,7 +73,13 @@ internal sealed partial class ReplicatedState
         if (newcomers.Count > 0 && hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol))
         {
             UnrecordedArrivals.ForgetStopped(this, _configuration.Section("resources"), _configuration.Section("rsc_defaults"));
-            foreach (var node in newcomers) ForgetLostConnections(node, hellos.First(hello => hello.NodeId == node.Id));
+            foreach (var node in newcomers)
+            {
+                var hello = hellos.First(sent => sent.NodeId == node.Id);
+                ForgetLostConnections(node, hello);
+                RestoreLeavingNodes(hello);
+            }
+
             ForgetUnmatchedMigrations();
         }
 

@@ -1,0 +1,88 @@
+namespace Mainstay.Manager.Core;
+
+/// <content>The connections that members bring along, or have lost, when they join.</content>
+internal sealed partial class ReplicatedState
+{
+    /// <summary>
+    /// Adds the connections of a member that joins with its own state. Probes then find the state of its remote nodes.
+    /// </summary>
+    private void IntegrateConnections(HelloCommand hello, List<Effect> effects)
+    {
+        LoseOwner(hello.NodeId, effects);
+        foreach (var guest in RemoteNodes)
+        {
+            // The member probes the machine again, and until then the scheduler would take the guest for failed.
+            if (guest.Remote is { Facts.Container: not null, Owner: 0 } remote && remote.LastOwner == hello.NodeId) SetAllAside(guest);
+        }
+
+        foreach (var held in hello.Connections ?? [])
+        {
+            var node = RemoteFor(held.Node);
+            if (node.Remote!.Owner == 0)
+            {
+                ForgetAttributes(node);
+                foreach (var (name, value) in held.Attributes) node.Attributes[name] = value;
+                Connect(node, hello.NodeId, held.Facts);
+            }
+
+            ComeUp(node, effects);
+            foreach (var action in held.Pending) Data.InFlight[action.TransitionKey] = action with { NodeId = node.Id };
+        }
+    }
+
+    /// <summary>A guest that shuts down is not probed. Without its history, it would leave with its resources running.</summary>
+    private void RestoreLeavingNodes(HelloCommand hello)
+    {
+        foreach (var held in hello.Connections ?? [])
+        {
+            if (FindRemote(held.Node) is not { IsShuttingDown: true, Remote: { } remote } node || remote.Owner != hello.NodeId) continue;
+            foreach (var (resource, history) in held.History ?? [])
+            {
+                node.History.TryAdd(resource, history);
+                remote.Unconfirmed.Remove(resource);
+            }
+        }
+
+        ForgetMigrated();
+    }
+
+    /// <summary>Whether a member other than this one is connected to a remote node.</summary>
+    public bool HasOtherOwner(string node, uint member) => FindRemote(node)?.Remote is { Owner: not 0 } remote && remote.Owner != member;
+
+    /// <summary>
+    /// Erases a new member's failures of connections that another member holds by now. The scheduler would take them for
+    /// failures of the present connections, and would fence healthy nodes.
+    /// </summary>
+    private void ForgetLostConnections(NodeRecord newcomer, HelloCommand hello)
+    {
+        var held = (hello.Connections ?? []).Select(connection => connection.Node).ToHashSet(StringComparer.Ordinal);
+        foreach (var (connection, history) in newcomer.History.ToList())
+        {
+            if (!history.IsConnection || held.Contains(connection) || !HasOtherOwner(connection, newcomer.Id)) continue;
+            if (LocalRest.IsStopped(history) && !HasFailure(history, operation: null, intervalMs: null)) continue;
+            newcomer.History.Remove(connection);
+            ClearFailures(newcomer, connection, operation: null, intervalMs: null);
+        }
+
+        ForgetMigrated();
+    }
+
+    /// <summary>Applies a command again that a new member sent about its connections after its hello.</summary>
+    private void RepeatRemote(Command command, NodeRecord newcomer, List<Effect> effects)
+    {
+        switch (command)
+        {
+            case ConnectionResultCommand result when result.Result.NodeId == newcomer.Id:
+                ApplyConnectionResult(result, effects);
+                break;
+            case ConnectionLostCommand lost when lost.Owner == newcomer.Id:
+                ApplyConnectionLost(lost, effects);
+                break;
+            case ResultCommand result when result.Record.Node == newcomer.Name && IsRemote(result.NodeId):
+                ApplyResult(result, effects);
+                break;
+            default:
+                break;
+        }
+    }
+}
