@@ -92,7 +92,7 @@ public sealed partial class ManagerCore
             Time = _now.WallMs,
             SeesWords = allKnowWords ? true : null,
             KeepsHiddenResults = keepsResults ? true : null,
-            AllowsRemoteNodes = RunsRemotes ? true : null,
+            AllowsRemoteNodes = KnowsRemotes && _rollCall.AllSpeak(HelloCommand.RemoteProtocol) ? true : null,
         };
         if (request.IsDryRun)
         {

@@ -91,6 +91,7 @@ public sealed class CombinedSimulationTests
     [InlineData(2197973601499738UL)] // The source of a finished migration joins again after the target's manager has restarted.
     [InlineData(2197973601499771UL)] // A probe times out on a rebooted node in a frozen partition.
     [InlineData(2197973601500292UL)] // A guest asks to shut down while all ring daemons restart.
+    [InlineData(2197973601500152UL)] // A member that has joined beside a hanging manager starts a connection.
     [Suite(Suite.Long)]
     public void Seeds_that_have_found_bugs_are_sound(ulong seed) => Assert.Empty(Run(seed, Draw(seed)).Violations);
 

@@ -69,8 +69,14 @@ internal sealed class RollCall(IReplicaContext replica)
     /// <summary>The protocol of a member; null until its hello has arrived.</summary>
     public int? ProtocolOf(uint id) => _protocols.TryGetValue(id, out var protocol) ? protocol : null;
 
-    /// <summary>Whether every member of the group has announced at least this protocol.</summary>
-    public bool AllSpeak(int protocol) => replica.Group.All(id => ProtocolOf(id) >= protocol);
+    /// <summary>
+    /// Whether every member of the group has announced at least this protocol. An absent member that has announced nothing does
+    /// not count, because it applies no command before it has joined again.
+    /// </summary>
+    public bool AllSpeak(int protocol) => replica.Group.All(id => ProtocolOf(id) is { } spoken ? spoken >= protocol : IsAbsent(id));
+
+    /// <summary>Whether a member of the group has announced an earlier protocol than this one.</summary>
+    public bool HasEarlierThan(int protocol) => replica.Group.Any(id => ProtocolOf(id) < protocol);
 
     public void NoteProtocol(uint id, int protocol) => _protocols[id] = protocol;
 

@@ -11,9 +11,10 @@ public sealed partial class ManagerCore : IRemoteContext
     private bool KnowsRemotes => Protocol >= HelloCommand.RemoteProtocol;
 
     /// <summary>
-    /// Whether remote nodes can be used. A member of an earlier release would not understand their commands.
+    /// Whether remote nodes can be used. A member of an earlier release would not understand their commands. A manager
+    /// whose hello is still missing must not switch off the remote nodes that already run.
     /// </summary>
-    private bool RunsRemotes => KnowsRemotes && _rollCall.AllSpeak(HelloCommand.RemoteProtocol);
+    private bool RunsRemotes => KnowsRemotes && !_rollCall.HasEarlierThan(HelloCommand.RemoteProtocol);
 
     /// <summary>Handles an event on a connection to a remote node.</summary>
     public void HandleRemote(CoreTime now, RemoteInput input, CoreOutbox outbox)
