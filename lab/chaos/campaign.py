@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from labkit import LabError
 from labkit.logs import keep_logs
 
-from .cluster import Cluster, lasting
+from .cluster import HEALTH_PAUSE_SECONDS, Cluster, lasting
 from .counts import Counts
 from .findings import Rule, Violation
 from .growth import Growth
@@ -87,7 +87,7 @@ class Campaign:
     def _judge_whole_cluster(self) -> list[Violation]:
         losses = list(self._writer.losses())
         self._cluster.clean_up()
-        alarms = lasting(self._new_false_alarms, WORD_SECONDS)
+        alarms = lasting(self._new_false_alarms, WORD_SECONDS, HEALTH_PAUSE_SECONDS)
         self._false_alarms.update(alarms)
         self._counts.add("judged/whole clusters")
         self._growth.sample()

@@ -17,6 +17,9 @@ from .writer import Writer
 ASK_SECONDS = 20
 QUIET_SECONDS = 1
 
+# A health report asks all hosts, and costs as much as twenty other questions.
+HEALTH_PAUSE_SECONDS = 4
+
 # The cluster keeps these findings until an administrator has run the command.
 REMEDIES = {
     "operation-failed": "pcs resource cleanup",
@@ -24,14 +27,14 @@ REMEDIES = {
 }
 
 
-def lasting(look: Callable[[], Iterator[Violation]], limit: float) -> list[Violation]:
+def lasting(look: Callable[[], Iterator[Violation]], limit: float, pause: float = 0.8) -> list[Violation]:
     """Looks until nothing is wrong. Returns all that is still wrong after the limit."""
     begin = time.monotonic()
     while next(look(), None):
         waited = time.monotonic() - begin
         if waited >= limit:
             return list(look())
-        time.sleep(min(3, 0.4 + waited / 10))
+        time.sleep(pause + min(3, waited / 10))
     return []
 
 

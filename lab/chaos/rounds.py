@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from labkit import LabError
 
-from .cluster import Cluster, lasting
+from .cluster import HEALTH_PAUSE_SECONDS, Cluster, lasting
 from .counts import Counts
 from .event import Change, Event, FalseWord, Family, Harm, Impact, Mismatch
 from .findings import Rule, Violation
@@ -54,7 +54,7 @@ class Round:
         if isinstance(step, Play):
             self._begin(step)
         elif isinstance(step, Sleep):
-            time.sleep(step.seconds)
+            self._sleep(step.seconds)
         else:
             self._rest()
 
@@ -87,6 +87,15 @@ class Round:
     def _limit(self) -> float:
         # A takeover by watchdog and a hold-out last a multiple of the time that the ring needs to form again.
         return self._settle_seconds + 8 * self._reform_seconds
+
+    def _sleep(self, seconds: float) -> None:
+        """The time before the first event is meant to spare the processors, so the writer rests too."""
+        if self._acts:
+            time.sleep(seconds)
+            return
+        self._cluster.writer.pause()
+        time.sleep(seconds)
+        self._cluster.writer.resume()
 
     def _begin(self, step: Play) -> None:
         if step.event.pauses_writer:
@@ -167,7 +176,7 @@ class Round:
                 self._judge_preview(act)
         if self._known_trouble():
             self._counts.add("judged/health under faults")
-            self.violations += lasting(self._look_for_alarm, WORD_SECONDS)
+            self.violations += lasting(self._look_for_alarm, WORD_SECONDS, HEALTH_PAUSE_SECONDS)
 
     def _await_detection(self) -> None:
         """A cluster that has not yet noticed a failure would seem to be at rest."""

@@ -3,7 +3,6 @@ import itertools
 import re
 import threading
 import time
-from collections import deque
 from collections.abc import Iterator
 from random import Random
 
@@ -24,7 +23,6 @@ class Writer:
         self._chance = Random(seed)
         # A run that resumes on a kept lab must not use a name again.
         self._numbers = itertools.count(int(time.time()) * 10)
-        self._obsolete: deque[str] = deque()
         self._turn = threading.Lock()
         self._stopped = threading.Event()
 
@@ -44,7 +42,8 @@ class Writer:
 
     def write(self, node: str) -> Result:
         name = f"w{next(self._numbers)}"
-        result = self._change(node, name, "--update=1")
+        holder = self._world.layout.nodes[0]
+        result = self._change(node, "crm_attribute", "-N", holder, "-l", "forever", "-n", name, "--update=1")
         if result.succeeded:
             self._world.acknowledged.add(name)
             self.count += 1
@@ -64,25 +63,23 @@ class Writer:
                 self._world.acknowledged.difference_update(missing)
                 yield Violation(Rule.LOST, f"{node} lacks the acknowledged attributes {', '.join(sorted(missing))}")
             seen |= present
-        # The CIB must not grow, or the daemons would rightly grow with it.
-        obsolete = sorted(seen)[:-KEPT_ATTRIBUTES]
-        self._world.acknowledged.difference_update(obsolete)
-        self._obsolete = deque(obsolete)
+        if len(seen) >= 2 * KEPT_ATTRIBUTES:
+            self._delete(sorted(seen)[:-KEPT_ATTRIBUTES])
 
     def _run(self) -> None:
         while not self._stopped.wait(WRITE_SECONDS):
             with self._turn:
                 node = self._chance.choice(self._world.layout.nodes)
-                if not self.is_paused and self.write(node).succeeded:
-                    self._delete_some(node)
+                if not self.is_paused:
+                    self.write(node)
 
-    def _delete_some(self, node: str) -> None:
-        obsolete = self._obsolete
-        for _ in range(min(3, len(obsolete))):
-            self._change(node, obsolete.popleft(), "--delete")
+    def _delete(self, names: list[str]) -> None:
+        """The CIB must not grow, or the daemons would rightly grow with it."""
+        self._world.acknowledged.difference_update(names)
+        path = f"/cib/configuration/nodes//nvpair[contains(' {' '.join(names)} ', concat(' ', @name, ' '))]"
+        self._change(self._world.layout.nodes[0], "cibadmin", "--delete-all", "--force", "--xpath", path)
 
-    def _change(self, node: str, name: str, action: str) -> Result:
-        words = ("crm_attribute", "-N", self._world.layout.nodes[0], "-l", "forever", "-n", name, action)
+    def _change(self, node: str, *words: str) -> Result:
         return self._world.lab.execute(node, "timeout", 8, *words, limit=10)
 
     def _read(self, node: str) -> set[str]:

@@ -13,9 +13,9 @@ set -eu
 [ -e /run/lab/node ] || { echo "$0: this script runs only inside a lab host; use 'lab exec'" >&2; exit 1; }
 
 await_systemd() {
-    for _ in $(seq 2400); do
-        if busctl --system list >/dev/null 2>&1; then return; fi
-        sleep 0.05
+    for _ in $(seq 1200); do
+        if [ -S /run/dbus/system_bus_socket ] && busctl --system list >/dev/null 2>&1; then return; fi
+        sleep 0.1
     done
     echo "systemd does not answer on $(hostname); was the lab started with '--init systemd'?" >&2
     exit 1

@@ -26,7 +26,11 @@ class Sickness(Enum):
 def install(lab: Lab, hosts: Sequence[str]) -> None:
     """Only the daemons that start afterwards can become sick."""
     folder = shlex.quote(str(lab.folder))
-    lab.run_on(hosts, f'{shlex.quote(str(TOOL))} install {folder}/"$(cat /run/lab/node)"/sick')
+    script = f'{shlex.quote(str(TOOL))} install {folder}/"$(cat /run/lab/node)"/sick'
+    first, *others = hosts
+    lab.run(first, script)
+    library = shlex.quote(str(lab.path_on_disk(first, "/usr/lib/sick.so")))
+    lab.run_on(others, f"SICK_LIBRARY={library} {script}")
 
 
 def begin(lab: Lab, host: str, sickness: Sickness) -> None:
