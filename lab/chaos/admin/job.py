@@ -14,8 +14,7 @@ from .steps import Administrator, Step
 from .ways import Way, fill
 
 # Some tools end a state by writing its opposite. That would override what a later job sets on a group or a node.
-_OPPOSITES = "|".join(f"//{pair(name, value)}" for name, value in (
-    ("target-role", "Started"), ("is-managed", "true"), ("maintenance", "false"), ("standby", "off")))
+_OPPOSITES = {"target-role": "Started", "is-managed": "true", "maintenance": "false", "standby": "off"}
 
 
 @dataclass
@@ -114,12 +113,14 @@ class Job(Event):
         administrator.await_rest(self.via)
 
     def tidy_up(self, world: World, shell: Shell) -> None:
-        shell.run(self.via, delete_all(_OPPOSITES))
+        paths = [f"//{pair(name, value)}" for name, value in _OPPOSITES.items()]
+        shell.run(self.via, delete_all(*paths))
 
     def _way(self, step: Step) -> Way:
         chosen = dict(zip(self.choices(), self.ways))
         return step.ways[chosen.get(step, next(iter(step.ways)))]
 
 
-def delete_all(xpath: str) -> str:
+def delete_all(*paths: str) -> str:
+    xpath = "|".join(paths)
     return f'cibadmin --delete-all --force --xpath "{xpath}"'

@@ -28,6 +28,9 @@ _PLACES = (f"location try-home /^{PREFIX}/ 10: {{node}}",
 # `crm configure assist` chooses the names of its objects itself.
 _OF_THE_ASSISTANTS = "//template[@type='Scratch']|//primitive[@type='Dummy']|//rsc_colocation[resource_set]"
 
+# Each tool keeps defaults in a set of its own, and `pcs resource defaults update` refuses to choose among several.
+_SETS_OF_DEFAULTS = f"(//rsc_defaults|//op_defaults)/*[not(nvpair[not(starts-with(@name, '{PREFIX}'))])]"
+
 
 class ScratchJob(Job):
     """Its resources start on `node`, and can also run on `other`. It has no licence to interrupt a real service."""
@@ -41,13 +44,19 @@ class ScratchJob(Job):
 
     def play(self, world: World, shell: Shell) -> None:
         self.values["folder"] = shlex.quote(str(world.folder))
-        for host in set(world.layout.workers) - world.harmed:
+        for host in (set(world.layout.workers) - world.harmed) | {self.via, self.node, self.other}:
             _install(world, host)
         super().play(world, shell)
 
+    def repair(self, world: World, shell: Shell) -> None:
+        super().repair(world, shell)
+        for host in (self.node, self.other):
+            if running := sorted(state.name for state in _files(world, host, f"{PREFIX}?")):
+                raise LabError(f"{host} still runs the deleted {', '.join(running)}")
+
     def tidy_up(self, world: World, shell: Shell) -> None:
         mentions = " or ".join(f"contains(@{name}, '{PREFIX}')" for name in ("id", "name", "devices"))
-        shell.run(self.via, delete_all(f"/cib/configuration//*[{mentions}]|{_OF_THE_ASSISTANTS}"))
+        shell.run(self.via, delete_all(f"/cib/configuration//*[{mentions}]", _OF_THE_ASSISTANTS, _SETS_OF_DEFAULTS))
         super().tidy_up(world, shell)
 
 
@@ -79,14 +88,22 @@ def crash(name: str) -> str:
     return f"rm {STATE_FOLDER}/{PREFIX}{name}"
 
 
+def _files(world: World, host: str, pattern: str) -> list[Path]:
+    """The agent keeps a file for each running resource, such as try-a, and for each action, such as try-a.stop."""
+    try:
+        return list(world.lab.path_in(host, STATE_FOLDER).glob(pattern))
+    except OSError as error:
+        raise LabError(f"{host} does not show {STATE_FOLDER}: {error}") from error
+
+
 def _install(world: World, host: str) -> None:
     try:
         for program in _PROGRAMS:
             target = world.lab.path_in(host, program)
             target.parent.mkdir(exist_ok=True)
             shutil.copy(Path(__file__).parent / target.name, target)
-        # What an agent was given in an earlier job must not pass for an effect of this one.
-        for note in world.lab.path_in(host, STATE_FOLDER).glob(f"{PREFIX}*.*"):
-            note.unlink()
+        # What an earlier job has left must not pass for an effect of this one.
+        for file in _files(world, host, f"{PREFIX}*"):
+            file.unlink()
     except OSError as error:
         raise LabError(f"{host} did not take the scratch agents: {error}") from error

@@ -6,7 +6,9 @@ from ..admin.ways import Way, define, pcs, typed
 from ..api import CURL, post
 
 PASSWORD = "lab-password"
-ADD_USER = typed("id try-ann || useradd --user-group --groups haclient try-ann", f"chpasswd <<<try-ann:{PASSWORD}")
+ADD_USER = typed("groupadd --force try-ann",
+                 "id try-ann || useradd --gid try-ann --groups haclient try-ann",
+                 f"chpasswd <<<try-ann:{PASSWORD}")
 AS_USER = "setpriv --reuid try-ann --regid try-ann --init-groups"
 READ = f"{AS_USER} cibadmin --query | grep -q try-home"
 WRITE = f"{AS_USER} crm_resource -r try-a --meta -p touched -v $RANDOM$RANDOM"
@@ -67,8 +69,10 @@ class Tokens(ScratchJob):
 
 
 class Roles(ScratchJob):
+    """A session needs the node agent and the look-up of users, so the job is played alone."""
+
     kind = "roles"
-    claimed = ("*",)
+    alone = True
     weight = 0.3
     steps = [
         Step(ADD_USER, on="{other}"),

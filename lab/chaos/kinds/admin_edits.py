@@ -197,8 +197,8 @@ class Maintenance(ServiceJob):
 
     weight = 0.5
     alone = True
-    undo = Step(delete_all("|".join(
-        f"//{pair(name)}" for name in ("target-role", "is-managed", "maintenance", "maintenance-mode"))))
+    _SETTINGS = ("target-role", "is-managed", "maintenance", "maintenance-mode")
+    undo = Step(delete_all(*(f"//{pair(name)}" for name in _SETTINGS)))
 
     @classmethod
     def subjects(cls, world: World) -> list[dict[str, str]]:

@@ -291,7 +291,7 @@ class DefaultsWithRules(ScratchJob):
         given_running("a"),
         Step(_defaults(f"defaults set create id=try-set meta priority=0 rule 'resource {AGENT}'")),
         Step(_defaults("defaults set update try-set meta target-role=Stopped"), calls="stop a"),
-        Step(_defaults(f"op defaults set create id=try-times meta timeout=41s rule 'resource {AGENT}'")),
+        Step(_defaults(f"op defaults set create id=try-times score=10 meta timeout=41s rule 'resource {AGENT}'")),
         Step(_defaults("op defaults set update try-times meta timeout=42s")),
         Step(_defaults("defaults set delete try-set"),
              then=[agent_gets("a", "CRM_meta_timeout", "42000", "start")], calls="start a"),
