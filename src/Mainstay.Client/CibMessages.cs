@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Mainstay.Client;
 
 /// <summary>What to do with the configuration (spec/manager.md section 2); the names are those of <c>cibadmin</c>.</summary>
@@ -60,6 +62,13 @@ public sealed record CibOperationRequest
 
     /// <summary>Processes the request completely but changes nothing.</summary>
     public bool DryRun { get; init; }
+
+    /// <summary>
+    /// For agents, which have a timeout. After a split of two nodes, the answer does not wait until the other node is fenced. The
+    /// change is then dropped if this node is fenced instead.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUrgent { get; init; }
 
     /// <summary>Name of the program, recorded as <c>update-client</c>.</summary>
     public string Client { get; init; } = "mainstay";

@@ -112,6 +112,10 @@ public sealed partial class ManagerCore
         checkpoint.Keep(_heldBack);
         checkpoint.Keep(ref _heldBackWithoutQuorum);
         checkpoint.Keep(_silentSinceHit);
+        checkpoint.Keep(_withheld);
+        checkpoint.Keep(_urgent);
+        checkpoint.Keep(ref _hasUrgentChange);
+        _race.Keep(checkpoint.Of(nameof(_race)));
         _fencedMembers.Keep(checkpoint.Of(nameof(_fencedMembers)));
         _selfFencer.Keep(checkpoint);
     }

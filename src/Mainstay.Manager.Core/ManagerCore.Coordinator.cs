@@ -140,6 +140,7 @@ public sealed partial class ManagerCore
         Bootstrap(state, outbox);
         DirectFencing(state, outbox);
         RunTransition(state, outbox);
+        EndRace(state, outbox);
     }
 
     /// <summary>
@@ -180,6 +181,7 @@ public sealed partial class ManagerCore
         if (isReported && !isWaitOver) return;
         var awaitsManagers = AwaitsManagers(state, quorum, isWaitOver);
         _managersDueMs = awaitsManagers == true ? _now.MonotonicMs + ManagersWaitMs : long.MaxValue;
+        if (awaitsManagers is not null) _race.Begin(state, quorum, Options(state), _now.MonotonicMs);
         _reportedQuorum = quorum;
         _reportedMembership = state.Data.MembershipCount;
         Send(
@@ -187,6 +189,7 @@ public sealed partial class ManagerCore
                 state.Data.MembershipCount, quorum.IsQuorate, [.. quorum.Members], quorum.Votes, quorum.ExpectedVotes, quorum.Quorum)
             {
                 AwaitsManagers = awaitsManagers,
+                IsContested = _race.IsOpen ? true : null,
                 ListedVotes = awaitsManagers is null ? null : (uint)_directory.Values.Sum(node => (long)node.Votes),
                 Time = _now.WallMs,
                 Lineage = state.Data.Lineage,

@@ -383,6 +383,7 @@ public sealed partial class ManagerCore
     private void Replace(ReplicatedState state)
     {
         _state = state;
+        _withheld.Clear();
         _returned.Forget();
         _lastCoordinator = 0;
     }
@@ -390,6 +391,7 @@ public sealed partial class ManagerCore
     private void BecomeMember(CoreOutbox outbox)
     {
         _engine.Reset();
+        _race.Reset();
         _deadlines.Clear();
         ArmAllDeadlines();
         _timers.Set(CoreTimer.Digest, _now.MonotonicMs + DigestPeriodMs);
@@ -417,17 +419,12 @@ public sealed partial class ManagerCore
         var refusal = new Refused(AnswerCodes.Disconnected, Message.Of(
             "request-partition-changed",
             "The node joined another partition meanwhile; whether the request took effect is not known."));
-        foreach (var (key, id) in _requests.Where(pair => !waiting.Contains(pair.Key)).ToList())
-        {
-            _requests.Remove(key);
-            outbox.Add(new Respond(id, refusal));
-        }
+        foreach (var key in _requests.Keys.Where(key => !waiting.Contains(key)).ToList()) AnswerRequest(key, refusal, outbox);
     }
 
     private void AnswerAll(Refused refusal, CoreOutbox outbox)
     {
-        foreach (var id in _requests.Values) outbox.Add(new Respond(id, refusal));
-        _requests.Clear();
+        foreach (var key in _requests.Keys.ToList()) AnswerRequest(key, refusal, outbox);
     }
 
     /// <summary>

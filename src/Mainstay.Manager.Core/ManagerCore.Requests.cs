@@ -83,6 +83,13 @@ public sealed partial class ManagerCore
         return key;
     }
 
+    /// <summary>Answers a request, if it was made on this node and still waits.</summary>
+    private void AnswerRequest(string key, RequestAnswer answer, CoreOutbox outbox)
+    {
+        _urgent.Remove(key);
+        if (_requests.Remove(key, out var id)) outbox.Add(new Respond(id, answer));
+    }
+
     private void Request(ChangeCib request, ReplicatedState state, CoreOutbox outbox)
     {
         var allKnowWords = _rollCall.AllSpeak(HelloCommand.WordsProtocol);
@@ -101,7 +108,9 @@ public sealed partial class ManagerCore
             return;
         }
 
-        Send(command with { Request = Await(request.Id) }, outbox);
+        var key = Await(request.Id);
+        if (request.IsUrgent) _urgent.Add(key);
+        Send(command with { Request = key }, outbox);
     }
 
     private void Request(CleanUp request, ReplicatedState state, CoreOutbox outbox)
@@ -243,7 +252,7 @@ public sealed partial class ManagerCore
         _storing = durability.IsPromised
             ? new StoredConfiguration(durability.ConfigurationTerm, state.GoalConfiguration, durability.Term)
             {
-                Ancestry = state.AncestryToStore(_identity.NodeId),
+                Ancestry = AncestryToStore(state),
             }
             : _stored with { Promised = durability.Term };
         _storeTicket++;

@@ -305,7 +305,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         var route = _exchange.Route(sender, command, outbox);
         if (route == CommandRoute.Apply && Mode == ReplicaMode.Member) Apply(sender, command, outbox);
         if (route != CommandRoute.Refuse || command is not ConfigureCommand change) return;
-        if (_requests.Remove(change.Request, out var id)) outbox.Add(new Respond(id, ReplicatedState.TooManyChanges));
+        AnswerRequest(change.Request, ReplicatedState.TooManyChanges, outbox);
     }
 
     /// <summary>
@@ -340,7 +340,13 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         switch (effect)
         {
             case RequestAnswered answered:
-                if (_requests.Remove(answered.Request, out var id)) outbox.Add(new Respond(id, InOwnWords(answered.Answer)));
+                AnswerRequest(answered.Request, InOwnWords(answered.Answer), outbox);
+                break;
+            case ChangeStored stored:
+                AnswerChange(stored, outbox);
+                break;
+            case ChangesConfirmed:
+                AnswerWithheld(outbox);
                 break;
             case GoalChanged:
                 StoreGoal(outbox);

@@ -182,6 +182,9 @@ internal sealed record QuorumCommand(
 
     /// <summary>The votes in the coordinator's node list. Each member reloads its own list at another time. Null as above.</summary>
     public uint? ListedVotes { get; init; }
+
+    /// <summary>True during a <see cref="FencingRace"/>. Null otherwise, and while a member of an earlier release takes part.</summary>
+    public bool? IsContested { get; init; }
 }
 
 /// <summary>Asks all managers to reply, because the sender has waited too long for another manager.</summary>

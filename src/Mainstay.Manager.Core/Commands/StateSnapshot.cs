@@ -75,6 +75,9 @@ internal sealed class QuorumState
 
     /// <inheritdoc cref="QuorumCommand.ListedVotes"/>
     public uint? ListedVotes { get; set; }
+
+    /// <inheritdoc cref="QuorumCommand.IsContested"/>
+    public bool? IsContested { get; set; }
 }
 
 /// <summary>The progress of the latest transition.</summary>

@@ -30,7 +30,7 @@ public sealed partial class ManagerCore
     {
         get
         {
-            var next = long.MaxValue;
+            var next = _race.DeadlineMs > _now.MonotonicMs ? _race.DeadlineMs : long.MaxValue;
             foreach (var deadline in _fenceDeadlines.Values) next = Math.Min(next, deadline);
             foreach (var pause in _fencePauses.Values)
             {
@@ -48,6 +48,7 @@ public sealed partial class ManagerCore
     {
         _fenceDeadlines.Clear();
         _fencePauses.Clear();
+        _race.Reset();
     }
 
     /// <summary>Creates the firing policy for the current time.</summary>

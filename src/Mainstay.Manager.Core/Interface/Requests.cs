@@ -32,7 +32,12 @@ public abstract record Request(long Id)
 /// <param name="Id">Request id.</param>
 /// <param name="Change">The change.</param>
 /// <param name="IsDryRun">Only check.</param>
-public sealed record ChangeCib(long Id, CibChange Change, bool IsDryRun) : Request(Id);
+public sealed record ChangeCib(long Id, CibChange Change, bool IsDryRun) : Request(Id)
+{
+    /// <summary>The caller may be an agent with a timeout, so the answer does not wait for the end of a fencing race.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsUrgent { get; init; }
+}
 
 /// <summary>Set or delete node attributes.</summary>
 /// <param name="Id">Request id.</param>

@@ -84,6 +84,7 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
 [JsonSerializable(typeof(ReplicaMode))]
 [JsonSerializable(typeof(StateSnapshot))]
 [JsonSerializable(typeof(StoredConfiguration))]
+[JsonSerializable(typeof(CibChanged))]
 [JsonSerializable(typeof(RingQuorum))]
 [JsonSerializable(typeof(WatchdogFacts))]
 [JsonSerializable(typeof(FeedWatchdog))]

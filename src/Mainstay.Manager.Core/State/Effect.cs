@@ -6,6 +6,12 @@ internal abstract record Effect;
 /// <summary>A request has an answer. The member that received the request responds to its caller.</summary>
 internal sealed record RequestAnswered(string Request, RequestAnswer Answer) : Effect;
 
+/// <summary>A change is in force. If it is contested, its answer waits for <see cref="ChangesConfirmed"/>.</summary>
+internal sealed record ChangeStored(string Request, CibChanged Answer, bool IsContested) : Effect;
+
+/// <summary>The configuration is on enough disks, and no <see cref="FencingRace"/> is open.</summary>
+internal sealed record ChangesConfirmed : Effect;
+
 /// <summary>Every member stores a revision.</summary>
 internal sealed record GoalChanged : Effect;
 

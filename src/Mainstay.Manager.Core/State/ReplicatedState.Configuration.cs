@@ -114,7 +114,7 @@ internal sealed partial class ReplicatedState
         durability.Queue.Clear();
         if (ReferenceEquals(document, _configuration))
         {
-            foreach (var request in requests) Answer(request.Request, new CibChanged(request.Version, Changed: false), effects);
+            Acknowledge(requests, effects);
             return;
         }
 
@@ -153,7 +153,7 @@ internal sealed partial class ReplicatedState
             }
 
             durability.IsPromised = true;
-            if (!IsProvisional) durability.ConfigurationTerm = durability.Term;
+            if (!IsProvisional && !IsContested) durability.ConfigurationTerm = durability.Term;
             NewGoal(effects);
         }
         else if (VotesOf(Data.MemberOrder) - VotesOf(durability.Failed) < needed)
@@ -188,6 +188,7 @@ internal sealed partial class ReplicatedState
         var durability = Data.Durability;
         durability.Damaged = null;
         CommitAncestry(effects);
+        if (!IsContested) effects.Add(new ChangesConfirmed());
         if (durability.Prepared is { } prepared)
         {
             durability.Prepared = null;
@@ -202,7 +203,7 @@ internal sealed partial class ReplicatedState
             effects.Add(new ConfigurationChanged());
             var changed = Message.Of("event-configuration-changed", $"The configuration has version {Version:version}");
             effects.Add(new Noted(TraceTopic.Cib, changed, Subject: Version.ToString()));
-            foreach (var request in prepared.Requests) Answer(request.Request, new CibChanged(request.Version, request.IsChanged), effects);
+            Acknowledge(prepared.Requests, effects);
         }
 
         durability.IsActive = true;
@@ -245,6 +246,14 @@ internal sealed partial class ReplicatedState
     /// Drops the queued changes that a node submitted, because its own partition may have refused them meanwhile.
     /// </summary>
     private void DropQueueOf(NodeRecord node) => Data.Durability.Queue.RemoveAll(command => command.Origin == node.Name);
+
+    private void Acknowledge(List<PreparedRequest> requests, List<Effect> effects)
+    {
+        foreach (var request in requests)
+        {
+            effects.Add(new ChangeStored(request.Request, new CibChanged(request.Version, request.IsChanged), IsContested));
+        }
+    }
 
     private static void Answer(string request, RequestAnswer answer, List<Effect> effects)
     {

@@ -223,6 +223,7 @@ internal sealed partial class ReplicatedState
             TryFencingAgain();
         }
 
+        SetContested(command.IsContested, effects);
         BeginTerm(effects);
     }
 

@@ -20,6 +20,12 @@ internal sealed partial class ReplicatedState
     /// <summary>Whether these are the first nodes of a <see cref="NewCluster"/>, which store their changes in term 0.</summary>
     public bool IsProvisional => AllowsFewManagers && IsNew && (IsMinority || !Data.Quorum.IsQuorate);
 
+    /// <summary>
+    /// Whether a <see cref="FencingRace"/> is open. Revisions then keep the term from before the split, so that the winner's
+    /// configuration outranks whatever the loser has stored.
+    /// </summary>
+    public bool IsContested => Data.Quorum.IsContested == true;
+
     /// <summary>The term with which the newest configuration competes in an exchange.</summary>
     public long Rank => NewCluster.Rank(Data.Durability.ConfigurationTerm, GoalAncestry, GoalConfiguration);
 
@@ -43,7 +49,7 @@ internal sealed partial class ReplicatedState
         if (GoalAncestry is not { } ancestry) return null;
 
         // A lone member commits a change by storing it, and no other node could report its loss.
-        if (Data.MemberOrder.TrueForAll(id => id == nodeId)) ancestry = ancestry.Commit();
+        if (!IsContested && Data.MemberOrder.TrueForAll(id => id == nodeId)) ancestry = ancestry.Commit();
         return ancestry with { IsOnMinority = ancestry.IsOnMinority && IsMinority };
     }
 
@@ -103,6 +109,19 @@ internal sealed partial class ReplicatedState
         if (isDue) NewTerm(effects);
     }
 
+    /// <summary>At the end of a race, the members store the configuration again, now in their own term.</summary>
+    private void SetContested(bool? isContested, List<Effect> effects)
+    {
+        var isOver = IsContested && isContested != true;
+        Data.Quorum.IsContested = isContested;
+        if (!isOver) return;
+        var durability = Data.Durability;
+        if (!MayWrite) durability.IsActive = false;
+        if (!durability.IsActive) return;
+        durability.ConfigurationTerm = durability.Term;
+        NewGoal(effects);
+    }
+
     private void NewTerm(List<Effect> effects)
     {
         Data.Durability.IsActive = false;
@@ -118,6 +137,7 @@ internal sealed partial class ReplicatedState
         var durability = Data.Durability;
         Data.Quorum.AwaitsManagers = null;
         Data.Quorum.ListedVotes = null;
+        Data.Quorum.IsContested = null;
         durability.IsTermDeferred = false;
         durability.Damaged = null;
         if (hellos.Any(hello => hello.Protocol < HelloCommand.Release4Protocol))
@@ -144,6 +164,13 @@ internal sealed partial class ReplicatedState
     private void CommitAncestry(List<Effect> effects)
     {
         if (GoalAncestry is not { } ancestry) return;
+        if (IsContested)
+        {
+            // These changes are not acknowledged yet, so their loss would be no fork.
+            Data.Durability.Ancestry = ancestry;
+            return;
+        }
+
         Data.Durability.Ancestry = ancestry.Commit() with { IsOnMinority = ancestry.IsOnMinority && IsMinority };
         if (ancestry.Newest is { } change && change != ancestry.Committed) effects.Add(new ChangeCommitted(change));
     }

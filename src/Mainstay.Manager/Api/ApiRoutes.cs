@@ -150,7 +150,8 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
             All = request.All,
         };
         var before = await ConfigurationAsync(context).ConfigureAwait(false);
-        var changed = await AskAsync<CibChanged>(context, id => new ChangeCib(id, change, request.DryRun)).ConfigureAwait(false);
+        var changed = await AskAsync<CibChanged>(context, id => new ChangeCib(id, change, request.DryRun) { IsUrgent = request.IsUrgent })
+            .ConfigureAwait(false);
         var after = await ConfigurationAsync(context).ConfigureAwait(false);
         var ignored = ReferenceEquals(before, after) ? [] : IneffectiveSettings.Added(before?.Root, after?.Root);
         var warnings = (changed.Warnings ?? [])

@@ -136,6 +136,7 @@ public sealed class CibLiveSource(OperationContext context, string? user) : CibS
 
     private CibOperationRequest WithAuthor(CibOperationRequest request)
     {
+        request = request with { IsUrgent = AgentCaller.IsUrgent(context) };
         if (context.StandIn<ChangeAuthor>() is not { } author) return request;
 
         // The user of a request replaces the one of the connection, so the default must never displace a named user.

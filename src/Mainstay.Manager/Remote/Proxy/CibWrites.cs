@@ -114,6 +114,9 @@ internal sealed class CibWrites(ProxyContext context, string client)
     private async Task<Refused?> SendAsync(XElement call, CibChange change, CancellationToken ended)
     {
         var isDryRun = CibProxy.OptionsOf(call).HasFlag(CibCallOptions.DryRun);
-        return await context.AskAsync(id => new ChangeCib(id, change, isDryRun), ended).ConfigureAwait(false) as Refused;
+
+        // The protocol does not say whether an agent is calling.
+        return await context.AskAsync(id => new ChangeCib(id, change, isDryRun) { IsUrgent = true }, ended)
+            .ConfigureAwait(false) as Refused;
     }
 }

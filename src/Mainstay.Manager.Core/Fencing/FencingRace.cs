@@ -1,0 +1,85 @@
+using Mainstay.Cib;
+
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// Tells the coordinator whether a lost node may still fence this partition, as after a split of two nodes. The changes that
+/// the partition stores meanwhile would then be lost, so it does not acknowledge them yet.
+/// </summary>
+internal sealed class FencingRace
+{
+    /// <summary>
+    /// The wait if this side cannot fence. A node without a network fails at once, while its peer still waits for its delay.
+    /// </summary>
+    public const int WaitMs = 20_000;
+
+    /// <summary>The wait while the first attempt to fence is running.</summary>
+    public const int WaitMaxMs = 60_000;
+
+    private long? _sinceMs;
+
+    /// <summary>When the race counts as over even without a winner.</summary>
+    public long DeadlineMs { get; private set; } = long.MaxValue;
+
+    public bool IsOpen => DeadlineMs != long.MaxValue;
+
+    public void Reset()
+    {
+        _sinceMs = null;
+        DeadlineMs = long.MaxValue;
+    }
+
+    /// <summary>Begins a race if both sides of a split can fence. There is only one race for each loss.</summary>
+    public void Begin(ReplicatedState state, RingQuorum quorum, ClusterOptionValues options, long nowMs)
+    {
+        var hasMajority = quorum.Votes * 2 > quorum.ExpectedVotes;
+        if (_sinceMs is not null || hasMajority || state.Data.Durability.ConfigurationTerm == 0) return;
+        var votes = Rivals(state, options).Where(node => !quorum.Members.Contains(node.NodeId)).Sum(node => node.Votes);
+        var mayBothAct = (quorum.IsQuorate && votes >= quorum.Quorum) || options.Choice("no-quorum-policy") == "ignore";
+        if (votes == 0 || !mayBothAct || !CanFence(state, options)) return;
+        _sinceMs = nowMs;
+        DeadlineMs = nowMs + WaitMs;
+    }
+
+    /// <summary>
+    /// Ends the race if it is won or its time is over, and returns whether it did. A change that switches fencing off does not
+    /// end it, because the other side does not have that change.
+    /// </summary>
+    public bool TryEnd(ReplicatedState state, ClusterOptionValues options, long nowMs)
+    {
+        if (!IsOpen || _sinceMs is not { } sinceMs) return false;
+        var rivals = Rivals(state, options);
+        if (rivals.Count == 0)
+        {
+            Reset();
+            return true;
+        }
+
+        var endMs = sinceMs + (rivals.Exists(node => IsInFirstFencing(state, node.Name)) ? WaitMaxMs : WaitMs);
+        DeadlineMs = endMs > nowMs ? endMs : long.MaxValue;
+        return !IsOpen;
+    }
+
+    /// <summary>Saves or restores the fields.</summary>
+    public void Keep(Checkpoint checkpoint)
+    {
+        checkpoint.Keep(ref _sinceMs);
+        DeadlineMs = checkpoint.Pass(DeadlineMs);
+    }
+
+    /// <summary>The nodes that are neither members nor known to be down.</summary>
+    private static List<ListedNode> Rivals(ReplicatedState state, ClusterOptionValues options) =>
+    [
+        .. state.Directory.Values.Where(listed => state.Data.Nodes.TryGetValue(listed.NodeId, out var node)
+            ? node is { IsMember: false, IsExpectedDown: false }
+            : options.Boolean("startup-fencing")),
+    ];
+
+    private static bool CanFence(ReplicatedState state, ClusterOptionValues options) =>
+        options.Boolean("fencing-enabled")
+        && !options.Boolean("maintenance-mode")
+        && EffectiveResource.Primitives(state.Configuration.Section("resources")).Any(primitive => primitive.IsFenceDevice);
+
+    private static bool IsInFirstFencing(ReplicatedState state, string node) =>
+        state.IsBeingFenced(node) && !state.Data.FencingTroubles.ContainsKey(FencingBackOff.Key(node, "off"));
+}
