@@ -110,6 +110,10 @@ public sealed class Executor : IAsyncDisposable
         },
         false);
 
+    /// <summary>The resources that this executor or an earlier one has left running, by id.</summary>
+    public Task<IReadOnlyList<StartedResource>> GetStartedAsync() =>
+        AskAsync<IReadOnlyList<StartedResource>>((_, _) => [.. _store.Memory.ListStarted()], []);
+
     /// <summary>The recurring actions now known, by resource id, then in order of arrival.</summary>
     public Task<IReadOnlyList<ResourceAction>> GetRecurringAsync() =>
         AskAsync<IReadOnlyList<ResourceAction>>((_, _) => [.. _queue.Recurring], []);

@@ -52,6 +52,7 @@ public sealed partial class ManagerCore
         MessagesDropped = checkpoint.Pass(MessagesDropped);
         _codec.Keep(checkpoint.Of(nameof(_codec)));
         _executor.Keep(checkpoint.Of(nameof(_executor)));
+        _unprobed.Keep(checkpoint.Of(nameof(_unprobed)));
         _remotes.Keep(checkpoint.Of(nameof(_remotes)));
         _remoteResets.Keep(checkpoint.Of(nameof(_remoteResets)));
         checkpoint.Keep(ref _now);

@@ -104,6 +104,7 @@ public sealed partial class ManagerCore
             if (state.IsIdle) _returned.ClearAfterRecovery();
             if (state.IsIdle) _failureAges.Rest(state);
             WriteDampened(state, outbox);
+            _unprobed.Review(state, now, outbox);
             if (IsCoordinator) Coordinate(state, outbox);
         }
 

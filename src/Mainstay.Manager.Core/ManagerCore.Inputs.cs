@@ -23,7 +23,7 @@ public sealed partial class ManagerCore
             case DisconnectedInput gone: HandleDisconnected(now, gone.Reason, outbox); break;
             case StoredInput stored: HandleStored(now, stored.Ticket, stored.Error, outbox); break;
             case ActionResultInput ended: HandleActionResult(now, ended.Outcome, outbox); break;
-            case AdoptedInput adopted: HandleAdopted(now, adopted.Actions, outbox); break;
+            case AdoptedInput adopted: HandleAdopted(now, adopted, outbox); break;
             case FenceOffersInput found: HandleFenceOffers(now, found.FenceId, found.Offers, outbox); break;
             case FenceResultInput fenced: HandleFenceResult(now, fenced.FenceId, fenced.Attempt, fenced.Outcome, outbox); break;
             case InheritedInput inherited: HandleInherited(now, inherited.Attributes, outbox); break;

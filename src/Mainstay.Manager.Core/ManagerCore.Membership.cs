@@ -392,6 +392,7 @@ public sealed partial class ManagerCore
     {
         _engine.Reset();
         _race.Reset();
+        _unprobed.NoteConfiguration();
         _deadlines.Clear();
         ArmAllDeadlines();
         _timers.Set(CoreTimer.Digest, _now.MonotonicMs + DigestPeriodMs);

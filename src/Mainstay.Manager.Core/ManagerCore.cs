@@ -30,6 +30,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     private readonly ITransitionPlanner _planner;
     private readonly CommandCodec _codec = new();
     private readonly LocalExecutor _executor;
+    private readonly UnprobedResources _unprobed;
     private readonly RollCall _rollCall;
     private readonly StateExchange _exchange;
     private readonly DigestCheck _digests;
@@ -64,6 +65,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         _storing = _stored = stored ?? new StoredConfiguration(0, CibDocument.CreateEmpty().ToXml(CibPrintStyle.Compact));
         _planner = planner;
         _executor = new LocalExecutor(identity.NodeName, identity.NodeId);
+        _unprobed = new UnprobedResources(identity, _executor);
         _rollCall = new RollCall(this);
         _exchange = new StateExchange(this, _rollCall);
         _digests = new DigestCheck(this, _rollCall);
@@ -187,6 +189,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     {
         ObserveResult(outcome, outbox);
         var result = executor.Finish(outcome, _now.WallMs);
+        if (result is not null && executor == _executor) _unprobed.NoteResult(result);
         if (result is null || Mode == ReplicaMode.Disconnected) return;
 
         // A cancellation causes no event, so the history shows it only if it has a message of its own.
@@ -198,10 +201,11 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     /// Adopts the unfinished actions of this node's previous manager. The shell calls this before it joins the ring, so
     /// that the cluster waits for them like any other running action.
     /// </summary>
-    public void HandleAdopted(CoreTime now, IReadOnlyList<RunAction> actions, CoreOutbox outbox)
+    public void HandleAdopted(CoreTime now, AdoptedInput adopted, CoreOutbox outbox)
     {
         Advance(now);
-        foreach (var action in actions)
+        _unprobed.Inherit(adopted.Running ?? [], _stored, now.Local);
+        foreach (var action in adopted.Actions)
         {
             ObserveStart(_executor.Adopt(action, now.WallMs));
             var text = Message.Of(
@@ -355,6 +359,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 outbox.Add(new NoteCommitted(committed.Change));
                 break;
             case ConfigurationChanged:
+                _unprobed.NoteConfiguration();
                 RegisterDevices(outbox);
                 ConfigureAlerts(outbox);
                 if (_state is { } state) _selfFencer.ReadOption(state);

@@ -101,8 +101,12 @@ public sealed class ExecutorProcessTests : IAsyncDisposable
             }
 
             await using var second = new AgentWorkshop(WithFile);
+            var started = Assert.Single(await second.Executor.GetStartedAsync());
+            Assert.Equal("Ip", started.Agent.Type);
+            Assert.Equal(KeyValuePair.Create("ip", "10.0.0.1"), Assert.Single(started.Parameters));
             var result = await second.RunAsync(second.Action(second.Ocf("Ip", body), "stop") with { Parameters = With("10.0.0.2") });
             Assert.Equal("stop 10.0.0.1\n", result.StandardOutput);
+            Assert.Empty(await second.Executor.GetStartedAsync());
         }
         finally
         {

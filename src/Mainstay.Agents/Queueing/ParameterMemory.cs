@@ -10,6 +10,9 @@ internal sealed class ParameterMemory
     private const string FeatureSet = "crm_feature_set";
     private const string CheckLevel = "OCF_CHECK_LEVEL";
 
+    /// <summary>The agent is stored like a meta variable, which does no harm if an earlier release reads the file.</summary>
+    private const string AgentKey = MetaPrefix + "mainstay_agent";
+
     private readonly SortedDictionary<string, SortedDictionary<string, string>> _byResource = new(StringComparer.Ordinal);
 
     /// <summary>Counts changes, so that the shell knows when to save.</summary>
@@ -17,6 +20,17 @@ internal sealed class ParameterMemory
 
     /// <summary>What is remembered, ascending by resource id.</summary>
     public IReadOnlyDictionary<string, SortedDictionary<string, string>> Resources => _byResource;
+
+    /// <summary>The resources whose agents are known.</summary>
+    public IEnumerable<StartedResource> ListStarted()
+    {
+        foreach (var (id, remembered) in _byResource)
+        {
+            var parameters = new SortedDictionary<string, string>(remembered, StringComparer.Ordinal);
+            if (!parameters.Remove(AgentKey, out var name) || !AgentId.TryParse(name, out var agent)) continue;
+            yield return new StartedResource(id, agent, parameters);
+        }
+    }
 
     /// <summary>Puts back what was saved.</summary>
     public void Restore(string resourceId, IEnumerable<KeyValuePair<string, string>> parameters) =>
@@ -33,11 +47,15 @@ internal sealed class ParameterMemory
                 Forget(action.ResourceId);
                 break;
             case "start" or "reload" or "reload-agent" when exitCode == OcfExitCode.Success:
-                Remember(action.ResourceId, parameters);
+                Remember(action.ResourceId, parameters, action.Agent);
                 break;
             case "monitor" when IsRunning(exitCode) && !_byResource.ContainsKey(action.ResourceId):
                 // A monitor may carry attributes of its own operation, so it is used only if no start was seen.
-                Remember(action.ResourceId, parameters);
+                Remember(action.ResourceId, parameters, action.Agent);
+                break;
+            case "monitor" when IsRunning(exitCode):
+                // Earlier releases did not store the agent.
+                if (_byResource[action.ResourceId].TryAdd(AgentKey, action.Agent.ToString())) Revision++;
                 break;
             case "monitor" when exitCode == OcfExitCode.NotRunning && !action.IsRecurring:
                 // A probe found the resource stopped, so the parameters assumed for a lost start are obsolete.
@@ -51,7 +69,7 @@ internal sealed class ParameterMemory
     /// </summary>
     public void Presume(ResourceAction action)
     {
-        if (action.Name is "start" or "reload" or "reload-agent") Remember(action.ResourceId, action.Parameters);
+        if (action.Name is "start" or "reload" or "reload-agent") Remember(action.ResourceId, action.Parameters, action.Agent);
     }
 
     /// <summary>Drops a resource.</summary>
@@ -67,6 +85,7 @@ internal sealed class ParameterMemory
     {
         if (action.Name != "stop" || !_byResource.TryGetValue(action.ResourceId, out var remembered)) return action.Parameters;
         var merged = new SortedDictionary<string, string>(remembered, StringComparer.Ordinal);
+        merged.Remove(AgentKey);
         foreach (var (name, value) in action.Parameters)
         {
             if (!IsInstanceParameter(name)) merged[name] = value;
@@ -76,7 +95,7 @@ internal sealed class ParameterMemory
     }
 
     /// <summary>Keeps the instance parameters of a resource.</summary>
-    public void Remember(string resourceId, IReadOnlyDictionary<string, string> parameters)
+    public void Remember(string resourceId, IReadOnlyDictionary<string, string> parameters, AgentId? agent = null)
     {
         var kept = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var (name, value) in parameters)
@@ -84,6 +103,7 @@ internal sealed class ParameterMemory
             if (IsInstanceParameter(name) && name != CheckLevel) kept[name] = value;
         }
 
+        if (agent is { } known) kept[AgentKey] = known.ToString();
         if (_byResource.TryGetValue(resourceId, out var old) && old.SequenceEqual(kept)) return;
         _byResource[resourceId] = kept;
         Revision++;

@@ -37,6 +37,10 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     /// <summary>The action with a key, while it runs or recurs; otherwise null.</summary>
     public InFlightAction? Find(string transitionKey) => _known.GetValueOrDefault(transitionKey);
 
+    /// <summary>A recurring action of a resource; null if it has none.</summary>
+    public InFlightAction? FindRecurring(string resource) =>
+        _known.Values.FirstOrDefault(action => action.IntervalMs > 0 && action.ResourceId == resource);
+
     /// <summary>Makes all later call ids higher than those in a history that other members have written.</summary>
     public void ContinueAfter(OrdinalMap<ResourceHistory> histories)
     {

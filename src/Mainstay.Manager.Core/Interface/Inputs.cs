@@ -62,7 +62,15 @@ public sealed record StoredInput(long Ticket, string? Error) : CoreInput;
 public sealed record ActionResultInput(ActionOutcome Outcome) : CoreInput;
 
 /// <summary>See <see cref="ManagerCore.HandleAdopted"/>.</summary>
-public sealed record AdoptedInput(IReadOnlyList<RunAction> Actions) : CoreInput;
+public sealed record AdoptedInput(IReadOnlyList<RunAction> Actions) : CoreInput
+{
+    /// <summary>The resources that the last manager has left running; null for none.</summary>
+    public IReadOnlyList<RunningResource>? Running { get; init; }
+}
+
+/// <summary>A resource that was last known to run on this node, with its agent and the parameters of its start.</summary>
+public sealed record RunningResource(
+    string Id, string Class, string? Provider, string Type, IReadOnlyDictionary<string, string> Parameters);
 
 /// <summary>See <see cref="ManagerCore.HandleFenceOffers"/>.</summary>
 public sealed record FenceOffersInput(string FenceId, IReadOnlyList<DeviceOffer> Offers) : CoreInput;

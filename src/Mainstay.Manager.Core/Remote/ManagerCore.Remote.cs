@@ -87,6 +87,7 @@ public sealed partial class ManagerCore : IRemoteContext
         if (erased.NodeId == _identity.NodeId)
         {
             _selfFencer.BeforeCleanup(erased.Resource);
+            _unprobed.BeforeCleanup(erased.Resource);
             _executor.Forget(erased.Resource, outbox);
             _remotes.CancelMonitors(erased.Resource, intervalMs: null, outbox);
         }

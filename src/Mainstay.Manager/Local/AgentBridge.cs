@@ -23,7 +23,8 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
     {
         var adopted = await executor.Adopted.ConfigureAwait(false);
         foreach (var action in adopted) _batch.Expect(action);
-        loop.Post(new AdoptedInput([.. adopted.Select(Describe)]));
+        var started = await executor.GetStartedAsync().ConfigureAwait(false);
+        loop.Post(new AdoptedInput([.. adopted.Select(Describe)]) { Running = [.. started.Select(Describe)] });
     }
 
     public void Run(RunAction run)
@@ -157,6 +158,13 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
         if (metadata is not null) known[result.Action.Agent] = metadata;
         return ExecutorActions.OutcomeOf(result, metadata);
     }
+
+    private static RunningResource Describe(StartedResource resource) => new(
+        resource.Id,
+        AgentId.StandardName(resource.Agent.Standard),
+        resource.Agent.Provider is { Length: > 0 } provider ? provider : null,
+        resource.Agent.Type,
+        resource.Parameters);
 
     private static RunAction Describe(ResourceAction action) => new()
     {

@@ -9,6 +9,7 @@ namespace Mainstay.Simulator.Manager;
 internal sealed class SimAgents(SimCluster cluster, SimHost node)
 {
     private readonly SortedDictionary<string, SimService> _services = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, RunAction> _started = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, Lane> _lanes = new(StringComparer.Ordinal);
     private int _boot;
 
@@ -26,6 +27,13 @@ internal sealed class SimAgents(SimCluster cluster, SimHost node)
 
     /// <summary>What runs on this node, or might.</summary>
     public IEnumerable<SimService> Services => _services.Values;
+
+    /// <summary>The resources that the executor's file lists as running. That file outlives a manager.</summary>
+    public List<RunningResource> Started =>
+    [
+        .. _started.Values.Select(action => new RunningResource(
+            action.ResourceId, action.Class, action.Provider, action.Type, action.Parameters)),
+    ];
 
     /// <summary>An agent is at work.</summary>
     public bool IsBusy => _lanes.Values.Any(lane => lane.Running is not null);
@@ -67,6 +75,7 @@ internal sealed class SimAgents(SimCluster cluster, SimHost node)
     {
         _boot++;
         _services.Clear();
+        _started.Clear();
         _lanes.Clear();
     }
 
@@ -117,6 +126,7 @@ internal sealed class SimAgents(SimCluster cluster, SimHost node)
 
     public void Forget(string resource)
     {
+        _started.Remove(resource);
         if (_lanes.TryGetValue(resource, out var lane)) CancelAll(lane);
     }
 
@@ -171,6 +181,7 @@ internal sealed class SimAgents(SimCluster cluster, SimHost node)
         lane.Running = run;
         cluster.Notify(checker => checker.Begun(run));
         Touch(run);
+        if (action.Name == "start") _started[action.ResourceId] = action;
         var boot = _boot;
         var duration = action.StartDelayMs + run.Course.DurationMs;
         if (run.Course.Hangs || (action.TimeoutMs > 0 && duration > action.TimeoutMs + action.StartDelayMs))
@@ -233,6 +244,8 @@ internal sealed class SimAgents(SimCluster cluster, SimHost node)
         run.IsTimedOut = run.Course.Hangs || IsOverdue(run);
         run.ExitCode = run.IsTimedOut ? 1 : run.Course.ExitCode != 0 ? Refuse(run) : Do(run);
         run.ExitCode = Misjudge(run.Action) ?? run.ExitCode;
+        if ((run.Action.Name, run.ExitCode) is ("stop", 0) or ("monitor", 7)) _started.Remove(run.Action.ResourceId);
+        if ((run.Action.Name, run.ExitCode) is ("start" or "monitor", 0 or 8)) _started[run.Action.ResourceId] = run.Action;
         if (cluster.IsLogging) History.Add($"{run.Action.Name} {run.Action.ResourceId}");
         cluster.Note(
             $"AGENT {run.Action.ResourceId} {run.Action.Name} on {node.Name}: {run.ExitCode}{(run.IsTimedOut ? " (killed)" : "")}");

@@ -197,6 +197,7 @@ internal sealed partial class SimNode : SimHost
 
         Agents.ManagerStarted();
         Watchdog.ManagerStarted();
+        if (Agents.Started is { Count: > 0 } started) Input(Run, new AdoptedInput([]) { Running = started });
         if (IsOnRing) _cluster.Ring.Join(this);
     }
 
