@@ -104,7 +104,7 @@ class Cluster:
         answer = self._ask(asked, "mainstay health --output-format json", 60)
         try:
             health = Health.parse(answer.output)
-        except ValueError:
+        except (ValueError, KeyError):
             if not trouble:
                 yield Violation(Rule.STUCK, f"{asked} gives no health report: {answer.text}")
             return

@@ -3,6 +3,7 @@ import math
 import time
 from collections.abc import Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import contextmanager
 from dataclasses import dataclass
 
 from labkit import LabError
@@ -33,6 +34,16 @@ class _Act:
     preview: set[Change] | None = None
     failure: LabError | FalseWord | None = None
     is_checked: bool = False
+    is_repaired: bool = False
+
+
+@contextmanager
+def _host_errors() -> Iterator[None]:
+    """Events read the files of hosts, which vanish when another event resets the host. That must not end the run."""
+    try:
+        yield
+    except OSError as failure:
+        raise LabError(str(failure)) from failure
 
 
 class Round:
@@ -66,10 +77,8 @@ class Round:
             self._judge_outcome(act)
         faults = [act for act in reversed(self._acts) if act.event.family is Family.FAULT]
         work = [act for act in reversed(self._acts) if act.event.family is not Family.FAULT]
-        for act in faults:
-            self.violations += lasting(lambda: self._try_repair(act.event), self._limit)
-        for act in work:
-            self.violations += lasting(lambda: self._try_repair(act.event, revived=faults), self._limit)
+        self.violations += lasting(lambda: self._try_repairs(faults, revived=[]), self._limit)
+        self.violations += lasting(lambda: self._try_repairs(work, revived=faults), self._limit)
         self._world.harmed = frozenset()
         self._cluster.writer.resume()
         self._next_revival = 0
@@ -121,7 +130,8 @@ class Round:
 
     def _play(self, act: _Act, shell: Shell) -> None:
         try:
-            act.event.play(self._world, shell)
+            with _host_errors():
+                act.event.play(self._world, shell)
         except (LabError, FalseWord) as failure:
             act.failure = failure
         act.end = time.time()
@@ -193,7 +203,8 @@ class Round:
 
         def look() -> Iterator[Violation]:
             try:
-                missing = act.event.check(self._world, undisturbed)
+                with _host_errors():
+                    missing = act.event.check(self._world, undisturbed)
             except (LabError, FalseWord) as failure:
                 missing = f"its check fails: {failure}"
             if missing:
@@ -227,15 +238,28 @@ class Round:
         if missing := next(missing_services(self._world, situation), None):
             self.violations += self._cluster.look_at_health(missing.detail)
 
-    def _try_repair(self, event: Event, revived: list[_Act] | None = None) -> Iterator[Violation]:
-        if revived:
-            self._revive(revived)
+    def _try_repairs(self, acts: list[_Act], revived: list[_Act]) -> Iterator[Violation]:
+        """Tries all open repairs, also after one has failed. It may need the quorum that a later one brings back."""
+        failures: list[Violation] = []
+        for act in acts:
+            if act.is_repaired:
+                continue
+            if revived:
+                self._revive(revived)
+            failures += self._try_repair(act)
+        return iter(failures)
+
+    def _try_repair(self, act: _Act) -> list[Violation]:
+        kind = act.event.kind
         try:
-            event.repair(self._world, self._cluster.shell)
+            with _host_errors():
+                act.event.repair(self._world, self._cluster.shell)
         except FalseWord as failure:
-            self.violations.append(Violation(Rule.FALSE_WORD, f"the repair of {event.kind}: {failure}"))
+            self.violations.append(Violation(Rule.FALSE_WORD, f"the repair of {kind}: {failure}"))
         except LabError as failure:
-            yield Violation(Rule.STUCK, f"the repair of {event.kind} fails: {failure}")
+            return [Violation(Rule.STUCK, f"the repair of {kind} fails: {failure}")]
+        act.is_repaired = True
+        return []
 
     def _look_whole(self) -> Iterator[Violation]:
         self._revive(self._acts)

@@ -50,6 +50,8 @@ class Order(Event):
             raise Refused("no")
         if self.ending == "interrupted":
             raise Interrupted("SIGINT")
+        if self.ending == "file is gone":
+            raise FileNotFoundError
 
     def check(self, world: World, undisturbed: bool) -> str:
         return "" if self.ending in ("done", "other than previewed") else "nothing has changed"
@@ -93,6 +95,22 @@ class RoundTests(unittest.TestCase):
     def test_only_an_earlier_disturbance_excuses_a_refusal(self) -> None:
         self.assertEqual([], broken_rules(Order("n2", harm=Harm.LEAVES), Order("n1", "refused")))
         self.assertEqual([Rule.STUCK], broken_rules(Order("n1", "refused"), Order("n2", harm=Harm.LEAVES)))
+
+    def test_a_file_that_vanishes_counts_as_a_refusal(self) -> None:
+        self.assertEqual([], broken_rules(Order("n1", harm=Harm.LEAVES), Order("n1", "file is gone")))
+        self.assertEqual([Rule.STUCK], broken_rules(Order("n1", "file is gone")))
+
+    def test_a_repair_may_need_that_of_an_earlier_event(self) -> None:
+        repaired: list[str] = []
+
+        def repair(order: Order, *_: object) -> None:
+            if order.node == "n2" and not repaired:
+                raise Refused("no quorum")
+            repaired.append(order.node)
+
+        with mock.patch.object(Order, "repair", repair), mock.patch("time.sleep"):
+            self.assertEqual([], broken_rules(Order("n1"), Order("n2")))
+        self.assertEqual(["n1", "n2"], repaired)
 
     def test_a_preview_holds_unless_another_event_interferes(self) -> None:
         wrong = Order("n1", "other than previewed")
