@@ -45,6 +45,7 @@ class Campaign:
             raise LabError(f"the new cluster does not settle: {'; '.join(map(str, troubles))}")
         self._forget_the_past()
         self._meter.start()
+        self._growth.start()
         self._writer.start()
         try:
             for steps in rounds:
@@ -53,6 +54,7 @@ class Campaign:
                     break
         finally:
             self._writer.stop()
+            self._growth.stop()
         for verdict, number in self._growth.verdicts().items():
             self._counts.add(f"growth/{verdict.value}", number)
         self._report([Violation(Rule.GROWTH, finding) for finding in self._growth.findings()], "growth")
@@ -90,7 +92,7 @@ class Campaign:
         alarms = lasting(self._new_false_alarms, WORD_SECONDS, HEALTH_PAUSE_SECONDS)
         self._false_alarms.update(alarms)
         self._counts.add("judged/whole clusters")
-        self._growth.sample()
+        self._growth.sample_files()
         return losses + alarms
 
     def _new_false_alarms(self) -> Iterator[Violation]:

@@ -1,9 +1,10 @@
 """The rule "growth": the memory, descriptors, threads and files of a daemon must have a bound."""
 import os
+import threading
 import time
 from collections import Counter, defaultdict
-from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from enum import Enum
 from fnmatch import fnmatchcase
 from itertools import pairwise
@@ -13,6 +14,7 @@ from typing import NamedTuple
 from .watching import daemons
 from .world import World
 
+SAMPLE_SECONDS = 10
 WARM_UP_SECONDS = 60
 SHORTEST_SECONDS = 240
 _PERIODS = 4
@@ -63,6 +65,13 @@ class Subject:
     name: str
     quantity: Quantity
     bound: int | None = None
+    process: daemons.Process | None = None
+
+    def __str__(self) -> str:
+        return f"{self.name} (pid {self.process.pid})" if self.process else self.name
+
+
+_Measure = Callable[[str, str], Iterator[tuple[Subject, int]]]
 
 
 def judge(subject: Subject, samples: Sequence[Sample]) -> tuple[Verdict, str]:
@@ -111,7 +120,7 @@ def measure_process(folder: str) -> dict[Quantity, int]:
     try:
         descriptors = len(os.listdir(f"{folder}/fd"))
         lines = Path(folder, "status").read_text().splitlines()
-    except (FileNotFoundError, ProcessLookupError):
+    except daemons.PROCESS_IS_GONE:
         return {}
     status = {words[0]: words[1] for words in map(str.split, lines) if len(words) > 1}
     if "RssAnon:" not in status:
@@ -147,7 +156,7 @@ def _files_below(root: str, folder: str) -> Iterator[tuple[str, int]]:
             path = f"{parent}/{name}"
             try:
                 yield path.removeprefix(root), os.lstat(path).st_size
-            except (FileNotFoundError, ProcessLookupError):
+            except daemons.PROCESS_IS_GONE:
                 continue
 
 
@@ -156,22 +165,42 @@ def _measure_daemons(host: str, root: str) -> Iterator[tuple[Subject, int]]:
         folder = f"{root}/proc/{pid}"
         process = daemons.read_process(folder)
         if process and process.name in _DAEMONS:
-            name = f"{_DAEMONS[process.name]} on {host} (pid {pid}, started at tick {process.start_ticks})"
-            yield from ((Subject(name, quantity), value) for quantity, value in measure_process(folder).items())
+            name = f"{_DAEMONS[process.name]} on {host}"
+            for quantity, value in measure_process(folder).items():
+                yield Subject(name, quantity, process=process), value
+
+
+def count_verdicts(series: Mapping[Subject, Sequence[Sample]]) -> Counter[Verdict]:
+    """A daemon grows if one of its processes does. Otherwise the process that has lived longest speaks for it."""
+    verdicts: dict[Subject, Verdict] = {}
+    for subject in sorted(series, key=lambda each: len(series[each])):
+        daemon = replace(subject, process=None)
+        if verdicts.get(daemon) is not Verdict.GROWS:
+            verdicts[daemon], _ = judge(subject, series[subject])
+    return Counter(verdicts.values())
 
 
 class Growth:
+    """Samples the daemons all the time, because most of them live for only a few rounds."""
+
     def __init__(self, world: World) -> None:
         self._world = world
         self._samples: dict[Subject, list[Sample]] = defaultdict(list)
+        self._stopping = threading.Event()
+        self._sampler = threading.Thread(target=self._sample_daemons, daemon=True)
 
-    def sample(self) -> None:
-        for host in self._world.lab.hosts:
-            for subject, value in self._measure(host):
-                self._samples[subject].append(Sample(time.monotonic(), value))
+    def start(self) -> None:
+        self._sampler.start()
+
+    def stop(self) -> None:
+        self._stopping.set()
+        self._sampler.join()
+
+    def sample_files(self) -> None:
+        self._sample(measure_files)
 
     def verdicts(self) -> Counter[Verdict]:
-        return Counter(judge(subject, samples)[0] for subject, samples in self._samples.items())
+        return count_verdicts(self._samples)
 
     def findings(self) -> list[str]:
         """Returns the violations, and writes all verdicts with their samples to growth.log."""
@@ -180,20 +209,29 @@ class Growth:
         for subject, samples in self._samples.items():
             verdict, evidence = judge(subject, samples)
             values = " ".join(str(sample.value) for sample in samples)
-            lines.append(f"{verdict.value}: {subject.name}: {evidence} [{values}]\n")
+            lines.append(f"{verdict.value}: {subject}: {evidence} [{values}]\n")
             if verdict is Verdict.GROWS:
-                findings.append(f"{subject.name}: {evidence}")
+                findings.append(f"{subject}: {evidence}")
         (self._world.folder / "growth.log").write_text("".join(sorted(lines)))
         return findings
 
-    def _measure(self, host: str) -> list[tuple[Subject, int]]:
+    def _sample_daemons(self) -> None:
+        while not self._stopping.wait(SAMPLE_SECONDS):
+            self._sample(_measure_daemons)
+
+    def _sample(self, measure: _Measure) -> None:
+        for host in self._world.lab.hosts:
+            for subject, value in self._measure_host(host, measure):
+                self._samples[subject].append(Sample(time.monotonic(), value))
+
+    def _measure_host(self, host: str, measure: _Measure) -> list[tuple[Subject, int]]:
         init = daemons.init_of(self._world.lab, host)
         if init is None:
             return []
         root = daemons.root_of(init)
         try:
-            values = [*_measure_daemons(host, root), *measure_files(host, root)]
-        except (FileNotFoundError, ProcessLookupError):
+            values = list(measure(host, root))
+        except daemons.PROCESS_IS_GONE:
             return []
         # A host that has lost power meanwhile would seem to have fewer files.
         return values if os.path.exists(root) else []

@@ -6,8 +6,9 @@ import unittest
 from collections.abc import Iterable
 from pathlib import Path
 
-from .growth import (DESCRIPTORS, FILE_SIZE, FILES, MEMORY, THREADS, Quantity, Sample, Subject, Verdict, judge,
-                     measure_files, measure_process)
+from .growth import (DESCRIPTORS, FILE_SIZE, FILES, MEMORY, THREADS, Quantity, Sample, Subject, Verdict, count_verdicts,
+                     judge, measure_files, measure_process)
+from .watching.daemons import Process
 
 LEAKING_PROGRAM = """
 import sys, threading
@@ -19,9 +20,12 @@ for line in sys.stdin:
 """
 
 
+def samples_of(values: Iterable[int]) -> list[Sample]:
+    return [Sample(30 * number, value) for number, value in enumerate(values)]
+
+
 def verdict_on(values: Iterable[int], quantity: Quantity = DESCRIPTORS, bound: int | None = None) -> Verdict:
-    samples = [Sample(30 * number, value) for number, value in enumerate(values)]
-    return judge(Subject("daemon", quantity, bound), samples)[0]
+    return judge(Subject("daemon", quantity, bound), samples_of(values))[0]
 
 
 class GrowthTests(unittest.TestCase):
@@ -54,6 +58,16 @@ class GrowthTests(unittest.TestCase):
     def test_a_small_or_late_rise_proves_nothing(self) -> None:
         self.assertIs(Verdict.UNKNOWN, verdict_on(30 + step // 8 for step in range(40)))
         self.assertIs(Verdict.UNKNOWN, verdict_on([30] * 28 + [90] * 12))
+
+    def test_the_longest_life_speaks_for_a_daemon_unless_another_one_grows(self) -> None:
+        def verdicts_on(*lives: Iterable[int]) -> dict[Verdict, int]:
+            return count_verdicts({
+                Subject("daemon", DESCRIPTORS, process=Process(pid, 0, "daemon", True)): samples_of(values)
+                for pid, values in enumerate(lives)})
+
+        self.assertEqual({Verdict.BOUNDED: 1}, verdicts_on([30] * 40, [30] * 3))
+        self.assertEqual({Verdict.GROWS: 1}, verdicts_on(range(20), [30] * 40))
+        self.assertEqual({Verdict.UNKNOWN: 1}, verdicts_on([30] * 28 + [90] * 12, [30] * 20))
 
     def test_files_may_grow_up_to_their_documented_bound(self) -> None:
         self.assertIs(Verdict.BOUNDED, verdict_on([*range(0, 1000, 25), 1001, 1000], FILES, bound=1000))

@@ -8,6 +8,9 @@ from labkit import Lab
 # The table gives this name to the first process of a container. In a bundle, that is a shell around the remote daemon.
 CONTAINER = "(container)"
 
+# The files in /proc of a process that ends give any of these errors, depending on the moment.
+PROCESS_IS_GONE = (FileNotFoundError, ProcessLookupError, PermissionError)
+
 # A new process may still become a daemon or change its name. Older ones rarely do, so they are read less often.
 _LOOKS_WHILE_NEW = 25
 _LOOKS_BETWEEN_READS = 20
@@ -37,7 +40,7 @@ def read_process(folder: str) -> Process | None:
     try:
         with open(f"{folder}/stat", "rb", buffering=0) as stat:
             return parse_stat(stat.read(1024).decode(errors="replace"))
-    except (FileNotFoundError, ProcessLookupError):
+    except PROCESS_IS_GONE:
         return None
 
 
@@ -79,5 +82,5 @@ class DaemonTable:
         try:
             with open(f"{self._proc}/{process.pid}/status") as status:
                 return f"NSpid:\t{process.pid}\t1\n" in status
-        except (FileNotFoundError, ProcessLookupError):
+        except PROCESS_IS_GONE:
             return False
