@@ -41,6 +41,9 @@ class World:
     # The nemesis writes numbered node attributes all the time. These were acknowledged, and must never vanish.
     acknowledged: set[str] = field(default_factory=set)
 
+    # The nemesis writes no attribute before this time, because it keeps overtaking a command that names a version.
+    quiet_until: float = 0
+
     @property
     def healthy_nodes(self) -> list[str]:
         """The nodes on which an administrator would type a command now. Events are drawn only while there is one."""

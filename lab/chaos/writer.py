@@ -70,7 +70,7 @@ class Writer:
         while not self._stopped.wait(WRITE_SECONDS):
             with self._turn:
                 node = self._chance.choice(self._world.layout.nodes)
-                if not self.is_paused:
+                if not self.is_paused and time.time() >= self._world.quiet_until:
                     self.write(node)
 
     def _delete(self, names: list[str]) -> None:

@@ -18,7 +18,9 @@ from .facts import Fact, Scene, Stored
 from .ways import Way, Ways, fill, is_request, typed
 
 EFFECT_SECONDS = 60
-APPLY_RETRIES = 8
+HARMED_EFFECT_SECONDS = 5
+APPLY_RETRIES = 4
+QUIET_SECONDS = 30
 _CONFLICTS = ("review the change again", "has changed meanwhile")
 
 
@@ -31,10 +33,11 @@ class Step:
     captures  The named groups of this pattern turn the output into placeholders for later steps.
     refusal   The command must fail with these words.
     atomic    A signal leaves all of the change in the configuration, or nothing.
+    seconds   The effect may take so long, instead of the usual time.
     """
 
     def __init__(self, *ways: Ways | str, then: Sequence[Fact] = (), calls: str = "", on: str = "{via}",
-                 captures: str = "", refusal: str = "", atomic: bool = True) -> None:
+                 captures: str = "", refusal: str = "", atomic: bool = True, seconds: float = 0) -> None:
         self.ways = _by_name([way for each in ways for way in (typed(each) if isinstance(each, str) else each)])
         self.stored = [fact for fact in then if isinstance(fact, Stored)]
         self.effects = [fact for fact in then if not isinstance(fact, Stored)]
@@ -43,6 +46,7 @@ class Step:
         self.captures = captures
         self.refusal = refusal
         self.atomic = atomic
+        self.seconds = seconds
 
 
 class Administrator:
@@ -87,8 +91,7 @@ class Administrator:
                 return f"nothing did {print_calls(absent)}"
             return self.look(step, begin, output).missing(step.effects)
 
-        # The effect counts only on an undisturbed cluster, so a harmed one is not worth a long wait.
-        if not poll(lambda: not missing(), 5 if self._world.harmed else EFFECT_SECONDS, pause=0.3):
+        if not poll(lambda: not missing(), self._patience(step), pause=0.3):
             raise self._mismatch(Rule.FALSE_WORD, way, missing() or "the effect came too late")
         self.await_rest(self._host(step))
         self._judge_calls(way, expected, moves)
@@ -103,6 +106,10 @@ class Administrator:
     def await_earlier_writes(self) -> None:
         """A command that was ended may have left its change on the way. Changes from one node keep their order."""
         self._shell.run(self._values["via"], "cibadmin --bump", limit=30)
+
+    def _patience(self, step: Step) -> float:
+        # The effect counts only on an undisturbed cluster, so a harmed one is not worth a long wait.
+        return step.seconds or (HARMED_EFFECT_SECONDS if self._world.harmed else EFFECT_SECONDS)
 
     def _judge_calls(self, way: Way, expected: Counter[Call], moves: list[previews.Move] | None) -> None:
         happened = self._journal.take()
@@ -139,6 +146,8 @@ class Administrator:
             except Refused as refusal:
                 if not any(words in str(refusal) for words in _CONFLICTS):
                     raise
+            # On a busy machine, the command can take longer than the writer's pause each time.
+            self._world.quiet_until = time.time() + QUIET_SECONDS
         return self._send(self._host(step), way, may_be_interrupted)
 
     def _send(self, host: str, way: Way, may_be_interrupted: bool = False) -> str:

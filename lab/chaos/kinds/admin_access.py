@@ -14,6 +14,9 @@ READ = f"{AS_USER} cibadmin --query | grep -q try-home"
 WRITE = f"{AS_USER} crm_resource -r try-a --meta -p touched -v $RANDOM$RANDOM"
 SECRET = r'(?:"secret": ?"|^(?!{))(?P<secret>[^"\s]+)'
 
+# A busy node agent can miss a change of tokens or roles. It then gets it at the exchange of every minute.
+EXCHANGE_SECONDS = 200
+
 
 def _answers(path: str, words: str, host: str = "{other}") -> Succeeds:
     request = f"{CURL} -H 'Authorization: Bearer {{secret}}' https://{host}:2224/api/v1{path}"
@@ -56,15 +59,16 @@ class Tokens(ScratchJob):
     steps = [
         Step("mainstay api token create try-token viewer",
              post("/tokens", name="try-token", role="viewer"),
-             captures=SECRET, then=[_answers("/session", "viewer")]),
-        Step("mainstay host fingerprint", on="{node}", captures=r"(?P<fingerprint>sha256:\S+)"),
+             captures=SECRET, then=[_answers("/session", "viewer")], seconds=EXCHANGE_SECONDS),
+        Step("mainstay host fingerprint", on="{node}", captures=r"(?P<fingerprint>sha256:\S+)",
+             then=[_answers("/session", "viewer", "{node}")], seconds=EXCHANGE_SECONDS),
         Step(post("/clusters", name="try-twin", addresses=["https://{node}:2224"], fingerprints=["{fingerprint}"],
                   token="{secret}"),
-             then=[_answers("/clusters", "try-twin")]),
-        Step("DELETE /clusters/try-twin", then=[_answers("/clusters", "-v try-twin")]),
+             then=[_answers("/clusters", "try-twin")], seconds=EXCHANGE_SECONDS),
+        Step("DELETE /clusters/try-twin", then=[_answers("/clusters", "-v try-twin")], seconds=EXCHANGE_SECONDS),
         Step("mainstay api token delete try-token",
              "DELETE /tokens/try-token",
-             then=[_answers("/session", "not-signed-in")])]
+             then=[_answers("/session", "not-signed-in")], seconds=EXCHANGE_SECONDS)]
     undo = Step("if mainstay api token list | grep try-token; then mainstay api token delete try-token; fi")
 
 
@@ -74,16 +78,19 @@ class Roles(ScratchJob):
     kind = "roles"
     alone = True
     weight = 0.3
+    _HAS_ROLE = "mainstay api role list | grep try-ann"
     steps = [
         Step(ADD_USER, on="{other}"),
-        Step("mainstay api role set user:try-ann operator", post("/roles", holder="user:try-ann", role="operator")),
+        Step("mainstay api role set user:try-ann operator",
+             post("/roles", holder="user:try-ann", role="operator"),
+             then=[Succeeds(_HAS_ROLE, "{other}")], seconds=EXCHANGE_SECONDS),
         Step(post("/session", method="password", user="try-ann", password=PASSWORD),
              on="{other}", captures=SECRET, then=[_answers("/session", "operator")]),
         Step("date +%s000", captures=r"(?P<now>\d+)"),
         Step('POST /incidents/acknowledgements {"observer": "{node}", "detected": {now}}',
-             then=[_answers("/incidents/acknowledgements", "{now}")]),
+             then=[_answers("/incidents/acknowledgements", "{now}")], seconds=EXCHANGE_SECONDS),
         Step("mainstay api role delete user:try-ann",
              "DELETE /roles/user:try-ann",
-             then=[Succeeds("! mainstay api role list | grep try-ann", "{other}")]),
+             then=[Succeeds(f"! {_HAS_ROLE}", "{other}")], seconds=EXCHANGE_SECONDS),
         Step((Way("delete", "DELETE /session", token="{secret}"),),
              on="{other}", then=[_answers("/session", "not-signed-in")])]
