@@ -87,8 +87,10 @@ public sealed class SharedRequestTests : IDisposable
         Assert.Equal(code, Refusal(Step(command, words).With("yes")).Reports[^1].Detail?.Code);
     }
 
-    [Fact]
-    public void A_preview_without_a_version_is_made_again_after_another_write()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_preview_without_a_version_is_made_again_after_another_write(bool isDryRunOfObject)
     {
         const string Trial = "POST /v1/cib/operations";
         GoLive();
@@ -96,7 +98,11 @@ public sealed class SharedRequestTests : IDisposable
         _manager.Answer(Trial, """{"version":"0.2.0","changed":true}""");
         _manager.OnRequest = request => _manager.IsOvertaken = request == Trial && ++trials == 1;
 
-        Assert.NotEmpty(_api.Preview(Change(Step("resource disable", "a"))).Difference);
+        var difference = isDryRunOfObject
+            ? _api.Put("tags/front?dryRun", "{'members':['a']}").Difference
+            : _api.Preview(Change(Step("resource disable", "a"))).Difference;
+
+        Assert.NotEmpty(difference);
         Assert.Equal(2, trials);
     }
 
