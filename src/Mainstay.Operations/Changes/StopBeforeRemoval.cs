@@ -82,10 +82,7 @@ public sealed class StopBeforeRemoval(ApiSession session, bool isForced)
         catch (CommandFailure failure) when (failure.ExitCode != CibSource.OvertakenExitCode)
         {
             // A manager that ends or loses quorum during a write may have stored it.
-            LeftDisabled = ApiReport.Of("error", ApiCodes.LeftDisabled, Message.Of(
-                "removal-may-have-disabled",
-                $"this change may have disabled {Names(_disabled.Concat(ids)):resources}: 'status' shows whether "
-                + $"it has, and 'resource enable' undoes it"));
+            LeftDisabled = ApiReport.Of("error", ApiCodes.LeftDisabled, DescribeDoubt(_disabled.Concat(ids)));
             throw;
         }
 
@@ -97,6 +94,12 @@ public sealed class StopBeforeRemoval(ApiSession session, bool isForced)
     /// <summary>Says which resources a failed removal leaves disabled.</summary>
     public static Message DescribeDisabled(IEnumerable<string> ids) => Message.Of(
         "removal-left-disabled", $"this change has disabled {Names(ids):resources}: repeat it, or undo that with 'resource enable'");
+
+    /// <summary>Says which resources are disabled if a write that got no answer has been stored.</summary>
+    public static Message DescribeDoubt(IEnumerable<string> ids) => Message.Of(
+        "removal-may-have-disabled",
+        $"this change may have disabled {Names(ids):resources}: 'status' shows whether "
+        + $"it has, and 'resource enable' undoes it");
 
     /// <summary>Waits until the cluster has done what it can.</summary>
     public void Wait()

@@ -7,23 +7,27 @@ using Mainstay.Cli.Tools;
 
 namespace Mainstay.Cli.Tests.ClusterTools;
 
-/// <summary>A restart disables the resource first. It has to undo that, whatever ends its wait.</summary>
-public sealed class InterruptedRestartTests : IDisposable
+/// <summary>Restarts, moves and deletions make a temporary change. Whatever ends them, they undo it or name it.</summary>
+public sealed class InterruptedCommandTests : IDisposable
 {
     private const string Write = "POST /v1/cib/operations";
 
     private const string Cib = """
         <cib crm_feature_set="3.19.0" validate-with="pacemaker-3.9" admin_epoch="0" epoch="1" num_updates="0" have-quorum="1">
-          <configuration><crm_config/><nodes><node id="1" uname="alpha"/></nodes>
+          <configuration><crm_config><cluster_property_set id="options">
+              <nvpair id="fencing" name="stonith-enabled" value="false"/></cluster_property_set></crm_config>
+            <nodes><node id="1" uname="alpha"/><node id="2" uname="beta"/></nodes>
             <resources><group id="shop"><primitive id="web" class="ocf" provider="heartbeat" type="Dummy">
               <meta_attributes id="meta"><nvpair id="role" name="target-role" value="Started"/></meta_attributes>
-            </primitive></group></resources><constraints/></configuration>
+            </primitive></group></resources>
+            <constraints><rsc_location id="home" rsc="shop" node="beta" score="10"/></constraints></configuration>
           <status><node_state id="1" uname="alpha" in_ccm="true" crmd="online" join="member" expected="member">
             <lrm id="1"><lrm_resources><lrm_resource id="web" class="ocf" provider="heartbeat" type="Dummy">
               <lrm_rsc_op id="web_last_0" operation="start" call-id="1" rc-code="0" op-status="0" interval="0"
                 transition-key="1:1:0:00000000-0000-0000-0000-000000000000"/>
             </lrm_resource></lrm_resources></lrm>
-          </node_state></status></cib>
+          </node_state>
+          <node_state id="2" uname="beta" in_ccm="true" crmd="online" join="member" expected="member"/></status></cib>
         """;
 
     private readonly CancellationTokenSource _signal = new();
@@ -33,7 +37,7 @@ public sealed class InterruptedRestartTests : IDisposable
     private CibDocument _cib = CibDocument.FromRoot(XElement.Parse(Cib));
     private Action? _duringWait;
 
-    public InterruptedRestartTests() => _manager.OnRequest = Serve;
+    public InterruptedCommandTests() => _manager.OnRequest = Serve;
 
     public static TheoryData<string> Commands { get; } =
     [
@@ -140,6 +144,48 @@ public sealed class InterruptedRestartTests : IDisposable
         Assert.Empty(Writes);
     }
 
+    [Theory]
+    [InlineData("pcs resource delete web", Write, "may have disabled web")]
+    [InlineData("pcs resource delete web", "GET /v1/idle", "has disabled web")]
+    [InlineData("pcs resource move shop beta", Write, "'constraint delete cli-prefer-shop'")]
+    [InlineData("pcs resource move shop beta", "GET /v1/idle", "'constraint delete cli-prefer-shop'")]
+    [InlineData("pcs resource relocate run", Write, "'constraint delete pcs-relocate-shop'")]
+    public void After_a_signal_the_command_names_what_it_leaves(string line, string signalled, string expected)
+    {
+        _manager.OnRequest += request =>
+        {
+            if (request.StartsWith(signalled, StringComparison.Ordinal)) _signal.Cancel();
+        };
+
+        var exitCode = Run(line);
+
+        Assert.Contains(expected, _text.ToString(), StringComparison.Ordinal);
+        Assert.Equal(130, exitCode);
+    }
+
+    [Theory]
+    [InlineData("pcs resource delete web")]
+    [InlineData("pcs resource move shop beta")]
+    public void A_refused_write_leaves_nothing_to_name(string line)
+    {
+        _manager.DeniedText = Write;
+
+        Assert.Equal((int)CibCode.Permission, Run(line));
+
+        Assert.DoesNotContain("may have", _text.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_relocation_removes_its_constraints_after_a_signal()
+    {
+        _duringWait = _signal.Cancel;
+
+        Assert.Equal(130, Run("pcs resource relocate run"));
+
+        Assert.Contains("pcs-relocate-shop", Writes.First(), StringComparison.Ordinal);
+        Assert.Equal("home", Assert.Single(_cib.Root.Descendants("rsc_location")).Id());
+    }
+
     private void Serve(string request)
     {
         if (request == Write) Store(JsonNode.Parse(_manager.Requests[^1][Write.Length..])!);
@@ -155,7 +201,8 @@ public sealed class InterruptedRestartTests : IDisposable
             Input = XElement.Parse((string)body["xml"]!),
         };
         _cib = CibOperations.Apply(_cib, change).Document;
-        var roles = _cib.Root.Descendants("nvpair").Select(pair => $"{CibTree.Id(pair.Parent!.Parent!)}={pair.Text("value")}");
+        var roles = _cib.Root.Descendants("meta_attributes").Elements()
+            .Select(pair => $"{CibTree.Id(pair.Parent!.Parent!)}={pair.Text("value")}");
         _writtenRoles.Add(string.Join(' ', roles.Order(StringComparer.Ordinal)));
     }
 

@@ -42,7 +42,7 @@ public sealed class OvertakenChangeTests
         };
         using var session = new PcsSession(context, PcsOptions.Parse([]));
 
-        ResourceMove.RemoveConstraints(session, ["cli-prefer-web"]);
+        new TemporaryConstraints(session, ["cli-prefer-web"]).Remove();
 
         Assert.Equal(3, cluster.Read().Descendants("node").Count());
         Assert.Empty(cluster.Read().Descendants("rsc_location"));

@@ -152,6 +152,13 @@ internal sealed class PcsSession : ICibDraft, IDisposable
         },
         clock: Context.Clock);
 
+    /// <summary>Whether a failed command may have stored a change. A write that got no answer may be stored.</summary>
+    public bool MayHaveWritten(CommandFailure failure)
+    {
+        var isRefusal = failure.ExitCode is CibSource.OvertakenExitCode or (int)Mainstay.Cib.CibCode.Permission;
+        return _changes > 0 && !(IsAtFirstChange && isRefusal);
+    }
+
     /// <summary>Drops the changes that have not been written.</summary>
     public void Discard()
     {

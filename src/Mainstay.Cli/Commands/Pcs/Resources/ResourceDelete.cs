@@ -79,10 +79,10 @@ internal static class ResourceDelete
         {
             removal.Run();
         }
-        catch (CommandFailure failure) when (hasDisabled)
+        catch (CommandFailure failure) when (!skipsStop && session.MayHaveWritten(failure))
         {
-            var leftDisabled = new Report(ReportSeverity.Error, StopBeforeRemoval.DescribeDisabled(ids));
-            throw new CommandFailure([.. failure.Reports, leftDisabled], failure.ExitCode);
+            var remainder = hasDisabled ? StopBeforeRemoval.DescribeDisabled(ids) : StopBeforeRemoval.DescribeDoubt(ids);
+            throw new CommandFailure([.. failure.Reports, new Report(ReportSeverity.Error, remainder)], failure.ExitCode);
         }
 
         if (!session.Options.Has("dry-run")) session.WaitIfAsked();

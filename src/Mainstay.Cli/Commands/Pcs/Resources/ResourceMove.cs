@@ -34,20 +34,6 @@ internal static class ResourceMove
         return 0;
     }
 
-    /// <summary>
-    /// Writes the configuration without the constraints. The move has happened by now, so the command cannot start
-    /// again if another writer was quicker. It repeats only this write, on the configuration that it then finds.
-    /// </summary>
-    public static void RemoveConstraints(PcsSession session, IReadOnlyList<string> ids) => PcsTool.RunOnPresentCib(
-        session.Context,
-        () => new PcsSession(session.Context, session.Options),
-        (fresh, _) =>
-        {
-            MoveConstraints.Remove(fresh.Cib, ids);
-            fresh.Push();
-            return 0;
-        });
-
     private static MoveStep ReadMove(PcsSession session, IReadOnlyList<string> args)
     {
         var (resource, node, _) = Parse(session, args, allowLifetime: false);
@@ -86,11 +72,12 @@ internal static class ResourceMove
         var id = move.Resource;
         var resource = session.Resource(id);
         var constraints = AddConstraints(session, move);
-        session.Push();
+        var temporary = new TemporaryConstraints(session, constraints);
+        temporary.Place();
         session.Emit(Report.Info(
             "move-constraint-created",
             $"Location constraint to move resource '{id:resource}' has been created"));
-        ClusterWait.UntilIdle(session, move.Wait);
+        temporary.AwaitEffect(move.Wait);
         var hasMoved = IsMoved(move, ActiveNodes(session, resource));
         MoveConstraints.Remove(session.Cib, constraints);
         if (hasMoved && !IsMoved(move, PlannedNodes(session, id)))
@@ -102,7 +89,7 @@ internal static class ResourceMove
                 + $"resource-stickiness, then use 'resource clear {id:_}'");
         }
 
-        RemoveConstraints(session, constraints);
+        temporary.Remove();
         session.Emit(Report.Info(
             "move-constraint-removed",
             $"Location constraint created to move resource '{id:resource}' has been removed"));

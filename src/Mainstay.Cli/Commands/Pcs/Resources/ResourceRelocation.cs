@@ -24,7 +24,8 @@ internal static class ResourceRelocation
         var moves = AnnounceMoves(session, args);
         if (moves.Count == 0) return 0;
         var ids = moves.ConvertAll(move => RelocationEdits.Pin(session, move.Id, move.Node, move.IsPromoted));
-        session.Push();
+        var temporary = new TemporaryConstraints(session, ids);
+        temporary.Place();
         try
         {
             ClusterWait.UntilIdle(session, null);
@@ -32,9 +33,10 @@ internal static class ResourceRelocation
         finally
         {
             ids.ForEach(id => ReportRemoval(session, id));
-            ResourceMove.RemoveConstraints(session, ids);
+            temporary.Remove();
         }
 
+        session.WaitIfAsked();
         return 0;
     }
 
