@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Text;
+using Mainstay.Platform;
 using Mainstay.Reports;
 
 namespace Mainstay.Api;
@@ -26,6 +27,10 @@ public sealed class ApiClient(HttpClient http, string secret)
         }
 
         var handler = Handler();
+
+        // The handler's own time limit covers the connection and the handshake.
+        handler.ConnectCallback = (context, cancellation) =>
+            TcpDialer.OpenWatchedAsync(context.DnsEndPoint, Timeout.InfiniteTimeSpan, cancellation);
         if (fingerprints.Count > 0) handler.SslOptions.CertificateChainPolicy = CertificateSuccession.WithoutAuthorities();
         handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
         {

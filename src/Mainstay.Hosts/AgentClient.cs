@@ -26,7 +26,8 @@ public sealed class AgentClient : IDisposable
             AllowAutoRedirect = false,
             UseCookies = false,
             UseProxy = false,
-            ConnectCallback = ConnectAsync,
+            ConnectCallback = (context, cancellation) =>
+                TcpDialer.OpenWatchedAsync(context.DnsEndPoint, ConnectLimit, cancellation),
         };
         handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, _) => certificate is not null && Accept(certificate);
         handler.SslOptions.CertificateChainPolicy = CertificateSuccession.WithoutAuthorities();
@@ -85,27 +86,6 @@ public sealed class AgentClient : IDisposable
 
     /// <inheritdoc/>
     public void Dispose() => _http.Dispose();
-
-    private async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellation)
-    {
-        // A stop may take half an hour; a host that is gone meanwhile is noticed within seconds.
-        const int UserTimeout = 18, SilenceMs = 15_000;
-        var peer = context.DnsEndPoint;
-        var socket = await TcpDialer.ConnectAsync(peer.Host, peer.Port, ConnectLimit, cancellation).ConfigureAwait(false);
-        try
-        {
-            socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, optionValue: true);
-            socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, 3);
-            socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, 3);
-            socket.SetRawSocketOption((int)ProtocolType.Tcp, UserTimeout, BitConverter.GetBytes(SilenceMs));
-            return new NetworkStream(socket, ownsSocket: true);
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
-        }
-    }
 
     private static string? HeaderOf(HttpResponseMessage answer, string name) =>
         answer.Headers.NonValidated.TryGetValues(name, out var values) ? values.FirstOrDefault() : null;

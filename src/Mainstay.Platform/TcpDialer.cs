@@ -7,6 +7,11 @@ namespace Mainstay.Platform;
 public static class TcpDialer
 {
     private const int NameLengthMax = 255;
+    private const int KeepAliveSeconds = 3;
+    private const int SilenceMsMax = 15_000;
+
+    // .NET has no name for the option TCP_USER_TIMEOUT.
+    private const int UserTimeoutOption = 18;
 
     /// <summary>Tries the addresses in the resolver's order, and returns the first connection.</summary>
     /// <exception cref="SocketException">The name is unknown, or no address has accepted.</exception>
@@ -54,6 +59,26 @@ public static class TcpDialer
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             throw new TimeoutException();
+        }
+    }
+
+    /// <summary>Connects for requests whose answers may take minutes. A host that is lost meanwhile is noticed in 15 s.</summary>
+    /// <exception cref="TimeoutException">The host has not accepted the connection within the limit.</exception>
+    public static async ValueTask<Stream> OpenWatchedAsync(DnsEndPoint peer, TimeSpan limit, CancellationToken cancellationToken)
+    {
+        var socket = await ConnectAsync(peer.Host, peer.Port, limit, cancellationToken).ConfigureAwait(false);
+        try
+        {
+            socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, optionValue: true);
+            socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime, KeepAliveSeconds);
+            socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveInterval, KeepAliveSeconds);
+            socket.SetRawSocketOption((int)ProtocolType.Tcp, UserTimeoutOption, BitConverter.GetBytes(SilenceMsMax));
+            return new NetworkStream(socket, ownsSocket: true);
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
         }
     }
 }

@@ -32,7 +32,7 @@ public sealed class ProjectReferenceTests
             "Mainstay.Manager.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Agents", "Mainstay.Ring.Client", "Mainstay.Client",
             "Mainstay.RemoteProtocol", "Mainstay.Incidents",
         ],
-        ["Mainstay.Api"] = ["Mainstay.Reports"],
+        ["Mainstay.Api"] = ["Mainstay.Platform", "Mainstay.Reports"],
         ["Mainstay.Incidents"] = ["Mainstay.Api", "Mainstay.Manager.Core"],
         ["Mainstay.Web"] = ["Mainstay.Platform", "Mainstay.Api"],
         ["Mainstay.Hosts"] = ["Mainstay.Platform", "Mainstay.Api", "Mainstay.Client", "Mainstay.Ring.Core"],

@@ -1,0 +1,22 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace Mainstay.Platform.Tests;
+
+public sealed class TcpDialerTests
+{
+    [Fact]
+    public async Task A_watched_connection_probes_a_silent_peer()
+    {
+        using var server = new TcpListener(IPAddress.Loopback, 0);
+        server.Start();
+        var peer = new DnsEndPoint("127.0.0.1", ((IPEndPoint)server.LocalEndpoint).Port, AddressFamily.InterNetwork);
+
+        await using var stream = await TcpDialer.OpenWatchedAsync(
+            peer, Timeout.InfiniteTimeSpan, TestContext.Current.CancellationToken);
+
+        var socket = Assert.IsType<NetworkStream>(stream).Socket;
+        Assert.Equal(1, socket.GetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive));
+        Assert.Equal(3, socket.GetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime));
+    }
+}
