@@ -58,7 +58,11 @@ def _unlicensed(
 def _all_licences(situation: Situation, gone: set[str]) -> list[Licence]:
     if not situation.keeps_quorum:
         return [Licence()]
-    return situation.licences + [Licence(host=host) for host in gone & situation.harmed]
+    licences = situation.licences + [Licence(host=host) for host in gone & situation.harmed]
+    # A remote node needs a member that can run its connection.
+    if all(Licence(host=node) in licences for node in situation.layout.nodes):
+        return [Licence()]
+    return licences
 
 
 def _covers(licences: Sequence[Licence], service: Service, host: str, role: Role) -> bool:
