@@ -27,7 +27,7 @@ public sealed class DroppedProbeTests
     {
         var home = _cluster.FindHost(Assert.Single(_cluster.Where(resource)))!;
         home.Agents.History.Clear();
-        var host = BeginProbe(resource, node);
+        var host = BeginProbe(_cluster, resource, node);
         var boot = host.Boot;
 
         if (losesPower) host.PowerOff();
@@ -45,20 +45,50 @@ public sealed class DroppedProbeTests
     {
         _cluster.Devices.Mood = DeviceMood.Fails;
 
-        BeginProbe("svc1", "remote1").EndDaemon();
+        BeginProbe(_cluster, "svc1", "remote1").EndDaemon();
         _cluster.RunFor(60_000);
 
         Assert.Equal(["remote1"], _cluster.Where("svc1"));
         Assert.Empty(_cluster.Violations);
     }
 
-    private SimRemoteHost BeginProbe(string resource, string node)
+    /// <summary>With these settings, a node without an active resource is fenced only after all members have failed to connect.</summary>
+    [Fact]
+    public void A_second_copy_that_was_known_before_the_probe_is_not_forgotten()
     {
-        var host = _cluster.Remotes.Single(remote => remote.Name == node);
+        var plans = new ServicePlans();
+        plans.AddDevice(3, isUnfencing: false, ["remote1"]);
+        plans.AddResource("""
+            <primitive id="remote1" class="ocf" provider="pacemaker" type="remote"><operations>
+              <op id="remote1-m" name="monitor" interval="10s" on-fail="restart"/>
+              <op id="remote1-s" name="start" interval="0" on-fail="restart"/>
+            </operations></primitive>
+            """);
+        const string Blocks = """<nvpair id="db-twice" name="multiple-active" value="block"/>""";
+        plans.AddResource(ServicePlans.Primitive("db", Blocks, monitorSeconds: 10, isPromotable: false));
+        plans.Locate("db", "node1", "100");
+        var cluster = new SimCluster(3, plans.ToXml(3));
+        new RemoteSetup { Remotes = 1 }.Equip(cluster);
+        cluster.StartAll();
+        cluster.RunFor(5000);
+        cluster.Remotes[0].Agents.Service("db").Life = ServiceLife.Up;
+        BeginProbe(cluster, "db", "remote1");
+        cluster.RunFor(10_000);
+        Assert.Equal(["node1", "remote1"], cluster.Where("db"));
+
+        BeginProbe(cluster, "db", "remote1").EndDaemon();
+        cluster.RunFor(10_000);
+
+        Assert.True(cluster.Where("db") is ["node1"], cluster.Tail());
+    }
+
+    private static SimRemoteHost BeginProbe(SimCluster cluster, string resource, string node)
+    {
+        var host = cluster.Remotes.Single(remote => remote.Name == node);
         host.Agents.DurationMs = 2000;
-        _cluster[1].Request(id => new CleanUp(id, resource, node, Operation: null, IntervalMs: null, IsRefresh: true));
-        _cluster.RunFor(500);
-        Assert.Contains(_cluster[1].Core.State!.Data.InFlight.Values, action => action.Key == $"{resource}_monitor_0");
+        cluster[1].Request(id => new CleanUp(id, resource, node, Operation: null, IntervalMs: null, IsRefresh: true));
+        cluster.RunFor(500);
+        Assert.Contains(cluster[1].Core.State!.Data.InFlight.Values, action => action.Key == $"{resource}_monitor_0");
         return host;
     }
 }

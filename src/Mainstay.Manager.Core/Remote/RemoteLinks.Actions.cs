@@ -28,7 +28,7 @@ internal sealed partial class RemoteLinks
             return;
         }
 
-        context.Finish(executor, Outcome(action.TransitionKey, RemoteResults.NotConnected) with { RestartParameters = null }, outbox);
+        FailUnanswered(executor, action, RemoteResults.NotConnected, outbox);
         context.StopObserving(action.NodeId);
     }
 
@@ -64,6 +64,19 @@ internal sealed partial class RemoteLinks
     private bool IsHeld(RemoteLink link) => link.Phase == LinkPhase.HandedOver
         ? context.State?.FindRemote(link.Session.Node)?.Remote?.Owner == context.Identity.NodeId
         : link.IsConnected;
+
+    /// <summary>
+    /// Fails an action for lack of a connection. Plans ignore such a probe if its resource is healthy elsewhere. The probe of a
+    /// known copy replaces that copy's history, so it is recorded as an error, which plans take for a failed copy.
+    /// </summary>
+    private void FailUnanswered(LocalExecutor executor, InFlightAction action, RemoteResult result, CoreOutbox outbox)
+    {
+        var isProbeOfCopy = action is { Task: "monitor", IntervalMs: 0 }
+            && context.State?.FindRemote(action.RemoteName) is { } node
+            && UnconfirmedCopies.WasActive(node, action.ResourceId);
+        var recorded = isProbeOfCopy ? RemoteResults.AsError(result) : result;
+        context.Finish(executor, Outcome(action.TransitionKey, recorded) with { RestartParameters = null }, outbox);
+    }
 
     private static void PassOn(RemoteLink link, CoreOutbox orders, CoreOutbox outbox)
     {

@@ -415,7 +415,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         {
             foreach (var action in executor.Pending.ToList())
             {
-                context.Finish(executor, Outcome(action.TransitionKey, RemoteResults.Dropped) with { RestartParameters = null }, outbox);
+                FailUnanswered(executor, action, RemoteResults.Dropped, outbox);
             }
 
             context.StopObserving(link.NodeId);

@@ -32,6 +32,8 @@ internal static class RemoteResults
 
     public static RemoteResult NotConnected { get; } = new(Failed, NoConnection, "Not connected to remote executor");
 
+    public static RemoteResult AsError(RemoteResult result) => result with { Status = Error };
+
     public static RemoteResult Lost(string cause) => new(Failed, Error, $"Lost connection to remote executor: {cause}");
 
     public static RemoteResult Refused(string cause) => new(InvalidParameter, Error, $"Cannot connect: {cause}");

@@ -18,6 +18,18 @@ internal sealed class UnconfirmedCopies(ReplicatedState state)
         && !owner.History.ContainsKey(node.Name)
         && !owner.History.Keys.Contains(node.Name, StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>Whether a resource was last known to be active on a remote node. An earlier dropped probe does not show that.</summary>
+    public static bool WasActive(NodeRecord node, string resource)
+    {
+        var remote = node.Remote!;
+        if (remote.Unanswered.ContainsKey(resource)) return true;
+        var history = remote.Unconfirmed.GetValueOrDefault(resource) ?? node.History.GetValueOrDefault(resource);
+        return history is not null && !LocalRest.IsStopped(history) && !history.Entries.Values.All(IsDroppedProbe);
+
+        static bool IsDroppedProbe(OperationRecord record) =>
+            record is { Operation: "monitor", IntervalMs: 0 } && record.Status == RemoteResults.Dropped.Status;
+    }
+
     /// <summary>Whether a step would start or promote a resource that may be active on another node.</summary>
     public bool Forbid(Step step, uint nodeId)
     {
