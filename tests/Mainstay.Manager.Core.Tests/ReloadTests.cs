@@ -56,7 +56,7 @@ public sealed class ReloadTests
         cluster[1].Request(id => new ChangeCib(id, Parameter(SimAgentType.ReloadableParameter, "1"), IsDryRun: false));
         cluster.RunFor(30_000);
 
-        Assert.Equal(["monitor db", "reload db"], host.Agents.History);
+        Assert.Equal(["meta-data db", "reload db"], host.Agents.History);
         Assert.Empty(cluster.Violations);
     }
 

@@ -26,6 +26,25 @@ public sealed class RemoteDaemonTests
     }
 
     [Fact]
+    public async Task A_member_learns_the_name_of_the_reload_from_long_and_noisy_meta_data()
+    {
+        using var daemon = new DaemonUnderTest();
+        await File.WriteAllTextAsync(daemon.PathOf("resource.d/test/Thing"), $"""
+            #!/bin/sh
+            echo a warning >&2
+            echo '<resource-agent name="Thing"><version>1.0</version><longdesc>{new string('x', 30_000)}</longdesc>'
+            echo '<actions><action name="reload"/></actions></resource-agent>'
+            """);
+        await daemon.StartAsync();
+        using var member = await daemon.ConnectAsync();
+
+        await member.OrderAsync("meta-data");
+        var result = await member.UntilAsync(document => document.Text("lrmd_rsc_action") == "meta-data");
+
+        Assert.Equal("reload", ExecutorMessages.ReadReloadAction(result));
+    }
+
+    [Fact]
     public async Task A_wrong_key_rubbish_and_silent_clients_leave_the_members_connection_alone()
     {
         using var daemon = new DaemonUnderTest();

@@ -11,7 +11,7 @@ namespace Mainstay.Manager.Core;
 /// <param name="nodeId">The node on which the actions run: this member, or a remote node that it is connected to.</param>
 internal sealed class LocalExecutor(string nodeName, uint nodeId)
 {
-    private const string ReloadProbePrefix = "before-reload:";
+    private const int MetadataTimeoutMs = 30_000;
 
     private readonly NodeRecord _own = new() { Id = nodeId, Name = nodeName };
     private readonly OrdinalMap<InFlightAction> _known = [];
@@ -20,6 +20,9 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
 
     /// <summary>Recurring actions that have been cancelled and have given no answer yet.</summary>
     private readonly SortedSet<string> _cancelled = new(StringComparer.Ordinal);
+
+    /// <summary>Reloads on a remote node that wait for the meta-data of their agent.</summary>
+    private readonly SortedSet<string> _awaitingMetadata = new(StringComparer.Ordinal);
 
     /// <summary>The name under which each resource's agent has announced its reload.</summary>
     private readonly OrdinalMap<string> _reloadActions = [];
@@ -137,18 +140,23 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         TrackAction(action);
         var order = OrderFor(action) with { Patience = patience };
 
-        // A member that has taken a connection over has seen no result of the agent yet. That of a probe names the reload.
-        var mustAsk = IsRemote && action.Task == "reload-agent" && !_reloadActions.ContainsKey(action.ResourceId);
-        outbox.Add(mustAsk ? order with { Name = "monitor", TransitionKey = ReloadProbePrefix + action.TransitionKey } : order);
+        // Only the remote node's own agent can name its reload. This member may lack the agent, or have another version.
+        if (IsRemote && action.Task == "reload-agent")
+        {
+            _awaitingMetadata.Add(action.TransitionKey);
+            order = order with { Name = "meta-data", TimeoutMs = MetadataTimeoutMs, StartDelayMs = 0 };
+        }
+
+        outbox.Add(order);
         return null;
     }
 
     /// <summary>Returns the reload that has waited for this outcome to learn its name; null for any other outcome.</summary>
     public RunAction? ResumeReload(ActionOutcome outcome)
     {
-        if (!outcome.TransitionKey.StartsWith(ReloadProbePrefix, StringComparison.Ordinal)) return null;
-        if (Find(outcome.TransitionKey[ReloadProbePrefix.Length..]) is not { } reload) return null;
-        return OrderFor(reload) with { Name = outcome.ReloadAction ?? reload.Task };
+        if (!_awaitingMetadata.Remove(outcome.TransitionKey)) return null;
+        var reload = OrderFor(_known[outcome.TransitionKey]);
+        return reload with { Name = outcome.ReloadAction ?? reload.Name };
     }
 
     /// <summary>Converts an outcome into a result command; null if the outcome is no longer relevant.</summary>
@@ -224,6 +232,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         checkpoint.Keep(_callIds);
         checkpoint.Keep(_unanswered);
         checkpoint.Keep(_cancelled);
+        checkpoint.Keep(_awaitingMetadata);
         checkpoint.Keep(_reloadActions);
         checkpoint.Keep(ref _lastCallId);
     }
@@ -288,6 +297,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         _callIds.Remove(transitionKey);
         _unanswered.Remove(transitionKey);
         _cancelled.Remove(transitionKey);
+        _awaitingMetadata.Remove(transitionKey);
     }
 
     /// <summary>

@@ -84,7 +84,13 @@ internal sealed class RemoteActions(RemoteSession session, RemoteServices servic
 
         var metadata = action is null ? null : await FindMetadataAsync(action.Agent).ConfigureAwait(false);
         var parameters = action is null ? result.Parameters : null;
-        services.Loop.Post(new RemoteResultInput(session, ExecutorActions.OutcomeOf(result, metadata), parameters));
+        var outcome = ExecutorActions.OutcomeOf(result, metadata);
+        if (action?.Name == "meta-data" && ExecutorMessages.ReadReloadAction(notification) is { } reload)
+        {
+            outcome = outcome with { ReloadAction = reload };
+        }
+
+        services.Loop.Post(new RemoteResultInput(session, outcome, parameters));
         return isFirst || (action is not null && result.Status == ExecutionStatus.Cancelled);
     }
 

@@ -10,7 +10,7 @@ namespace Mainstay.Manager.Remote;
 /// <param name="Loop">The owner of the core.</param>
 /// <param name="Identity">This member.</param>
 /// <param name="Settings">The key and the default port.</param>
-/// <param name="Catalog">This member's agents. Meta-data never come from a remote host.</param>
+/// <param name="Catalog">This member's agents. Of a remote host's meta-data, only the name of the reload is used.</param>
 /// <param name="Fencer">This member's fence devices, which the tools of a remote host can list.</param>
 /// <param name="Logger">The log.</param>
 internal sealed record RemoteServices(

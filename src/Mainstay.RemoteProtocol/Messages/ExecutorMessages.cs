@@ -29,6 +29,8 @@ public static class ExecutorMessages
     /// </summary>
     private const int OutputLengthMax = 16 * 1024;
 
+    private const int MetadataLengthMax = 256 * 1024;
+
     private const int ReasonLengthMax = 512;
 
     /// <summary>The first request of a member that also serves the remote host's tools.</summary>
@@ -72,7 +74,8 @@ public static class ExecutorMessages
     /// <summary>The result of an action.</summary>
     public static XElement Result(ActionResult result)
     {
-        var output = result.StandardError.Length > 0 ? result.StandardError : result.StandardOutput;
+        var isMetadata = result.Action.Name == "meta-data";
+        var output = result.StandardError.Length > 0 && !isMetadata ? result.StandardError : result.StandardOutput;
         return new XElement(
             "lrmd_notify",
             new XAttribute(OperationName, ExecutorOperations.Execute),
@@ -86,7 +89,7 @@ public static class ExecutorMessages
             new XAttribute("lrmd_exec_time", result.ExecTimeMs),
             new XAttribute("lrmd_queue_time", result.QueueTimeMs),
             WireXml.Optional("lrmd_rsc_exit_reason", Shorten(result.ExitReason, ReasonLengthMax)),
-            WireXml.Optional("lrmd_rsc_output", Shorten(output, OutputLengthMax)),
+            WireXml.Optional("lrmd_rsc_output", Shorten(output, isMetadata ? MetadataLengthMax : OutputLengthMax)),
             Parameters(result.Action.Parameters));
     }
 
@@ -146,6 +149,13 @@ public static class ExecutorMessages
             QueueTimeMs = notification.Count("lrmd_queue_time"),
             Parameters = action.Parameters,
         };
+    }
+
+    /// <summary>Reads an agent's name for a reload from the result of its <c>meta-data</c>; null if that names none.</summary>
+    public static string? ReadReloadAction(XElement notification)
+    {
+        if (notification.Text("lrmd_rsc_output") is not { Length: <= MetadataLengthMax } output) return null;
+        return AgentMetadataReader.TryRead(output, out var metadata, out _) ? metadata.ReloadAction : null;
     }
 
     private static XElement Command(string operation, XElement data, int options = 0, int timeoutMs = 0) => new(

@@ -38,7 +38,8 @@ internal sealed class AgentCourses(Prng random)
             return new AgentCourse(duration, never, Hangs: false);
         }
 
-        if (action.Class == "stonith" || action.Name == "notify") return new AgentCourse(duration, ExitCode: 0, Hangs: false);
+        var neverFails = action.Class == "stonith" || action.Name is "notify" or "meta-data";
+        if (neverFails) return new AgentCourse(duration, ExitCode: 0, Hangs: false);
         if (HangChance > 0 && random.Chance(HangChance)) return new AgentCourse(duration, ExitCode: 1, Hangs: true);
         return new AgentCourse(duration, FailChance > 0 && random.Chance(FailChance) ? 1 : 0, Hangs: false);
     }

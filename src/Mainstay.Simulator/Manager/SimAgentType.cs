@@ -37,6 +37,6 @@ internal sealed record SimAgentType(string Name, string? ReloadAction)
 
     /// <summary>Whether the agent's meta-data list the action.</summary>
     public bool Announces(string action) =>
-        action is "start" or "stop" or "monitor" or "promote" or "demote" or "notify" or "migrate_to" or "migrate_from"
+        action is "start" or "stop" or "monitor" or "promote" or "demote" or "notify" or "migrate_to" or "migrate_from" or "meta-data"
         || action == ReloadAction;
 }

@@ -316,7 +316,7 @@ internal sealed class SimAgents(SimCluster cluster, SimHost node)
                 return Migrate(service, run.Action.Parameters.GetValueOrDefault("CRM_meta_migrate_target"));
             case "migrate_from":
                 return service.Life == ServiceLife.Up ? 0 : 7;
-            case "notify" or "reload" or "reload-agent":
+            case "notify" or "meta-data" or "reload" or "reload-agent":
                 return 0;
             default:
                 return SimAgentType.Unimplemented;

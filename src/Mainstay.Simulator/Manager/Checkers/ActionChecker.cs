@@ -13,7 +13,9 @@ internal sealed class ActionChecker : ManagerChecker
     public override void Submitted(SimHost node, RunAction action)
     {
         if (!_orders.TryGetValue(node.Id, out var orders)) _orders[node.Id] = orders = new Orders([], []);
-        if (!orders.Keys.Add(action.TransitionKey))
+
+        // A reload on a remote node first asks for the agent's meta-data, under the same key.
+        if (action.Name != "meta-data" && !orders.Keys.Add(action.TransitionKey))
         {
             Report("ACT-1", $"{Describe(action)} on {node.Name} is ordered twice as {action.TransitionKey.TrimEnd()}");
         }
