@@ -68,9 +68,9 @@ internal sealed class RemoteResets
     public static bool AsksForPromise(InFlightAction action) => action is { Task: "start" or "migrate_from", IsConnection: true };
 
     /// <summary>Marks a dispatch that would otherwise renew the promise of a node which is no longer listed.</summary>
-    public static Command MarkUnlisted(ReplicatedState state, Command command)
+    public static DispatchCommand MarkUnlisted(ReplicatedState state, DispatchCommand dispatch)
     {
-        if (command is not DispatchCommand dispatch || !dispatch.Actions.Exists(RenewsWrongly)) return command;
+        if (!dispatch.Actions.Exists(RenewsWrongly)) return dispatch;
         return dispatch with { FollowsReferences = true };
 
         bool RenewsWrongly(InFlightAction action) =>
