@@ -111,6 +111,7 @@ public sealed partial class ManagerCore
         _rollCall.Watch(IsWaitingForOthers(), outbox);
         _rollCall.CatchUp(outbox);
         _selfFencer.Renew(SharedState, outbox);
+        ExtendRemotePromises(outbox);
         RunHeldBack(outbox);
         _selfFencer.EndWaits(outbox);
         AnswerIdle(outbox);

@@ -292,6 +292,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 return;
             case PresentCommand present:
                 _rollCall.TakePresence(sender, present);
+                _remotes.TakePresence(sender, present);
                 return;
             case AbsentCommand absent:
                 TakeAbsence(absent, outbox);
@@ -384,6 +385,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 break;
             case RemoteNodeChanged changed when IsCoordinator || changed.Owner == _identity.NodeId:
                 outbox.Add(new NodeAlert(NodeId: 0, changed.Node, changed.IsUp));
+                break;
+            case LongerPromiseRecorded recorded:
+                Send(new PresentCommand(recorded.Nonce) { Time = _now.WallMs }, outbox);
                 break;
             case RemoteNodeFenced fenced:
                 _remotes.Sever(fenced.Node, stopsAttempts: false, outbox);

@@ -14,6 +14,7 @@ namespace Mainstay.Remote;
 [SuppressMessage("Design", "CA1001", Justification = "A semaphore holds no resource unless its wait handle is used.")]
 internal sealed class ExecutorService(Executor executor, ClientList clients, SelfReset selfReset, RemoteLog log)
 {
+    private const int NotPermitted = -1;
     private const int NoSuchResource = -19;
     private const int BadProtocol = -71;
     private const int NotSupported = -95;
@@ -24,6 +25,9 @@ internal sealed class ExecutorService(Executor executor, ClientList clients, Sel
     private readonly Dictionary<string, AgentId> _agents = new(StringComparer.Ordinal);
     private readonly long _started = Stopwatch.GetTimestamp();
     private int _lastCallId;
+
+    /// <summary>The client that has asked for the present promise.</summary>
+    private MemberClient? _promisedTo;
 
     /// <summary>The value of <c>PCMK_node_start_state</c>, or null.</summary>
     public string? StartState { get; init; }
@@ -111,6 +115,7 @@ internal sealed class ExecutorService(Executor executor, ClientList clients, Sel
         if (operation == ExecutorOperations.Check)
         {
             CheckWatchdog(data.Text("lrmd_watchdog"));
+            _promisedTo = client;
             return;
         }
 
@@ -129,6 +134,7 @@ internal sealed class ExecutorService(Executor executor, ClientList clients, Sel
             ExecutorOperations.Unregister => await UnregisterAsync(resource),
             ExecutorOperations.Cancel => await CancelAsync(resource, data),
             ExecutorOperations.Recurring => await ListRecurringAsync(data.Text("lrmd_rsc_id")),
+            ExecutorOperations.ExtendPromise => ExtendPromise(client, data.Count(ExecutorMessages.ResetTimeName)),
             ExecutorOperations.Poke => Announce(ExecutorOperations.Poke, resource: null),
             _ => Reply(NotSupported),
         });
@@ -183,6 +189,14 @@ internal sealed class ExecutorService(Executor executor, ClientList clients, Sel
         log.Error($"The cluster counts on a watchdog of this host (stonith-watchdog-timeout), but {problem}. The daemon ends.");
         Refuse();
         throw new IOException("the daemon cannot promise to reset this host");
+    }
+
+    /// <summary>A late request of a former owner is refused, because the cluster counts on the time of the new connection.</summary>
+    private XElement ExtendPromise(MemberClient client, int withinMs)
+    {
+        if (client != _promisedTo) return Reply(NotPermitted);
+        selfReset.Extend(withinMs);
+        return Reply(0);
     }
 
     private async Task<XElement> RegisterAsync(string resource, AgentId agent)

@@ -87,6 +87,22 @@ public sealed class RemoteDaemonTests
     }
 
     [Fact]
+    public async Task Only_the_member_that_has_connected_last_can_extend_the_promise()
+    {
+        using var daemon = new DaemonUnderTest();
+        await daemon.StartAsync();
+        using var former = await daemon.ConnectAsync();
+        former.Send(ExecutorMessages.Check(0));
+        Assert.Equal(0, (await former.AskAsync(ExecutorMessages.ExtendPromise(90_000))).Number("lrmd_rc"));
+
+        using var owner = await daemon.ConnectAsync();
+        owner.Send(ExecutorMessages.Check(0));
+        await owner.AskAsync(ExecutorMessages.Poke());
+
+        Assert.Equal(-1, (await former.AskAsync(ExecutorMessages.ExtendPromise(120_000))).Number("lrmd_rc"));
+    }
+
+    [Fact]
     public async Task Monitors_survive_a_takeover_and_end_with_the_last_client()
     {
         using var daemon = new DaemonUnderTest();

@@ -49,6 +49,20 @@ public sealed class SelfResetTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task An_extended_promise_counts_from_the_last_answer_of_the_cluster()
+    {
+        var reset = Armed(isBusy: true);
+        _answer = () => Task.FromResult(true);
+        reset.Extend(60_000);
+        await reset.AskAsync(default);
+        Assert.Equal(50, Run(reset, seconds: 50));
+
+        reset.Extend(90_000);
+
+        Assert.InRange(Run(reset, seconds: 90), 30, 40 - WatchdogSeconds - 1);
+    }
+
+    [Fact]
     public async Task A_late_answer_counts_from_its_question()
     {
         var reset = Armed(isBusy: true);

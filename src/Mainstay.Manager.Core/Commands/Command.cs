@@ -39,6 +39,7 @@ namespace Mainstay.Manager.Core;
 [JsonDerivedType(typeof(ConnectionResultCommand), "rresult")]
 [JsonDerivedType(typeof(ConnectionLostCommand), "rlost")]
 [JsonDerivedType(typeof(RemoteBackCommand), "rback")]
+[JsonDerivedType(typeof(LongerPromiseCommand), "rpromise")]
 [JsonDerivedType(typeof(GuestFencedCommand), "rfenced")]
 [JsonDerivedType(typeof(RemoteMaintenanceCommand), "rmaint")]
 internal abstract record Command
@@ -190,7 +191,7 @@ internal sealed record QuorumCommand(
 /// <summary>Asks all managers to reply, because the sender has waited too long for another manager.</summary>
 internal sealed record RollCallCommand(string Nonce) : Command;
 
-/// <summary>A manager's answer to a roll call.</summary>
+/// <summary>A manager's answer to a roll call, or to a <see cref="LongerPromiseCommand"/>.</summary>
 internal sealed record PresentCommand(string Nonce) : Command;
 
 /// <summary>

@@ -37,6 +37,12 @@ internal sealed record ConnectionLostCommand(string Node, uint Owner) : Command;
 /// <summary>The daemon of a remote node that has shut down cleanly listens again.</summary>
 internal sealed record RemoteBackCommand(string Node) : Command;
 
+/// <summary>The owner of remote nodes is about to extend their reset times (<see cref="HelloCommand.Release4Protocol"/>).</summary>
+/// <param name="Nonce">Each member repeats it in a <see cref="PresentCommand"/> when it has applied this command.</param>
+/// <param name="Nodes">The remote nodes.</param>
+/// <param name="ResetMs">Their new time.</param>
+internal sealed record LongerPromiseCommand(string Nonce, List<string> Nodes, int ResetMs) : Command;
+
 /// <summary>A plan has stopped the machine of a guest node, which stands for its fencing.</summary>
 /// <param name="Node">The guest node.</param>
 /// <param name="Base">

@@ -29,6 +29,7 @@ namespace Mainstay.Manager.Core;
 [JsonDerivedType(typeof(OpenRemote), nameof(OpenRemote))]
 [JsonDerivedType(typeof(AwaitRemote), nameof(AwaitRemote))]
 [JsonDerivedType(typeof(CloseRemote), nameof(CloseRemote))]
+[JsonDerivedType(typeof(ExtendRemotePromise), nameof(ExtendRemotePromise))]
 [JsonDerivedType(typeof(PokeRemote), nameof(PokeRemote))]
 [JsonDerivedType(typeof(AnswerRemoteShutdown), nameof(AnswerRemoteShutdown))]
 [JsonDerivedType(typeof(RemoteOrder), nameof(RemoteOrder))]

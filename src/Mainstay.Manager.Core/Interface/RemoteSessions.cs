@@ -72,6 +72,9 @@ public sealed record AwaitRemote(RemoteSession Session, string Server, string? P
 /// <summary>End the connection or the attempt, and report no further events of it.</summary>
 public sealed record CloseRemote(RemoteSession Session) : RemoteOutput(Session);
 
+/// <summary>Allow the daemon a longer time for the reset that it has promised. It may keep the shorter one.</summary>
+public sealed record ExtendRemotePromise(RemoteSession Session, int WatchdogMs) : RemoteOutput(Session);
+
 /// <summary>Ask the daemon for a sign of life.</summary>
 public sealed record PokeRemote(RemoteSession Session) : RemoteOutput(Session);
 

@@ -96,6 +96,7 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
 [JsonSerializable(typeof(ManagerCore.FencingPause))]
 [JsonSerializable(typeof(ResetWaits.Wait))]
 [JsonSerializable(typeof(RemoteLink))]
+[JsonSerializable(typeof(RemoteLinks.PromiseAnnouncement))]
 [JsonSerializable(typeof(RemoteResets.Wait), TypeInfoPropertyName = "RemoteResetWait")]
 [JsonSerializable(typeof(PulseBook.Sent))]
 [JsonSerializable(typeof(PulseBook.Heard))]

@@ -113,6 +113,7 @@ public sealed class InputText
         ResultCommand result => new(Describe(result), IsNews: true),
         ConnectionResultCommand connection => new(Describe(connection.Result), IsNews: true),
         ConnectionLostCommand lost => new($"has lost its connection to {lost.Node}", IsNews: true),
+        LongerPromiseCommand longer => new($"a longer reset time is announced for {string.Join(", ", longer.Nodes)}", IsNews: true),
         RemoteBackCommand back => new($"the daemon of {back.Node} listens again", IsNews: true),
         GuestFencedCommand fenced => new($"the guest {fenced.Node} is down", IsNews: true),
         RemoteMaintenanceCommand => new("remote nodes enter or leave maintenance", IsNews: true),

@@ -20,6 +20,7 @@ public static class OutputText
         OpenRemote open => $"connects to {open.Session.Node} at {open.Server}",
         AwaitRemote wait => $"waits for the daemon of {wait.Session.Node} to listen again",
         CloseRemote close => $"closes the connection to {close.Session.Node}",
+        ExtendRemotePromise extend => $"extends the reset time of {extend.Session.Node} to {Number(extend.WatchdogMs)} ms",
         PokeRemote poke => $"pokes {poke.Session.Node}",
         AnswerRemoteShutdown answer => $"{(answer.IsAccepted ? "accepts" : "declines")} the shutdown of {answer.Session.Node}",
         RemoteOrder order => $"{Describe(order.Order)} on {order.Session.Node}",

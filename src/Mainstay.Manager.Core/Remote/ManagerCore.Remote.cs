@@ -114,6 +114,13 @@ public sealed partial class ManagerCore : IRemoteContext
         return RemoteResets.MarkUnlisted(state, dispatch);
     }
 
+    private void ExtendRemotePromises(CoreOutbox outbox)
+    {
+        if (!_remotes.HasPromises || _exchange.IsUnderWay || !_rollCall.AllSpeak(HelloCommand.Release4Protocol)) return;
+        if (SharedState is not { Data.Quorum: { IsCurrent: true, IsQuorate: true } } state) return;
+        _remotes.ExtendPromises(state, RemoteResets.WantedMs(state, _selfFencer.TakeoverMs), outbox);
+    }
+
     private void RemoteTimeouts(CoreOutbox outbox)
     {
         _remotes.PassTime(outbox);

@@ -169,6 +169,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
     public void Keep(Checkpoint checkpoint)
     {
         checkpoint.Keep(ref _lastSession);
+        checkpoint.Keep(ref _announcement);
         checkpoint.Keep(_links);
         foreach (var (node, link) in _links)
         {
@@ -193,6 +194,8 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
             link.SelfResetMs = RemoteResets.PromiseMs(state, start.ResourceId, start.Parameters);
         }
 
+        // An earlier announcement does not cover this connection, whose result replaces the recorded time.
+        _announcement = null;
         _links[start.ResourceId] = link;
         Connect(link, outbox);
     }

@@ -44,8 +44,7 @@ internal sealed class RemoteResets
         var configuration = state.Configuration;
         var isListed = isRenewal ? SelfFencing.IsListedLiterally(configuration, node) : SelfFencing.IsListed(configuration, node);
         if (!isListed) return 0;
-        var option = SelfFencing.Option(state.TimelessOptions);
-        if (option > 0) return (int)Math.Min(option, int.MaxValue / 2);
+        if (ConfiguredMs(state) is { } configuredMs) return configuredMs;
         var text = attributes.GetValueOrDefault(AutomaticAttribute);
         return int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var automaticMs) ? automaticMs : AutomaticMs;
     }
@@ -56,12 +55,19 @@ internal sealed class RemoteResets
     /// </summary>
     public static void AllowForTakeover(DispatchCommand dispatch, long takeoverMs)
     {
-        var neededMs = Math.Min(takeoverMs + ReconnectionMs, int.MaxValue / 2);
+        var neededMs = AutomaticMsFor(takeoverMs);
         if (neededMs <= AutomaticMs) return;
         foreach (var action in dispatch.Actions.Where(AsksForPromise))
         {
             action.Attributes[AutomaticAttribute] = neededMs.ToString(CultureInfo.InvariantCulture);
         }
+    }
+
+    /// <summary>The time that a new connection would ask for now; 0 if the cluster does not count on watchdogs.</summary>
+    public static int WantedMs(ReplicatedState state, long takeoverMs)
+    {
+        if (!SelfFencing.IsInForce(state)) return 0;
+        return ConfiguredMs(state) ?? AutomaticMsFor(takeoverMs);
     }
 
     /// <summary>Whether an action opens a connection, which tells the daemon its reset time.</summary>
@@ -110,6 +116,11 @@ internal sealed class RemoteResets
 
     /// <summary>Saves or restores the waits.</summary>
     public void Keep(Checkpoint checkpoint) => checkpoint.Keep(_waits);
+
+    private static int? ConfiguredMs(ReplicatedState state) =>
+        SelfFencing.Option(state.TimelessOptions) is > 0 and var option ? (int)Math.Min(option, int.MaxValue / 2) : null;
+
+    private static int AutomaticMsFor(long takeoverMs) => (int)Math.Clamp(takeoverMs + ReconnectionMs, AutomaticMs, int.MaxValue / 2);
 
     internal sealed record Wait(int Attempt, long DueMs);
 }

@@ -70,6 +70,9 @@ internal sealed record RemoteNodeChanged(string Node, uint Owner, bool IsUp) : E
 /// </summary>
 internal sealed record RemoteNodeFenced(string Node) : Effect;
 
+/// <summary>This member has recorded longer reset times of remote nodes, and tells their owner so.</summary>
+internal sealed record LongerPromiseRecorded(string Nonce) : Effect;
+
 /// <summary>An event to report.</summary>
 internal sealed record Noted(TraceTopic Kind, Message Detail, string? Node = null, string? Subject = null) : Effect
 {

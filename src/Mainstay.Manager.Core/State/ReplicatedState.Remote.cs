@@ -77,6 +77,21 @@ internal sealed partial class ReplicatedState
         remote.Facts = facts with { SelfResetMs = askedMs == 0 ? 0 : Math.Max(askedMs, facts.SelfResetMs) };
     }
 
+    /// <summary>Whether a member may extend a node's promise. A fencing that has begun waits only for the old time.</summary>
+    public bool MayExtendPromise(string node, uint member) =>
+        FindRemote(node)?.Remote is { Facts.SelfResetMs: > 0 } remote && remote.Owner == member && !IsBeingFenced(node);
+
+    private void ApplyLongerPromise(uint sender, LongerPromiseCommand command, List<Effect> effects)
+    {
+        foreach (var node in command.Nodes.Where(name => MayExtendPromise(name, sender)))
+        {
+            var remote = FindRemote(node)!.Remote!;
+            remote.Facts = remote.Facts! with { SelfResetMs = Math.Max(remote.Facts.SelfResetMs, command.ResetMs) };
+        }
+
+        effects.Add(new LongerPromiseRecorded(command.Nonce));
+    }
+
     private void ApplyConnectionResult(ConnectionResultCommand command, List<Effect> effects)
     {
         var result = command.Result;

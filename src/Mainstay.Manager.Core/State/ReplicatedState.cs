@@ -150,6 +150,7 @@ internal sealed partial class ReplicatedState
             case ForgetFencingCommand forget: ApplyForgetFencing(forget, effects); break;
             case ConnectionResultCommand result: ApplyConnectionResult(result, effects); break;
             case ConnectionLostCommand lost: ApplyConnectionLost(lost, effects); break;
+            case LongerPromiseCommand longer: ApplyLongerPromise(sender, longer, effects); break;
             case RemoteBackCommand back: ApplyRemoteBack(back); break;
             case GuestFencedCommand fenced: ApplyGuestFenced(fenced, effects); break;
             case RemoteMaintenanceCommand maintenance: ApplyRemoteMaintenance(maintenance); break;

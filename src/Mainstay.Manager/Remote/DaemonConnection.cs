@@ -31,6 +31,7 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
     private volatile RemoteChannel? _channel;
     private volatile RemoteActions? _actions;
     private volatile bool _awaitsPoke;
+    private volatile bool _isMainstay;
     private ToolProxy? _proxy;
     private int _lastNumber;
 
@@ -84,6 +85,12 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
         Send(ExecutorMessages.Poke());
     }
 
+    /// <summary>Pacemaker's daemon is not told, because sbd decides when its host resets.</summary>
+    public void ExtendPromise(int watchdogMs)
+    {
+        if (_isMainstay) Send(ExecutorMessages.ExtendPromise(watchdogMs));
+    }
+
     public void AnswerShutdown(bool isAccepted) =>
         Forward(new ProxyMessage(isAccepted ? ProxyOperation.ShutdownAccepted : ProxyOperation.ShutdownDeclined, Session: null));
 
@@ -116,8 +123,8 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
         {
             _channel = await RemoteChannel.OpenAsync(socket, services.Settings, isServer: false, limit.Token).ConfigureAwait(false);
             var welcome = await RegisterAsync(limit.Token).ConfigureAwait(false);
-            var isMainstay = welcome.Text(ExecutorMessages.MainstayVersionName) is not null;
-            var tools = new ToolGeneration(isMainstay, IsOld: welcome.Text("lrmd_protocol_version") is "1.0" or "1.1");
+            _isMainstay = welcome.Text(ExecutorMessages.MainstayVersionName) is not null;
+            var tools = new ToolGeneration(_isMainstay, IsOld: welcome.Text("lrmd_protocol_version") is "1.0" or "1.1");
             _proxy = new ToolProxy(new ProxyContext(Session.Node, order.WatchdogMs is null, tools, services), Forward, ended);
             _actions = new RemoteActions(Session, services, NextNumber, Send);
             if (order.WatchdogMs is { } watchdogMs) await CheckWatchdogAsync(watchdogMs, limit.Token).ConfigureAwait(false);

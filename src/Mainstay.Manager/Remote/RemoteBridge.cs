@@ -23,6 +23,7 @@ internal sealed class RemoteBridge(RemoteServices services) : IDisposable
                 break;
             case AwaitRemote wait: Begin(wait.Session, connection: null, closed => AwaitListenerAsync(wait, closed)); break;
             case CloseRemote: Close(output.Session); break;
+            case ExtendRemotePromise extend: connection?.ExtendPromise(extend.WatchdogMs); break;
             case PokeRemote: connection?.Poke(); break;
             case AnswerRemoteShutdown answer: connection?.AnswerShutdown(answer.IsAccepted); break;
             case RemoteOrder order: connection?.Order(order.Order); break;

@@ -31,6 +31,7 @@ internal sealed class SelfReset(
     private long _leaseMs;
 
     private long _leaseEndMs;
+    private int _promisedMs;
     private bool _isResetting;
 
     private long NowMs => (long)clock.GetElapsedTime(0).TotalMilliseconds;
@@ -80,6 +81,22 @@ internal sealed class SelfReset(
             if (withinMs > 0) return Arm((int)Math.Min(withinMs.Value, int.MaxValue), renews: true);
             Disarm();
             return null;
+        }
+    }
+
+    /// <summary>
+    /// Lengthens the promise. The lease still counts from the cluster's last answer, because this request may have been delayed.
+    /// </summary>
+    public void Extend(int withinMs)
+    {
+        lock (_gate)
+        {
+            if (_leaseMs == 0 || withinMs <= _promisedMs) return;
+            var addedMs = withinMs - _promisedMs;
+            _promisedMs = withinMs;
+            _leaseMs += addedMs;
+            _leaseEndMs += addedMs;
+            log.Info($"This host now resets within {withinMs / 1000} s if it loses the cluster while resources run.");
         }
     }
 
@@ -164,6 +181,7 @@ internal sealed class SelfReset(
             }
 
             host.StoredPromiseMs = withinMs;
+            _promisedMs = withinMs;
             _leaseMs = leaseMs;
             _leaseEndMs = renews ? NowMs + leaseMs : 0;
             _armed.TrySetResult();

@@ -19,6 +19,9 @@ public static class ExecutorMessages
     /// <summary>The attribute in which <c>mainstay-remote</c> gives its version when a client registers.</summary>
     public const string MainstayVersionName = "mainstay_version";
 
+    /// <summary>The attribute with the milliseconds of an extended promise.</summary>
+    public const string ResetTimeName = "mainstay_reset_ms";
+
     /// <summary>Pacemaker 2.1.5 drops a resource's recurring actions at a disconnection only if both bits are set.</summary>
     private const int DropsRecurring = 3;
 
@@ -51,6 +54,10 @@ public static class ExecutorMessages
     /// </summary>
     public static XElement Check(int watchdogMs) => Command(
         ExecutorOperations.Check, new XElement("lrmd_op", watchdogMs > 0 ? new XAttribute("lrmd_watchdog", $"{watchdogMs}ms") : null));
+
+    /// <summary>Allows the host a longer time for its reset.</summary>
+    public static XElement ExtendPromise(int watchdogMs) =>
+        Command(ExecutorOperations.ExtendPromise, new XElement("lrmd_op", new XAttribute(ResetTimeName, watchdogMs)));
 
     /// <summary>Tells the daemon the agent of a resource.</summary>
     public static XElement Register(string resource, AgentId agent) =>

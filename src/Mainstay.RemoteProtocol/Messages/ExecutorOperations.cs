@@ -30,6 +30,9 @@ public static class ExecutorOperations
     /// <summary>Tells the daemon what the cluster expects of its watchdog. There is no reply.</summary>
     public const string Check = "lrmd_check";
 
+    /// <summary>Extends the time of the same client's <see cref="Check"/>. Only <c>mainstay-remote</c> 0.4.0 and later know it.</summary>
+    public const string ExtendPromise = "mainstay_extend_promise";
+
     /// <summary>Notifies the other clients that a new client has completed its handshake.</summary>
     public const string NewClient = "lrmd_rsc_new_client";
 

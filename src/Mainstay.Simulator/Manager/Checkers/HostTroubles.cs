@@ -15,7 +15,6 @@ internal sealed class HostTroubles : ManagerChecker
     private readonly HashSet<(SimHost Host, SimHost Owner, int Run)> _connections = [];
 
     private int _faults;
-    private bool _hasRingReloaded;
 
     public bool MayBeFenced(SimHost host) => _failed.Contains(host);
 
@@ -31,19 +30,18 @@ internal sealed class HostTroubles : ManagerChecker
 
     public override void FaultDrawn(ManagerFault kind)
     {
-        _faults++;
-        _hasRingReloaded |= kind == ManagerFault.RingReload;
+        if (kind != ManagerFault.RingReload) _faults++;
         foreach (var host in Cluster.Remotes) host.Owners.ForEach(owner => _connections.Add((host, owner, owner.Run)));
     }
 
     /// <summary>
-    /// The promise of a remote host allows for the loss of its owner, with the timeouts that the ring had when it was made. It
-    /// does not allow for a second fault, such as a maintenance or a failing fence device.
+    /// The promise of a remote host allows for the loss of its owner. It does not allow for a second fault, such as a
+    /// maintenance or a failing fence device. A reload of the ring is no such fault.
     /// </summary>
     public override void Resetting(SimHost node)
     {
         var hasLostOwner = _connections.Any(held => held.Host == node && (_failed.Contains(held.Owner) || held.Owner.Run != held.Run));
-        if (hasLostOwner && (_faults > 1 || _hasRingReloaded)) Fail(node);
+        if (hasLostOwner && _faults > 1) Fail(node);
     }
 
     public override void Struck(SimRemoteHost host) => Fail(host);

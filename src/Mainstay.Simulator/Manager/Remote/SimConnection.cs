@@ -63,6 +63,8 @@ internal sealed class SimConnection(SimCluster cluster, SimNode member, SimRemot
 
     public void Poke() => Request(() => Signal(RemoteSignal.Alive));
 
+    public void ExtendPromise(int watchdogMs) => Request(() => host.ExtendPromise(this, watchdogMs));
+
     public void AnswerShutdown(bool isAccepted) => Request(() => host.TakeShutdownAnswer(isAccepted));
 
     public void Signal(RemoteSignal signal) => Answer(() => Tell(new RemoteSignalInput(session, signal)));

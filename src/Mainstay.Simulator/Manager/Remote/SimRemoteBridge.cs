@@ -16,6 +16,7 @@ internal sealed class SimRemoteBridge(SimCluster cluster, SimNode member)
             case OpenRemote open: Begin(open.Session)?.Open(open.WatchdogMs ?? 0); break;
             case AwaitRemote wait: Begin(wait.Session)?.AwaitListener(); break;
             case CloseRemote: connection?.Close(); break;
+            case ExtendRemotePromise extend: connection?.ExtendPromise(extend.WatchdogMs); break;
             case PokeRemote: connection?.Poke(); break;
             case AnswerRemoteShutdown answer: connection?.AnswerShutdown(answer.IsAccepted); break;
             case RemoteOrder order: connection?.Order(order.Order); break;

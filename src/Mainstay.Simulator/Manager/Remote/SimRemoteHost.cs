@@ -18,6 +18,7 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
     private bool _asksForQuorum;
     private long _startedAt;
     private long? _resetAt;
+    private SimConnection? _promisedTo;
 
     /// <summary>The resource that runs this guest; null for a remote host.</summary>
     public string? Machine { get; init; }
@@ -151,10 +152,22 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
         }
 
         _clients.Add(client);
+        _promisedTo = client;
         PromisedMs = watchdogMs;
         LongestPromiseMs = Math.Max(LongestPromiseMs, watchdogMs);
         ReviewContact();
         return new RemoteDaemonFacts("sim") { UptimeSeconds = TellsUptime ? (Cluster.Now - _startedAt) / 1000 : null };
+    }
+
+    /// <summary>Only the client that has asked for a promise can extend it.</summary>
+    public void ExtendPromise(SimConnection client, int watchdogMs)
+    {
+        if (client != _promisedTo || PromisedMs == 0 || watchdogMs <= PromisedMs) return;
+        Cluster.Note($"PROMISE of {Name} is {watchdogMs}");
+        _resetAt += watchdogMs - PromisedMs;
+        PromisedMs = watchdogMs;
+        LongestPromiseMs = Math.Max(LongestPromiseMs, watchdogMs);
+        if (_resetAt is { } resetAt) Cluster.At(resetAt - Cluster.Now, ResetIfDue);
     }
 
     public bool Knows(SimConnection client) => _clients.Contains(client);
