@@ -91,7 +91,11 @@ public sealed class Executor : IAsyncDisposable
     /// Takes an action. A <c>stop</c> cancels the resource's recurring actions first; a duplicate recurring action is merged. After
     /// <see cref="DisposeAsync"/> nothing is taken and nothing reported.
     /// </summary>
-    public void Submit(ResourceAction action) => _inputs.Writer.TryWrite((now, effects) => _queue.Submit(now, action, effects));
+    public void Submit(ResourceAction action)
+    {
+        if (action is { Name: "start", Agent.Standard: AgentStandard.Stonith }) Fencer.ExpectStart(action.ResourceId);
+        _inputs.Writer.TryWrite((now, effects) => _queue.Submit(now, action, effects));
+    }
 
     /// <summary>Cancels the action of this resource, name and interval.</summary>
     /// <param name="resourceId">The resource.</param>

@@ -182,6 +182,37 @@ public sealed class LocalFencerTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task A_delayed_start_does_not_bring_old_parameters_back()
+    {
+        Agent($"while [ ! -e {_shop.PathOf("go")} ]; do sleep 0.02; done");
+        Register(("pcmk_host_list", "n2"));
+        _shop.Executor.Submit(DeviceAction("monitor", "n2") with { IntervalMs = 60_000 });
+        _shop.Executor.Submit(DeviceAction("start", "n2"));
+
+        Register(("pcmk_host_list", "n3"));
+        await File.WriteAllTextAsync(_shop.PathOf("go"), "");
+        await _shop.NextAsync();
+        Assert.Equal("start", (await _shop.NextAsync()).Action.Name);
+
+        Assert.Equal(["n3"], await EligibleAsync("n2", "n3"));
+    }
+
+    /// <summary>Only a start has the values of rules about this node.</summary>
+    [Fact]
+    public async Task The_parameters_of_a_start_hold_until_the_device_is_stopped()
+    {
+        Agent("exit 0");
+        Register(("pcmk_host_list", "n2"));
+
+        await _shop.RunAsync(DeviceAction("start", "n3"));
+        Register(("pcmk_host_list", "n2"));
+        Assert.Equal(["n3"], await EligibleAsync("n2", "n3"));
+
+        await _shop.RunAsync(DeviceAction("stop", "n3"));
+        Assert.Equal(["n2"], await EligibleAsync("n2", "n3"));
+    }
+
+    [Fact]
     public async Task A_device_that_worked_is_verified_until_its_resource_is_stopped()
     {
         Agent("exit 0");
@@ -238,6 +269,12 @@ public sealed class LocalFencerTests : IAsyncDisposable
         await RunAsync("off", "n22");
         Assert.False(ProcessTable.IsAlive(bystander));
     }
+
+    private ResourceAction DeviceAction(string name, string host) =>
+        _shop.Action(new AgentId(AgentStandard.Stonith, string.Empty, "fence_t"), name, id: "d") with
+        {
+            Parameters = new Dictionary<string, string>(StringComparer.Ordinal) { ["pcmk_host_list"] = host },
+        };
 
     private void Agent(string body) => _shop.Fence("fence_t", $"in=$(cat)\nif [ \"$in\" = action=metadata ]; then\n{Meta}\nexit 0; fi\n{body}\n");
 

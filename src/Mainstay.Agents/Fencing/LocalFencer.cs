@@ -31,6 +31,12 @@ public sealed class LocalFencer
     private readonly Lock _gate = new();
     private readonly List<RegisteredDevice> _devices = [];
 
+    /// <summary>The devices as the configuration has them. A start can have other parameters, from rules about this node.</summary>
+    private readonly Dictionary<string, FenceDevice> _configured = new(StringComparer.Ordinal);
+
+    /// <summary>The devices whose configuration has changed since their last start was ordered.</summary>
+    private readonly HashSet<string> _changedSinceOrder = new(StringComparer.Ordinal);
+
     /// <summary>Starts with an empty table.</summary>
     /// <param name="runtime">Runs the agents.</param>
     public LocalFencer(AgentRuntime runtime)
@@ -50,8 +56,8 @@ public sealed class LocalFencer
     }
 
     /// <summary>
-    /// Registers a device, or replaces it if its agent or parameters differ. For an unchanged device, only the origin
-    /// is added.
+    /// Registers a device, or replaces it if its agent or parameters differ. For an unchanged device, and for a start
+    /// that a change of the configuration has overtaken, only the origin is added.
     /// </summary>
     /// <param name="id">Device (resource) id.</param>
     /// <param name="agent">Fence agent type, for example <c>fence_ipmilan</c>.</param>
@@ -65,12 +71,13 @@ public sealed class LocalFencer
         var device = FenceDevice.Parse(id, agent, parameters, warnings);
         lock (_gate)
         {
+            var isNews = origin.HasFlag(FenceDeviceOrigin.Configuration) ? NoteConfigured(device) : !_changedSinceOrder.Contains(id);
             var index = _devices.FindIndex(d => d.Device.Id == id);
             if (index < 0)
             {
                 _devices.Add(new RegisteredDevice(device) { Origin = origin });
             }
-            else if (IsSame(_devices[index].Device, device, origin))
+            else if (!isNews || IsSame(_devices[index].Device, device, origin))
             {
                 _devices[index].Origin |= origin;
                 return warnings;
@@ -87,21 +94,35 @@ public sealed class LocalFencer
         return warnings;
     }
 
-    /// <summary>Removes an origin from a device. A device without origins is removed.</summary>
+    /// <summary>
+    /// Removes an origin from a device. A device without origins is removed. A stopped one gets its configured parameters back.
+    /// </summary>
     /// <param name="id">Device id.</param>
     /// <param name="origin">The origin to remove.</param>
     /// <returns>Whether the device was held by that origin.</returns>
     public bool Unregister(string id, FenceDeviceOrigin origin)
     {
+        FenceDevice? configured;
         lock (_gate)
         {
             var found = _devices.Find(d => d.Device.Id == id);
             if (found is null || (found.Origin & origin) == FenceDeviceOrigin.None) return false;
             found.Origin &= ~origin;
             if (origin.HasFlag(FenceDeviceOrigin.Api)) found.IsVerified = false;
-            if (found.Origin == FenceDeviceOrigin.None) _devices.Remove(found);
-            return true;
+            if (origin.HasFlag(FenceDeviceOrigin.Configuration)) _configured.Remove(id);
+            if (found.Origin == FenceDeviceOrigin.None)
+            {
+                _devices.Remove(found);
+                _changedSinceOrder.Remove(id);
+            }
+
+            configured = _configured.GetValueOrDefault(id);
+            if (configured is null || IsSame(found.Device, configured, FenceDeviceOrigin.Configuration)) return true;
+            _devices[_devices.IndexOf(found)] = new RegisteredDevice(configured) { Origin = found.Origin };
         }
+
+        _ = WarmUpAsync(configured);
+        return true;
     }
 
     /// <summary>
@@ -166,6 +187,21 @@ public sealed class LocalFencer
         {
             entry.Leave();
         }
+    }
+
+    /// <summary>Notes that a device's start was ordered. It may wait in the queue while the configuration changes.</summary>
+    internal void ExpectStart(string id)
+    {
+        lock (_gate) _changedSinceOrder.Remove(id);
+    }
+
+    /// <summary>Remembers a device's configuration, and returns whether it is new. The caller holds the table's lock.</summary>
+    private bool NoteConfigured(FenceDevice device)
+    {
+        if (_configured.TryGetValue(device.Id, out var known) && IsSame(known, device, FenceDeviceOrigin.Configuration)) return false;
+        _configured[device.Id] = device;
+        if (known is not null) _changedSinceOrder.Add(device.Id);
+        return true;
     }
 
     /// <summary>
