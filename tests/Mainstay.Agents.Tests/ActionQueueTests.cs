@@ -193,6 +193,36 @@ public sealed class ActionQueueTests
     }
 
     [Fact]
+    public void An_ignored_failure_does_not_keep_another_monitor_from_running_early()
+    {
+        var ignored = new Dictionary<string, string>(StringComparer.Ordinal) { ["CRM_meta_on_fail"] = "ignore" };
+        _driver.Submit(QueueDriver.Action("a", "monitor", 600_000) with { Parameters = ignored });
+        _driver.Complete("a_monitor_600000");
+        _driver.Submit("a", "monitor", 60_000);
+        _driver.Complete("a_monitor_60000");
+
+        _driver.LookAt("a");
+        _driver.Complete("a_monitor_600000", OcfExitCode.Generic);
+        _driver.Complete("a_monitor_60000");
+        _driver.Advance(2);
+        _driver.LookAt("a");
+
+        Assert.Equal(["a_monitor_60000"], _driver.Running.Keys);
+    }
+
+    [Fact]
+    public void A_failure_that_the_cluster_leaves_alone_suspends_early_monitors_only_briefly()
+    {
+        _driver.Submit("a", "monitor", 600_000);
+        _driver.Complete("a_monitor_600000", OcfExitCode.Generic);
+
+        _driver.Advance(30);
+        _driver.LookAt("a");
+
+        Assert.Single(_driver.Running);
+    }
+
+    [Fact]
     public void A_unit_that_is_pending_between_two_successes_is_no_news()
     {
         _driver.Submit("a", "monitor", 10_000);

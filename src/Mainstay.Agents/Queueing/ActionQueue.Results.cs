@@ -125,7 +125,8 @@ internal sealed partial class ActionQueue
         }
 
         var isFailure = status != ExecutionStatus.Pending && !ParameterMemory.IsRunning(exitCode);
-        entry.HasNewFailure = isFailure && entry.LastResult != (exitCode, status);
+        var isNewFailure = isFailure && entry.LastResult != (exitCode, status);
+        entry.NewFailureAt = isNewFailure ? now.Elapsed : null;
         entry.LastResult = (exitCode, status);
         entry.MustReport = false;
         if (!action.IsRecurring || _isClosed)
@@ -136,7 +137,7 @@ internal sealed partial class ActionQueue
 
         entry.RegularAt = now.Elapsed + TimeSpan.FromMilliseconds(action.IntervalMs);
         AwaitInterval(lane, entry);
-        if (entry.HasNewFailure) CancelEarlyRuns(now, lane);
+        if (isNewFailure) CancelEarlyRuns(now, lane);
         else if (entry.IsHasty) Hasten(now, entry);
     }
 

@@ -81,8 +81,8 @@ internal sealed class QueueEntry(ResourceAction action)
     /// <summary>Its next run is to follow at once.</summary>
     public bool IsHasty { get; set; }
 
-    /// <summary>Whether its last run has found a failure that the run before had not.</summary>
-    public bool HasNewFailure { get; set; }
+    /// <summary>When its last run found a failure that the run before had not; otherwise null.</summary>
+    public TimeSpan? NewFailureAt { get; set; }
 
     /// <summary>When its interval ends, however early its next run is.</summary>
     public TimeSpan RegularAt { get; set; }
