@@ -244,6 +244,7 @@ public sealed class AgentCatalog
             Environment = environment,
             StandardInput = input is null ? null : Encoding.UTF8.GetBytes(input),
             OutputLimit = _runtime.Options.OutputLimit,
+            EndsWithHost = true,
         });
         ProcessExit exit;
         try

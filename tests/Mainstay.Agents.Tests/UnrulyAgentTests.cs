@@ -52,6 +52,18 @@ public sealed class UnrulyAgentTests : IAsyncDisposable
         Assert.False(ProcessTable.IsAlive(process));
     }
 
+    [Fact]
+    public async Task A_hanging_meta_data_call_ends_with_the_daemon()
+    {
+        var agent = _shop.Ocf("Mute", $"[ $1 = meta-data ] && exec {WriteHangingProgram()}");
+        _ = _shop.Runtime.Catalog.GetMetadataAsync(agent, refresh: false, CancellationToken.None);
+        var process = await AwaitProgramAsync();
+
+        _shop.Runtime.Processes.Dispose();
+
+        await AgentWorkshop.WaitForAsync(() => !ProcessTable.IsAlive(process), "the agent to end");
+    }
+
     private string WriteHangingProgram()
     {
         _shop.Lsb("hang", $"cd {_shop.Folder}; mkfifo never; echo $$ >new; mv new pid; read line <never");
