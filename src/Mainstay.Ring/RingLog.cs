@@ -7,16 +7,17 @@ using Mainstay.Ring.Core.Configuration;
 namespace Mainstay.Ring;
 
 /// <summary>
-/// Writes the daemon's log to standard error, a file and syslog, as configured in section <c>logging</c>. A separate
-/// thread writes from a bounded queue, so that a stalled terminal or disk cannot block the ring.
+/// Writes the daemon's log to standard error, a file and syslog, as configured in section <c>logging</c>. Separate
+/// threads write from bounded queues, so that a stalled terminal or disk cannot block the ring. The file has its own thread,
+/// so that a hanging disk and a stalled journal do not delay each other's lines.
 /// </summary>
 internal sealed class RingLog : IDisposable
 {
     private const int QueueLengthMax = 4096;
     private const string SyslogSocket = "/dev/log";
 
-    private readonly BlockingCollection<Line> _lines = new(QueueLengthMax);
-    private readonly Thread _thread;
+    private readonly Writer _fileWriter;
+    private readonly Writer _otherWriter;
     private readonly string _program;
     private volatile LoggingSettings _settings = LoggingSettings.Default;
     private Socket? _syslog;
@@ -29,8 +30,8 @@ internal sealed class RingLog : IDisposable
     public RingLog(string program)
     {
         _program = program;
-        _thread = new Thread(Write) { IsBackground = true, Name = "log" };
-        _thread.Start();
+        _otherWriter = new Writer("log", line => WriteOthers(line, _settings));
+        _fileWriter = new Writer("log file", line => WriteFile(line, _settings));
     }
 
     private readonly record struct Line(LogPriority Priority, DateTimeOffset Time, string Text);
@@ -61,29 +62,24 @@ internal sealed class RingLog : IDisposable
     public void Add(LogPriority priority, string text)
     {
         if (priority == LogPriority.Debug && !_settings.Debug) return;
-        if (_lines.IsAddingCompleted || !_lines.TryAdd(new Line(priority, DateTimeOffset.Now, text))) Interlocked.Increment(ref _dropped);
+        var line = new Line(priority, DateTimeOffset.Now, text);
+        Enqueue(_otherWriter, line);
+        Enqueue(_fileWriter, line);
     }
 
-    /// <summary>Writes the queued lines and stops. Waits at most one second.</summary>
+    /// <summary>Writes the queued lines and stops. Waits at most one second for each thread.</summary>
     public void Dispose()
     {
-        _lines.CompleteAdding();
-        if (!_thread.Join(1000)) return;
-        _lines.Dispose();
-        _file?.Dispose();
-        _syslog?.Dispose();
+        // The file comes first, because its problems are reported to the other targets.
+        _fileWriter.Dispose();
+        _otherWriter.Dispose();
+        if (_fileWriter.HasEnded) _file?.Dispose();
+        if (_otherWriter.HasEnded) _syslog?.Dispose();
     }
 
-    private void Write()
+    private void Enqueue(Writer writer, Line line)
     {
-        foreach (var line in _lines.GetConsumingEnumerable())
-        {
-            var settings = _settings;
-
-            // A failure of one log target does not affect the others.
-            WriteFile(line, settings);
-            WriteOthers(line, settings);
-        }
+        if (!writer.TryAdd(line)) Interlocked.Increment(ref _dropped);
     }
 
     private void WriteOthers(in Line line, LoggingSettings settings)
@@ -167,7 +163,7 @@ internal sealed class RingLog : IDisposable
             var text = $"the log file {path} cannot be written: {problem.Message}; its messages are lost until that is fixed";
             if (text == _fileProblem) return;
             _fileProblem = text;
-            WriteOthers(new Line(LogPriority.Error, line.Time, text), settings);
+            Enqueue(_otherWriter, new Line(LogPriority.Error, line.Time, text));
         }
     }
 
@@ -199,6 +195,45 @@ internal sealed class RingLog : IDisposable
             _syslog.Dispose();
             _syslog = null;
             throw;
+        }
+    }
+
+    /// <summary>A bounded queue of lines, and the thread that writes them.</summary>
+    private sealed class Writer : IDisposable
+    {
+        private readonly BlockingCollection<Line> _lines = new(QueueLengthMax);
+        private readonly Thread _thread;
+
+        public Writer(string name, Action<Line> write)
+        {
+            _thread = new Thread(() => Drain(write)) { IsBackground = true, Name = name };
+            _thread.Start();
+        }
+
+        public bool HasEnded => !_thread.IsAlive;
+
+        public bool TryAdd(Line line)
+        {
+            try
+            {
+                return _lines.TryAdd(line);
+            }
+            catch (InvalidOperationException)
+            {
+                // The log has been closed.
+                return false;
+            }
+        }
+
+        public void Dispose()
+        {
+            _lines.CompleteAdding();
+            if (_thread.Join(1000)) _lines.Dispose();
+        }
+
+        private void Drain(Action<Line> write)
+        {
+            foreach (var line in _lines.GetConsumingEnumerable()) write(line);
         }
     }
 }

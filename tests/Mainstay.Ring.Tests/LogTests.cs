@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Mainstay.Ring.Core.Configuration;
 using Mainstay.Testing;
 
@@ -60,6 +61,24 @@ public sealed class LogTests : IDisposable
         await cluster.UntilLoggedAsync(1, "log files were reopened");
         Assert.Equal(1, cluster.Log(1).Split($"error: the log file {file} cannot be written: {reason}").Length - 1);
         Assert.True((await ring.GetStatusAsync(TestContext.Current.CancellationToken)).Counters["log.lines_dropped"] > 0);
+    }
+
+    /// <summary>A pipe without a reader blocks its writer as a hanging disk does.</summary>
+    [Fact]
+    [Suite(Suite.Long)]
+    public async Task A_log_file_that_hangs_does_not_delay_the_other_targets()
+    {
+        using var mkfifo = Process.Start("mkfifo", [LogFile]);
+        await mkfifo.WaitForExitAsync(TestContext.Current.CancellationToken);
+        Assert.Equal(0, mkfifo.ExitCode);
+        using var cluster = new DaemonCluster(1);
+        File.AppendAllText(cluster.ConfigFile, $"logging {{\n    to_logfile: yes\n    logfile: {LogFile}\n}}\n");
+        cluster.Start(1);
+        await using var ring = await cluster.ConnectAsync(1);
+
+        await ring.Administration.ReopenLogsAsync(TestContext.Current.CancellationToken);
+
+        await cluster.UntilLoggedAsync(1, "log files were reopened");
     }
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
