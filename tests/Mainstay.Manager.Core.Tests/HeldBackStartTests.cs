@@ -31,6 +31,28 @@ public sealed class HeldBackStartTests
         Assert.True(cluster.Violations.Count == 0, cluster.Tail());
     }
 
+    [Fact]
+    public void The_start_does_not_wait_for_a_node_that_was_removed()
+    {
+        var cluster = CutOffAndTakeOver();
+        cluster[2].PowerOff();
+        cluster[3].PowerOff();
+        cluster.Ring.Reconfigure(_ => 0);
+        cluster[3].PowerOn(managerStartMs: 0);
+        cluster.RunFor(4000);
+        Assert.Empty(cluster.Where("db"));
+
+        var removal = new CibChange { Operation = "delete", Scope = "nodes", Xml = """<node id="2"/>""" };
+        cluster[1].Request(id => new ChangeCib(id, removal, IsDryRun: false));
+        cluster.RunFor(1000);
+        var remaining = cluster.Directory.Where(node => node.NodeId != 2).ToList();
+        cluster[1].Input(cluster[1].Run, new NodeListInput(remaining));
+        cluster[3].Input(cluster[3].Run, new NodeListInput(remaining));
+        cluster.RunFor(1000);
+
+        Assert.True(cluster.Where("db") is ["node1"], cluster.Tail());
+    }
+
     private static SimCluster CutOffAndTakeOver()
     {
         var plans = new ServicePlans();
