@@ -377,20 +377,8 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 _deadlines.Remove(dropped.TransitionKey, _now.MonotonicMs);
                 _engine.OnActionEnded(dropped.TransitionKey, isSuccess: false);
                 break;
-            case ConnectionFailureCleared cleared when cleared.NodeId == _identity.NodeId:
-                _executor.ForgetFailure(cleared.Connection);
-                break;
             case HistoryErased erased:
                 OnHistoryErased(erased, outbox);
-                break;
-            case RemoteNodeChanged changed when IsCoordinator || changed.Owner == _identity.NodeId:
-                outbox.Add(new NodeAlert(NodeId: 0, changed.Node, changed.IsUp));
-                break;
-            case LongerPromiseRecorded recorded:
-                Send(new PresentCommand(recorded.Nonce) { Time = _now.WallMs }, outbox);
-                break;
-            case RemoteNodeFenced fenced:
-                _remotes.Sever(fenced.Node, stopsAttempts: false, outbox);
                 break;
             case ShutdownPermitted permitted when permitted.NodeId == _identity.NodeId:
                 _selfFencer.Leave(outbox);
@@ -424,6 +412,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 });
                 break;
             default:
+                CarryOutRemote(effect, outbox);
                 break;
         }
     }

@@ -82,6 +82,27 @@ public sealed partial class ManagerCore : IRemoteContext
         }
     }
 
+    private void CarryOutRemote(Effect effect, CoreOutbox outbox)
+    {
+        switch (effect)
+        {
+            case ConnectionFailureCleared cleared when cleared.NodeId == _identity.NodeId:
+                _executor.ForgetFailure(cleared.Connection);
+                break;
+            case RemoteNodeChanged changed when IsCoordinator || changed.Owner == _identity.NodeId:
+                outbox.Add(new NodeAlert(NodeId: 0, changed.Node, changed.IsUp));
+                break;
+            case LongerPromiseRecorded recorded:
+                Send(new PresentCommand(recorded.Nonce) { Time = _now.WallMs }, outbox);
+                break;
+            case RemoteNodeFenced fenced:
+                _remotes.Sever(fenced.Node, stopsAttempts: false, outbox);
+                break;
+            default:
+                break;
+        }
+    }
+
     private void OnHistoryErased(HistoryErased erased, CoreOutbox outbox)
     {
         if (erased.NodeId == _identity.NodeId)
