@@ -1,4 +1,5 @@
 """The real services as the subjects of jobs."""
+from ..shell import Shell
 from ..timeline import Service
 from ..world import World
 from .job import Job
@@ -11,6 +12,10 @@ class ServiceJob(Job):
 
     def claims(self, world: World) -> set[str]:
         return {*self.claimed, *(f"resource:{service.top}" for service in companions(world, self.resource))}
+
+    def play(self, world: World, shell: Shell) -> None:
+        self.values["top"] = world.members(self.resource)[0].top
+        super().play(world, shell)
 
 
 def tops(world: World) -> list[str]:

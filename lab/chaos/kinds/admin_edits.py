@@ -2,7 +2,7 @@
 from ..admin.facts import InStatus, Stored, Succeeds, element, no, node_setting, option, pair, setting
 from ..admin.job import Job, delete_all
 from ..admin.steps import Step
-from ..admin.subjects import ServiceJob
+from ..admin.subjects import ServiceJob, primitives
 from ..admin.ways import configure, define, delete, pcs, put, typed
 from ..world import World
 
@@ -17,6 +17,12 @@ class EditMeta(ServiceJob):
                 "crm resource meta {resource} delete owner",
                 "crm_resource -r {resource} --meta -d owner",
                 then=[no(setting("{resource}", "owner"))])
+
+    @classmethod
+    def subjects(cls, world: World) -> list[dict[str, str]]:
+        # For the child of a clone, crm_resource edits the clone, and pcs edits the child.
+        services = [world.services[name] for name in primitives(world)]
+        return [{"resource": service.top if service.is_clone else service.name} for service in services]
 
 
 class Describe(ServiceJob):

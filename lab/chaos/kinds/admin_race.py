@@ -86,4 +86,6 @@ class Race(Event):
         api.send(f"PUT {path} {json.dumps(definition)}", header=f'If-Match: "{definition["version"]}"')
 
     def _missing(self, world: World, node: str) -> str:
-        return Scene(world, node, {}).missing(setting(self.resource, name) for name in self.acknowledged)
+        # For the child of a clone, crm_resource edits the clone.
+        top = world.services[self.resource].top
+        return Scene(world, node, {}).missing(setting(top, name) for name in self.acknowledged)

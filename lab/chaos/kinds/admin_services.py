@@ -10,7 +10,8 @@ from ..services.model import Address
 from ..timeline import Role
 from ..world import World
 
-DISABLED = setting("{resource}", "target-role", "Stopped")
+# For the child of a clone, crm writes the role into the clone.
+DISABLED = setting("{top}", "target-role", "Stopped")
 PLACED = Stored("rsc_location[@rsc='{resource}'][@node]")
 BANNED = Stored("rsc_location[@rsc='{resource}'][@node='{node}'][@score='-INFINITY']")
 PINNED = Stored("rsc_location[@rsc='{resource}'][@node='{node}'][@score='INFINITY']")
