@@ -21,7 +21,9 @@ public sealed class CombinedSimulationTests
         {
             foreach (var second in features.Where(feature => feature != first))
             {
-                Assert.Equal(4, setups.Select(setup => (setup.Has(first), setup.Has(second))).Distinct().Count());
+                CombinedFeature[] pair = [first, second];
+                var areExclusive = pair.Contains(CombinedFeature.TwoNode) && pair.Contains(CombinedFeature.QuorumDevice);
+                Assert.Equal(areExclusive ? 3 : 4, setups.Select(setup => (setup.Has(first), setup.Has(second))).Distinct().Count());
             }
         }
     }
@@ -79,6 +81,24 @@ public sealed class CombinedSimulationTests
     }
 
     [Theory]
+    [InlineData(nameof(ManagerMutation.FencingRaceNotAwaited), ManagerFault.ChangesInSplit, "CIB-1")]
+    [InlineData(nameof(ManagerMutation.RunningResourcesNotInherited), ManagerFault.DeletionAtRestart, "DEL-1")]
+    [Suite(Suite.Long)]
+    public void The_checkers_find_a_change_that_has_no_effect(string mutation, ManagerFault fault, string rule)
+    {
+        for (ulong seed = 1; seed <= SeedsMax; seed++)
+        {
+            var scenario = With(seed, CombinedFeature.TwoNode, CombinedFeature.Deletions) with { Faults = [fault] };
+            var broken = Run(seed, scenario with { Mutation = Enum.Parse<ManagerMutation>(mutation) });
+            if (!broken.Violations.Any(violation => violation.StartsWith(rule, StringComparison.Ordinal))) continue;
+            Assert.Empty(Run(seed, scenario).Violations);
+            return;
+        }
+
+        Assert.Fail($"{mutation} has not broken {rule} in {SeedsMax} runs");
+    }
+
+    [Theory]
     [InlineData(1034UL)] // A reload follows the move of a connection.
     [InlineData(2187UL)] // A start that was held back without quorum meets the merge of the ring.
     [InlineData(2201UL)] // The only possible owner of a remote node restarts.
@@ -93,7 +113,13 @@ public sealed class CombinedSimulationTests
     [InlineData(2197973601500292UL)] // A guest asks to shut down while all ring daemons restart.
     [InlineData(2197973601500152UL)] // A member that has joined beside a hanging manager starts a connection.
     [Suite(Suite.Long)]
-    public void Seeds_that_have_found_bugs_are_sound(ulong seed) => Assert.Empty(Run(seed, Draw(seed)).Violations);
+    public void Seeds_that_have_found_bugs_are_sound(ulong seed)
+    {
+        // These seeds need the runs that they have without the features TwoNode and Deletions.
+        var scenario = CombinedSetup.Draw(new Prng(seed, stream: 1), nodes: 0, TimeSpan.Zero);
+
+        Assert.Empty(Run(seed, scenario).Violations);
+    }
 
     /// <summary>Patterns for the log that show how the managers or the hosts have reacted to a feature.</summary>
     private static List<string> EffectsOf(CombinedFeature feature) => feature switch
@@ -111,6 +137,8 @@ public sealed class CombinedSimulationTests
         CombinedFeature.FailingDisks => ["no space left on device", "DISK HANGS", "DISK DAMAGED"],
         CombinedFeature.RolledBackDisks => ["keeps a fork"],
         CombinedFeature.StoppedManagers => [@"(?s)ends \(0\)((?!START).)*ends \(0\)((?!START).)*CibChanged"],
+        CombinedFeature.TwoNode => ["node2 .* is not acknowledged yet(?s:.*)DEVICE fence reboot node2"],
+        CombinedFeature.Deletions => ["CHANGE extra =  through(?s:.*)AGENT extra stop"],
         _ => throw new ArgumentOutOfRangeException(nameof(feature), feature, "name the effects of this feature"),
     };
 

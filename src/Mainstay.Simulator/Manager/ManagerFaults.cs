@@ -80,6 +80,7 @@ internal sealed class ManagerFaults
             case ManagerFault.ManagerHang: node.HangManager(_random.Between(50, 300_000)); break;
             case ManagerFault.HostPause: PauseHost(node); break;
             case ManagerFault.Partition: Split(_random.Between(100, _longestSplitMs)); break;
+            case ManagerFault.ChangesInSplit: SplitAmidChanges(); break;
             case ManagerFault.Blip: Split(0); break;
             case ManagerFault.RingRestart: RestartRing(node); break;
             case ManagerFault.Disk: SpoilDisk(node); break;
@@ -188,6 +189,18 @@ internal sealed class ManagerFaults
     {
         if (!node.IsPaused && _isolated.Remove(node.Id)) Form();
     });
+
+    private void SplitAmidChanges()
+    {
+        _operator.Touch();
+        _cluster.RunFor(_random.Between(0, 5));
+        Split(_random.Between(100, 30_000));
+        foreach (var pauseMaxMs in (int[])[5, 20, 100, 1000, 5000])
+        {
+            _cluster.RunFor(_random.Between(0, pauseMaxMs));
+            _operator.Touch();
+        }
+    }
 
     private void Split(long ms)
     {

@@ -104,4 +104,10 @@ internal enum ManagerMutation
 
     /// <summary>A node is fenced at once when its manager is killed, although the next manager is about to start.</summary>
     KilledManagerNotAwaited,
+
+    /// <summary>Two nodes acknowledge changes while each tries to fence the other.</summary>
+    FencingRaceNotAwaited,
+
+    /// <summary>A new manager does not know which resources the last one has left running.</summary>
+    RunningResourcesNotInherited,
 }

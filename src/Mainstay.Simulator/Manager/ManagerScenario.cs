@@ -141,6 +141,15 @@ public enum ManagerFault
 
     /// <summary>All managers, or all but one, are stopped in order.</summary>
     ManagersStop,
+
+    /// <summary>The ring falls into parts while changes are in flight, and more changes follow.</summary>
+    ChangesInSplit,
+
+    /// <summary>A resource is created and deleted, sometimes just after a refresh.</summary>
+    Deletion,
+
+    /// <summary>A resource is deleted while one manager, or all, restart.</summary>
+    DeletionAtRestart,
 }
 
 /// <summary>A simulated cluster's size, services and trouble; drawn from a seed.</summary>
@@ -207,7 +216,7 @@ public sealed record ManagerScenario
         var random = new Prng(seed, stream: 1);
         if (profile == ManagerProfile.SelfFencing) return DrawSelfFencing(random, nodes, length);
         if (profile == ManagerProfile.Remote) return DrawRemote(random, nodes, length);
-        if (profile == ManagerProfile.Combined) return CombinedSetup.Draw(random, nodes, length);
+        if (profile == ManagerProfile.Combined) return CombinedSetup.Draw(seed, nodes, length);
         var count = nodes > 0 ? nodes : DrawNodes(random, profile);
         var isStorm = profile == ManagerProfile.Storm;
         var scenario = new ManagerScenario

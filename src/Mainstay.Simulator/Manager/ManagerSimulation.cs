@@ -41,8 +41,11 @@ public sealed class ManagerSimulation
         _plans = scenario is { Remote: { } remote, Combined: null } ? remote.Compose(scenario.Nodes) : Compose(scenario);
         var combined = scenario.Combined is { } features ? new CombinedConfiguration(scenario, features, _plans) : null;
         var xml = combined?.Xml ?? _plans.ToXml(scenario.Nodes);
+        var isTwoNode = scenario.Combined?.Has(CombinedFeature.TwoNode) == true;
         _cluster = new SimCluster(scenario.Nodes, xml, (int)seed, _planner)
         {
+            IsTwoNode = isTwoNode,
+            WaitsForAll = isTwoNode,
             IsLogging = isLogging,
             Trace = trace,
             Mutation = scenario.Mutation,
@@ -82,6 +85,8 @@ public sealed class ManagerSimulation
         {
             scenario.Combined.Equip(_cluster);
             _cluster.Add(new InterruptionChecker(_plans, _cluster.Add(new HostTroubles())));
+            if (isTwoNode) _cluster.Add(new SplitChecker());
+            if (scenario.Combined.Has(CombinedFeature.Deletions)) _cluster.Add(new DeletionChecker());
             _cluster.Note($"SWITCHED ON {scenario.SwitchedOn}");
         }
         else if (scenario.Remote is not null)

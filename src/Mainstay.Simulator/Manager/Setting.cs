@@ -110,6 +110,12 @@ internal static class Settings
     /// <summary>The id of a setting that concerns no resource.</summary>
     public const string FirstToken = "token-1";
 
+    /// <summary>The id of the resource that comes and goes.</summary>
+    public const string ExtraId = "extra";
+
+    /// <summary>The id of the property <c>maintenance-mode</c>.</summary>
+    public const string Maintenance = "cib-bootstrap-options-maintenance-mode";
+
     public static List<Setting> For(ServicePlans plans, int nodes)
     {
         List<Setting> settings =
@@ -159,7 +165,7 @@ internal static class Settings
     };
 
     /// <summary>A number that only rises, and concerns no resource.</summary>
-    private static Setting Token(int number) => new()
+    public static Setting Token(int number) => new()
     {
         Id = string.Create(CultureInfo.InvariantCulture, $"token-{number}"),
         Normal = null,
@@ -226,9 +232,9 @@ internal static class Settings
     };
 
     /// <summary>A resource that comes and goes.</summary>
-    private static Setting Extra(int monitorSeconds) => new()
+    public static Setting Extra(int monitorSeconds) => new()
     {
-        Id = "extra",
+        Id = ExtraId,
         Attribute = "type",
         Normal = null,
         Values = [SimAgentType.For("extra").Name],

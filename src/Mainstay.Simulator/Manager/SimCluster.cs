@@ -65,6 +65,9 @@ internal sealed class SimCluster
     /// <summary>Option <c>two_node</c> of the ring: each of two nodes has quorum alone.</summary>
     public bool IsTwoNode { get; init; }
 
+    /// <summary>Option <c>wait_for_all</c> of the ring's model. On the real ring, <c>two_node</c> implies it.</summary>
+    public bool WaitsForAll { get; init; }
+
     public SimDevices Devices { get; }
 
     /// <summary>What agents do; null: what each node's <see cref="SimAgents"/> say.</summary>

@@ -197,7 +197,8 @@ internal sealed partial class SimNode : SimHost
 
         Agents.ManagerStarted();
         Watchdog.ManagerStarted();
-        if (Agents.Started is { Count: > 0 } started) Input(Run, new AdoptedInput([]) { Running = started });
+        var started = _cluster.Mutation == ManagerMutation.RunningResourcesNotInherited ? [] : Agents.Started;
+        if (started.Count > 0) Input(Run, new AdoptedInput([]) { Running = started });
         if (IsOnRing) _cluster.Ring.Join(this);
     }
 

@@ -80,6 +80,12 @@ internal sealed class SimOperator
         if (Anyone() is { } node) ChangeSetting(node, _settings.Single(setting => setting.Id == id));
     }
 
+    /// <summary>Deletes the element of the setting with this id.</summary>
+    public void Delete(string id)
+    {
+        if (Anyone() is { } node) Set(node, _settings.Single(setting => setting.Id == id), value: null);
+    }
+
     /// <summary>Disks have gone back in time. A change may be lost unnoticed only if no disk still knows it as committed.</summary>
     public void NoteLostRevisions()
     {
@@ -205,10 +211,12 @@ internal sealed class SimOperator
         _cluster.Note($"CHANGE {setting.Id} = {value} through {node.Name}");
         if (!setting.IsHarmless) _cluster.Disturb();
         foreach (var service in setting.Interrupts) _cluster.Notify(checker => checker.InterruptionOrdered(service));
+        if (setting.Id == Settings.Maintenance && value == "true") _cluster.Notify(static checker => checker.MaintenanceOrdered());
         setting.Ask(value);
         var run = node.Run;
         var attempt = setting.Attempt;
-        node.Ask(id => new ChangeCib(id, setting.Write(value), IsDryRun: false), answer =>
+        var isUrgent = _cluster.Mutation == ManagerMutation.FencingRaceNotAwaited;
+        node.Ask(id => new ChangeCib(id, setting.Write(value), IsDryRun: false) { IsUrgent = isUrgent }, answer =>
         {
             if (!setting.IsHarmless) _cluster.Disturb();
             setting.Answer(value, answer);

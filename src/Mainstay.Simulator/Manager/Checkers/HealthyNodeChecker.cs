@@ -54,6 +54,14 @@ internal sealed class HealthyNodeChecker : ManagerChecker
     public static bool IsHostWell(SimCluster cluster, SimNode node)
     {
         if (node is not { IsOnRing: true, IsHung: false, IsPaused: false }) return false;
+
+        // Either of two nodes may lose the fencing race.
+        var isSplit = cluster.Nodes.Exists(other => other is { IsPowered: true, IsOnRing: true } && other.Component != node.Component);
+        if (cluster.IsTwoNode && isSplit) return false;
+
+        // Without its disks and its peer, a node cannot know whether the peer has written a poison pill.
+        var lacksDisks = cluster.Devices.Sbd?.WithoutDisks.Contains(node) == true;
+        if (cluster.IsTwoNode && lacksDisks && cluster.Ring.VotesOf(node) < 2) return false;
         var silent = cluster.Nodes.Count(other =>
             other is { IsInGroup: true } and ({ IsHung: true } or { IsPaused: true }) && other.Component == node.Component);
         return cluster.Ring.VotesOf(node) - silent >= cluster.Ring.Quorum;

@@ -104,6 +104,11 @@ internal abstract class ManagerChecker
     {
     }
 
+    /// <summary>An administrator has asked to put the cluster into maintenance.</summary>
+    public virtual void MaintenanceOrdered()
+    {
+    }
+
     /// <summary>A fault of any kind is about to happen.</summary>
     public virtual void FaultDrawn(ManagerFault kind)
     {

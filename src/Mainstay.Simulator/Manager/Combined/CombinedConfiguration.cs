@@ -34,6 +34,8 @@ internal sealed class CombinedConfiguration
         if (setup.Has(CombinedFeature.FencingLevels)) AddLevels();
         if (setup.Has(CombinedFeature.Templates)) UseTemplates();
         Edits = [.. Settings.WithoutInterruption(), .. AddParameters()];
+        if (setup.Has(CombinedFeature.TwoNode)) Edits.AddRange(Enumerable.Range(2, 3).Select(Settings.Token));
+        if (setup.Has(CombinedFeature.Deletions)) Edits.Add(Settings.Extra(plans.MonitorSeconds));
         Xml = cib.ToString(SaveOptions.DisableFormatting);
     }
 

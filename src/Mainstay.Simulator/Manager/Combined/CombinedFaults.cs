@@ -14,6 +14,7 @@ internal sealed class CombinedFaults(SimCluster cluster, SimOperator people, Prn
     [
         ManagerFault.SbdDiskLoss, ManagerFault.DeviceUnreachable, ManagerFault.AgentReload, ManagerFault.ClockStep,
         ManagerFault.DiskHang, ManagerFault.DiskDamage, ManagerFault.DiskRollback, ManagerFault.ManagersStop,
+        ManagerFault.ChangesInSplit, ManagerFault.Deletion, ManagerFault.DeletionAtRestart,
     ];
 
     public void Make(ManagerFault kind, SimNode node)
@@ -27,6 +28,8 @@ internal sealed class CombinedFaults(SimCluster cluster, SimOperator people, Prn
             case ManagerFault.DiskHang: HangDisks(node); break;
             case ManagerFault.DiskDamage: SetDisksBack([node], isDamage: true); break;
             case ManagerFault.DiskRollback: SetDisksBack(random.Below(3) == 0 ? Others(node) : [node], isDamage: false); break;
+            case ManagerFault.Deletion: Delete(restarting: []); break;
+            case ManagerFault.DeletionAtRestart: Delete(OneOrAll(node)); break;
             default: StopManagers(random.Below(3) == 0 ? cluster.Nodes : Others(node)); break;
         }
     }
@@ -58,6 +61,20 @@ internal sealed class CombinedFaults(SimCluster cluster, SimOperator people, Prn
     private List<SimNode> Others(SimNode node) => cluster.Nodes.FindAll(other => other != node);
 
     private List<SimNode> OneOrAll(SimNode node) => random.Below(2) == 0 ? cluster.Nodes : [node];
+
+    private void Delete(List<SimNode> restarting)
+    {
+        people.ChangeSetting(Settings.ExtraId);
+        cluster.RunFor(random.Between(1, 2000));
+        cluster.At(random.Between(0, restarting.Count > 0 ? 150 : 20), () => people.Delete(Settings.ExtraId));
+        cluster.RunFor(10);
+        if (restarting.Count == 0 && random.Below(2) == 0) people.CleanUp(isRefresh: true);
+        foreach (var node in restarting.Where(node => !node.IsPaused))
+        {
+            node.KillManager();
+            cluster.At(random.Between(50, 100), node.StartManager);
+        }
+    }
 
     private void LoseSbdDisks(SimNode node)
     {

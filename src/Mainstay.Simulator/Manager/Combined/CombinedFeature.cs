@@ -41,4 +41,10 @@ internal enum CombinedFeature
 
     /// <summary>One manager or several are stopped in order.</summary>
     StoppedManagers,
+
+    /// <summary>Two members have no arbiter, and take changes while they split.</summary>
+    TwoNode,
+
+    /// <summary>A running resource is deleted, also just after its history was lost.</summary>
+    Deletions,
 }

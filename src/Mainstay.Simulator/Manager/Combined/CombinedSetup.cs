@@ -20,15 +20,30 @@ internal sealed record CombinedSetup
     /// <summary>The bundle; null for a cluster without one.</summary>
     public BundleSetup? Bundle { get; init; }
 
+    /// <summary>
+    /// Draws the scenario of a seed. Later features come from a stream of their own, so a seed that has none of them keeps its run.
+    /// </summary>
+    public static ManagerScenario Draw(ulong seed, int nodes, TimeSpan length)
+    {
+        var random = new Prng(seed, stream: 1);
+        var features = DrawFeatures(random, nodes);
+        var later = new Prng(seed, stream: 30);
+        var mayBeTwoNode = nodes is 0 or 2 && !features.Contains(CombinedFeature.QuorumDevice);
+        if (later.Below(3) == 0 && mayBeTwoNode) features.Add(CombinedFeature.TwoNode);
+        if (later.Below(4) == 0) features.Add(CombinedFeature.Deletions);
+        return Draw(random, nodes, length, features);
+    }
+
     /// <summary>Draws a scenario. Its episodes have few faults, so that most services have no reason to be interrupted.</summary>
     /// <param name="random">The source of all choices.</param>
     /// <param name="nodes">The number of members; 0 to draw it.</param>
     /// <param name="length">The virtual time; zero for the default.</param>
-    /// <param name="features">The features; null to draw them.</param>
+    /// <param name="features">The features; null to draw them from those before <see cref="CombinedFeature.TwoNode"/>.</param>
     public static ManagerScenario Draw(Prng random, int nodes, TimeSpan length, IReadOnlyList<CombinedFeature>? features = null)
     {
         var setup = new CombinedSetup { Features = features ?? DrawFeatures(random, nodes) };
         int[] sizes = setup.Has(CombinedFeature.QuorumDevice) ? [2, 2, 2, 4] : [3, 3, 3, 3, 3, 3, 4, 5];
+        if (setup.Has(CombinedFeature.TwoNode)) sizes = [2];
         var members = nodes > 0 ? nodes : sizes[random.Below(sizes.Length)];
         if (setup.Has(CombinedFeature.Bundles)) setup = setup with { Bundle = BundleSetup.Draw(random, members) };
         var remote = setup.DrawRemotes(random);
@@ -71,7 +86,8 @@ internal sealed record CombinedSetup
     private static List<CombinedFeature> DrawFeatures(Prng random, int nodes)
     {
         var share = random.Between(2, 6);
-        var features = Enum.GetValues<CombinedFeature>().Where(_ => random.Below(10) < share).ToList();
+        var features = Enum.GetValues<CombinedFeature>().Where(feature => feature < CombinedFeature.TwoNode && random.Below(10) < share)
+            .ToList();
         if (nodes % 2 == 1) features.Remove(CombinedFeature.QuorumDevice);
         return features;
     }
@@ -88,6 +104,8 @@ internal sealed record CombinedSetup
         CombinedFeature.FailingDisks => [ManagerFault.Disk, ManagerFault.DiskHang, ManagerFault.DiskDamage],
         CombinedFeature.RolledBackDisks => [ManagerFault.DiskRollback],
         CombinedFeature.StoppedManagers => [ManagerFault.Shutdown, ManagerFault.ManagersStop],
+        CombinedFeature.TwoNode => [ManagerFault.ChangesInSplit, ManagerFault.PowerLoss],
+        CombinedFeature.Deletions => [ManagerFault.Deletion, ManagerFault.DeletionAtRestart],
         _ => [ManagerFault.RemotePowerLoss],
     };
 
@@ -104,7 +122,9 @@ internal sealed record CombinedSetup
     private SelfFencingSetup DrawMembers(Prng random, int members)
     {
         var drawn = SelfFencingSetup.Draw(random, members);
-        var hasOtherMeans = Has(CombinedFeature.Watchdogs) || Has(CombinedFeature.SbdDisks);
+
+        // Two nodes keep their quorum in a split, so their watchdogs cannot fence them.
+        var hasOtherMeans = (Has(CombinedFeature.Watchdogs) && !Has(CombinedFeature.TwoNode)) || Has(CombinedFeature.SbdDisks);
         return drawn with
         {
             TimeoutMs = Has(CombinedFeature.Watchdogs) ? WatchdogMs : 0,

@@ -65,7 +65,10 @@ internal sealed class RemoteFaults(SimCluster cluster, SimOperator people, Prng 
         {
             if (!host.IsListening) return $"the daemon of {host.Name} does not listen";
             if (host.Owners.Count is not 1 and var count) return $"{host.Name} has {count} owners";
-            var unwatched = host.Agents.Services.FirstOrDefault(service => service.Life == ServiceLife.Up && !host.Agents.Watches(service));
+
+            // A remote node does not find a resource that was deleted before its probe (docs/concepts/resources.md).
+            var configured = host.Agents.Services.Where(service => service.Id != Settings.ExtraId);
+            var unwatched = configured.FirstOrDefault(service => service.Life == ServiceLife.Up && !host.Agents.Watches(service));
             if (unwatched is not null) return $"{unwatched.Id} runs on {host.Name} without a monitor";
         }
 

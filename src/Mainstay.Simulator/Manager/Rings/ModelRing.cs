@@ -10,6 +10,10 @@ namespace Mainstay.Simulator.Manager;
 internal sealed class ModelRing(SimCluster cluster) : SimRing(cluster)
 {
     private readonly SimRingPauses _pauses = new(cluster);
+
+    /// <summary>The nodes whose ring daemons have seen all nodes at once.</summary>
+    private readonly HashSet<SimNode> _sawAll = [];
+
     private long _order;
     private bool _isUnaware;
 
@@ -25,7 +29,11 @@ internal sealed class ModelRing(SimCluster cluster) : SimRing(cluster)
 
     public override long SilentUntilMs(SimNode node) => _pauses.SilentUntilMs(node);
 
-    public override void Forget(SimNode node) => _pauses.Forget(node);
+    public override void Forget(SimNode node)
+    {
+        _pauses.Forget(node);
+        _sawAll.Remove(node);
+    }
 
     public override void Send(SimNode sender, byte[] payload)
     {
@@ -76,6 +84,7 @@ internal sealed class ModelRing(SimCluster cluster) : SimRing(cluster)
         foreach (var component in components)
         {
             var nodes = component.ToList();
+            if (nodes.Count == Cluster.Nodes.Count) _sawAll.UnionWith(nodes);
             _pauses.Formed(nodes);
             var running = nodes.Where(node => node.IsRunning).ToList();
             Recover(running);
@@ -110,7 +119,8 @@ internal sealed class ModelRing(SimCluster cluster) : SimRing(cluster)
     private SimQuorum QuorumOf(List<SimNode> nodes)
     {
         var votes = (uint)VotesOf(nodes);
-        return new SimQuorum(new RingQuorum(votes >= Quorum, Ids(nodes), votes, (uint)ExpectedVotes, (uint)Quorum));
+        var isWaiting = Cluster.WaitsForAll && !nodes.TrueForAll(_sawAll.Contains);
+        return new SimQuorum(new RingQuorum(votes >= Quorum && !isWaiting, Ids(nodes), votes, (uint)ExpectedVotes, (uint)Quorum));
     }
 
     private int VotesOf(List<SimNode> nodes) => nodes.Count + (Device is { } device && nodes.Exists(device.VotesFor) ? 1 : 0);
