@@ -392,14 +392,11 @@ public sealed partial class ManagerCore
     {
         _engine.Reset();
         _race.Reset();
-        _unprobed.NoteConfiguration();
         _deadlines.Clear();
         ArmAllDeadlines();
         _timers.Set(CoreTimer.Digest, _now.MonotonicMs + DigestPeriodMs);
         ForgetLostConnections(outbox);
-        RegisterDevices(outbox);
-        ConfigureAlerts(outbox);
-        if (_state is { } state) _selfFencer.ReadOption(state);
+        FollowConfiguration(outbox);
     }
 
     /// <summary>

@@ -360,10 +360,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 outbox.Add(new NoteCommitted(committed.Change));
                 break;
             case ConfigurationChanged:
-                _unprobed.NoteConfiguration();
-                RegisterDevices(outbox);
-                ConfigureAlerts(outbox);
-                if (_state is { } state) _selfFencer.ReadOption(state);
+                FollowConfiguration(outbox);
                 break;
             case ActionDispatched dispatched:
                 OnDispatched(dispatched.Action, outbox);
@@ -415,6 +412,14 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 CarryOutRemote(effect, outbox);
                 break;
         }
+    }
+
+    private void FollowConfiguration(CoreOutbox outbox)
+    {
+        _unprobed.NoteConfiguration();
+        RegisterDevices(outbox);
+        ConfigureAlerts(outbox);
+        if (_state is { } state) _selfFencer.ReadOption(state);
     }
 
     private void OnDispatched(InFlightAction action, CoreOutbox outbox)
