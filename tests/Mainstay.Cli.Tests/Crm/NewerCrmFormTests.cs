@@ -30,6 +30,18 @@ public sealed class NewerCrmFormTests : IDisposable
     public void The_simple_status_warns_of_offline_nodes() =>
         Assert.Equal("CLUSTER WARN: No DC, offline node: n1 offline node: n2\n", _crm.Do("crm status simple"));
 
+    [Theory]
+    [InlineData("start", "target-role=Stopped")]
+    [InlineData("stop", "target-role=Started")]
+    [InlineData("manage", "is-managed=false")]
+    public void The_named_child_of_a_clone_loses_its_opposite_setting(string command, string opposite)
+    {
+        _crm.Do($"crm configure primitive a Dummy meta {opposite}");
+        _crm.Do("crm configure clone copies a");
+        _crm.Do($"crm resource {command} a");
+        Assert.DoesNotContain(opposite, _crm.Do("crm configure show"));
+    }
+
     [Fact]
     public void A_lifetime_is_never_dropped()
     {

@@ -104,7 +104,10 @@ internal static class ResourceSwitches
             foreach (var member in resource.Descendants().Where(CibTree.IsResource).ToList())
             {
                 var differs = SharedSettings.Named(member, PairSyntax.Meta, name).Exists(setting => setting.Value != value);
-                if (!differs || !MayOverride(shell, member, name)) continue;
+                if (!differs) continue;
+
+                // The child of a clone needs no question if it is the very resource that the command names.
+                if (!names.Contains(member.Id(), StringComparer.Ordinal) && !MayOverride(shell, member, name)) continue;
                 draft.Change(member, () =>
                 {
                     // A member with a value of its own no longer follows its group, so it gets one only if it inherits another.
