@@ -43,9 +43,24 @@ public static class NodeSection
         if (node.Parent is null && node.Descendants("nvpair").Any()) CibTree.Section(cib, "nodes").Add(node);
     }
 
+    /// <summary>Whether an entry is that of a remote or guest node.</summary>
+    public static bool IsRemote(XElement node) => node.Text("type") == "remote";
+
+    /// <summary>Gives the new entries of remote and guest nodes their type. Without it, they would count as members.</summary>
+    public static void MarkNewRemotes(XDocument before, XDocument after)
+    {
+        var earlier = WithoutType(before).Select(CibTree.Id);
+        foreach (var node in WithoutType(after).ExceptBy(earlier, CibTree.Id, StringComparer.Ordinal))
+        {
+            if (Remotes(after).Find(node.Id()) is not null) node.SetAttributeValue("type", "remote");
+        }
+
+        static IEnumerable<XElement> WithoutType(XDocument cib) => CibTree.Nodes(cib).Where(node => node.Text("type") is null);
+    }
+
     /// <summary>Removes the entry of a remote or guest node.</summary>
     public static void RemoveRemote(XDocument cib, string name) =>
-        CibTree.Nodes(cib).Where(node => node.Text("type") == "remote" && node.Text("uname") == name).Remove();
+        CibTree.Nodes(cib).Where(node => IsRemote(node) && node.Text("uname") == name).Remove();
 
     private static XElement NewEntry(string name) =>
         new("node", new XAttribute("type", "remote"), new XAttribute("id", name), new XAttribute("uname", name));

@@ -73,6 +73,7 @@ internal sealed record Reversal(XDocument Cib, IReadOnlyList<string> Conflicts)
     private static bool IsPlainContainer(XElement element)
     {
         if (element.Parent!.Name == "configuration") return true;
+        if (element.Name == "node") return NodeSection.IsRemote(element);
         return element.Element("rule") is null && element.Name.LocalName
             is "meta_attributes" or "instance_attributes" or "utilization" or "cluster_property_set" or "operations";
     }

@@ -35,8 +35,9 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
         return cib;
     }
 
+    // The entry of a remote node comes with its first attribute, so it does not stand for a new node.
     private static HashSet<(string Id, string? Name)> Nodes(XDocument cib) =>
-        [.. CibTree.Nodes(cib).Select(node => (CibTree.Id(node), node.Text("uname")))];
+        [.. CibTree.Nodes(cib).Where(node => !NodeSection.IsRemote(node)).Select(node => (CibTree.Id(node), node.Text("uname")))];
 
     private static IEnumerable<string> SecretPairs(XDocument cib) => CibTree.Configuration(cib).Descendants("nvpair")
         .Where(pair => pair.Text("value") == SecretFiles.Marker)

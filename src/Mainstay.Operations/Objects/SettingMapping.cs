@@ -24,7 +24,7 @@ internal sealed class SettingMapping(string section, Func<XElement, PairSets> se
     /// <summary>The permanent attributes of a node.</summary>
     public static SettingMapping NodeAttributes(string name) => new("nodes", nodes =>
     {
-        var node = nodes.Elements("node").FirstOrDefault(element => element.Text("uname") == name)
+        var node = (nodes.Document is { } cib ? NodeSection.Find(cib, name) : null)
             ?? throw new ApiException(ApiCodes.NotFound, Message.Of(
                 "api-node-not-found", $"there is no node '{name:id}'"));
         return new PairSets(node, "instance_attributes") { NewSetId = NodeEdits.UsualSetId(node) };
@@ -41,8 +41,12 @@ internal sealed class SettingMapping(string section, Func<XElement, PairSets> se
     public override SettingDefinition Read(XElement element) => new(PairSets.ValueOf(element));
 
     /// <inheritdoc/>
-    public override XElement Create(ObjectDraft draft, string name) =>
-        setsOf(CibTree.Section(draft.Cib, section)).Add(draft, name);
+    public override XElement Create(ObjectDraft draft, string name)
+    {
+        var pair = setsOf(CibTree.Section(draft.Cib, section)).Add(draft, name);
+        if (pair.Ancestors("node").FirstOrDefault() is { } node) NodeSection.Keep(draft.Cib, node);
+        return pair;
+    }
 
     /// <inheritdoc/>
     public override void Update(ObjectDraft draft, XElement element, SettingDefinition definition)

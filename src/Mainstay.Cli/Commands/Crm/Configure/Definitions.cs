@@ -32,6 +32,8 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
 
             Put(element, isAdding: true);
         }
+
+        NodeSection.MarkNewRemotes(draft.Original, draft.Cib);
     }
 
     /// <summary>Many definitions, in any order.</summary>
@@ -73,6 +75,7 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
         }
 
         new Removal(shell, draft).Delete(gone.Where(old => old.Document is not null), id => keys.Contains(id));
+        NodeSection.MarkNewRemotes(draft.Original, draft.Cib);
     }
 
     /// <summary>Gives a container other members; those that it loses stand alone.</summary>

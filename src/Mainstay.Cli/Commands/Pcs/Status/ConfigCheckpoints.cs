@@ -35,10 +35,14 @@ internal static class ConfigCheckpoints
     /// <summary><c>config checkpoint restore NUMBER</c>: as a new revision. The members stay those of today.</summary>
     public static int Restore(PcsSession session, IReadOnlyList<string> args)
     {
-        var (old, nodes) = (Configuration(session, args), CibTree.Nodes(session.Cib).ToList());
+        var old = Configuration(session, args);
         var then = old.Elements("nodes").Elements().ToList();
-        old.Element("nodes")?.ReplaceNodes(
-            nodes.ConvertAll(now => then.Find(one => one.Id() == now.Id() && one.Text("uname") == now.Text("uname")) ?? now));
+        var members = CibTree.Nodes(session.Cib).Where(node => !NodeSection.IsRemote(node))
+            .Select(now => then.Find(one => one.Id() == now.Id() && one.Text("uname") == now.Text("uname")) ?? now);
+
+        // The entry of a remote node only holds its attributes, so it returns to its earlier state.
+        var nodes = members.UnionBy(then.Where(NodeSection.IsRemote), node => node.Text("uname"), StringComparer.Ordinal);
+        old.Element("nodes")?.ReplaceNodes(nodes.ToList());
         CibTree.Configuration(session.Cib).ReplaceWith(old);
         session.Push(PcsPolicy.WholeConfiguration);
         return 0;
