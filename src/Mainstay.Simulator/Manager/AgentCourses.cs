@@ -17,6 +17,9 @@ internal sealed class AgentCourses(Prng random)
     /// <summary>An action never ends.</summary>
     public int HangChance { get; set; }
 
+    /// <summary>The number of actions that have been made to fail.</summary>
+    public long Failures { get; private set; }
+
     /// <summary>Resources that can never start, and what their agents say then.</summary>
     public Dictionary<string, int> Hopeless { get; } = new(StringComparer.Ordinal);
 
@@ -41,6 +44,8 @@ internal sealed class AgentCourses(Prng random)
         var neverFails = action.Class == "stonith" || action.Name is "notify" or "meta-data";
         if (neverFails) return new AgentCourse(duration, ExitCode: 0, Hangs: false);
         if (HangChance > 0 && random.Chance(HangChance)) return new AgentCourse(duration, ExitCode: 1, Hangs: true);
-        return new AgentCourse(duration, FailChance > 0 && random.Chance(FailChance) ? 1 : 0, Hangs: false);
+        var fails = FailChance > 0 && random.Chance(FailChance);
+        if (fails) Failures++;
+        return new AgentCourse(duration, fails ? 1 : 0, Hangs: false);
     }
 }
