@@ -58,6 +58,12 @@ public sealed record PlannerOptions
     /// </summary>
     public bool FreezesAfterFailedProbes { get; init; }
 
+    /// <summary>
+    /// Whether the expired failure of a monitor is cleared although it has no fail count. A node brings such a failure along if it
+    /// was away from the ring. Pacemaker keeps it, and starts the monitor again in every plan.
+    /// </summary>
+    public bool ClearsUncountedFailures { get; init; }
+
     /// <summary>Adds the deviations from Pacemaker's plans that a running manager makes.</summary>
     public PlannerOptions AsManager() => this with
     {
@@ -65,6 +71,7 @@ public sealed record PlannerOptions
         IgnoresDroppedProbes = true,
         AvoidsAbsentRemotes = true,
         FreezesAfterFailedProbes = true,
+        ClearsUncountedFailures = true,
     };
 }
 
@@ -185,6 +192,7 @@ public static class Planner
             IgnoresDroppedProbes = options.IgnoresDroppedProbes,
             AvoidsAbsentRemotes = options.AvoidsAbsentRemotes,
             FreezesAfterFailedProbes = options.FreezesAfterFailedProbes,
+            ClearsUncountedFailures = options.ClearsUncountedFailures,
         };
         if (options.RecordReasons) state.Reasons = new ReasonRecorder(state, cib);
         var now = new CibDateTime(options.Now, options.LocalOffsetSeconds);

@@ -43,6 +43,10 @@ internal sealed partial class HistoryPass
             {
                 reason = DueTo.ReconnectInterval;
             }
+            else if (state.ClearsUncountedFailures && entry is { IsLastFailure: true, IntervalMs: > 0 } && node.IsOnlineAndClean)
+            {
+                reason = DueTo.Expired;
+            }
         }
 
         if (reason is null && !isExpired && entry.IsLastFailure && ParametersChanged(run, entry))
