@@ -41,7 +41,10 @@ internal sealed class HostTroubles : ManagerChecker
     public override void Resetting(SimHost node)
     {
         var hasLostOwner = _connections.Any(held => held.Host == node && (_failed.Contains(held.Owner) || held.Owner.Run != held.Run));
-        if (hasLostOwner && _faults > 1) Fail(node);
+
+        // systemd replaces a manager that hangs for 15 s, so one that still hangs is a second fault too.
+        var hasHungOwner = node is SimRemoteHost remote && remote.Owners.Exists(owner => owner.IsHung);
+        if (hasHungOwner || (hasLostOwner && _faults > 1)) Fail(node);
     }
 
     public override void Struck(SimRemoteHost host) => Fail(host);
