@@ -107,16 +107,16 @@ public sealed class CombinedSimulationTests
     [InlineData(3181UL)] // A node has just stopped in order, unseen by the manager that now has quorum.
     [InlineData(3303UL)] // A plan is made while the machine of a guest is stopped on the source of its migration.
     [InlineData(3508561830765259UL)] // A member that has lost its connections to another one joins again unfenced.
-    [InlineData(2197973601499669UL)] // The owner of a remote node loses power while the daemon stops.
-    [InlineData(2197973601499738UL)] // The source of a finished migration joins again after the target's manager has restarted.
-    [InlineData(2197973601499771UL)] // A probe times out on a rebooted node in a frozen partition.
+    [InlineData(2197973601499669UL, true)] // The owner of a remote node loses power while the daemon stops.
+    [InlineData(2197973601499738UL, true)] // The source of a finished migration joins again after the target's manager has restarted.
+    [InlineData(2197973601499771UL, true)] // A probe times out on a rebooted node in a frozen partition.
     [InlineData(2197973601500292UL)] // A guest asks to shut down while all ring daemons restart.
     [InlineData(2197973601500152UL)] // A member that has joined beside a hanging manager starts a connection.
     [Suite(Suite.Long)]
-    public void Seeds_that_have_found_bugs_are_sound(ulong seed)
+    public void Seeds_that_have_found_bugs_are_sound(ulong seed, bool hasRealRing = false)
     {
         // These seeds need the runs that they have without the features TwoNode and Deletions.
-        var scenario = CombinedSetup.Draw(new Prng(seed, stream: 1), nodes: 0, TimeSpan.Zero);
+        var scenario = CombinedSetup.Draw(new Prng(seed, stream: 1), nodes: 0, TimeSpan.Zero) with { HasRealRing = hasRealRing };
 
         Assert.Empty(Run(seed, scenario).Violations);
     }

@@ -1,0 +1,22 @@
+using Mainstay.Simulator.CommandLine;
+using Mainstay.Simulator.Manager;
+using Mainstay.Testing;
+
+namespace Mainstay.Manager.Core.Tests;
+
+/// <summary>Random seeds on which campaigns have found faults, with the options that repeat their runs.</summary>
+public sealed class CampaignSeedTests
+{
+    [Theory]
+    [InlineData(1073736497649708UL, "--profile=storm")] // A node joins with an expired failure that was never counted.
+    [Suite(Suite.Long)]
+    public void The_run_has_no_violation(ulong seed, string arguments)
+    {
+        var options = ManagerSimulationOptions.Parse(arguments.Split(' '), out var problem);
+        Assert.True(options is not null, problem);
+
+        var result = ManagerSimulation.Run(seed, options.Draw(seed), trace: null, isLogging: false);
+
+        Assert.Empty(result.Violations);
+    }
+}
