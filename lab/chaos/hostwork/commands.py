@@ -39,6 +39,7 @@ REMOVE_NODE = Command("cluster node delete {node}", "crm cluster remove --yes {n
 REMOVE_DEAD_NODE = Command("cluster node delete {node} --skip-offline")
 CLEAR_NODE = Command("cluster node clear {node}", "crm node delete {node}", "crm_node --force --remove {node}")
 REPLACE_NODE = Command("cluster node replace {old} {node} --start --wait=300")
+RENAME_IN_CIB = Command("cluster node rename-cib {old} {node}")
 REJOIN = Command("cluster node rejoin {node} --wait=300")
 ADD_REMOTE = Command(f"cluster node add-remote {{node}} {REMOTE_OPTIONS} --wait=300")
 REMOVE_REMOTE = Command("cluster node delete-remote {node}")

@@ -10,7 +10,7 @@ _OF_THE_BUILDER = ("mainstay host invite", "mainstay host join", "pcs host auth"
 EXCUSES = {
     "mainstay cluster node add-guest, mainstay cluster node delete-guest":
         "A lab host cannot run a virtual machine. The bundle is the nemesis's guest node.",
-    "mainstay cluster node rename*":
+    "mainstay cluster node rename, mainstay cluster node rename-corosync":
         "The fence device, the agent of Redis and the observer all find a node's host by the node's name.",
     "mainstay cluster rename, crm cluster rename":
         "It refuses while the cluster runs.",

@@ -1,6 +1,9 @@
 """An administrator's commands, and the tools through which they are given."""
+import json
 from dataclasses import dataclass
 from enum import Enum
+
+from labkit import wait_for
 
 from ..api import Api
 from ..shell import Shell
@@ -64,6 +67,15 @@ class Terminal:
             script = f"{Api(self.shell, self.host).environment()}{script}"
         return self.run_script(script)
 
+    def await_tasks(self) -> None:
+        """A task of the API goes on after a signal has ended its client."""
+        if self.tool is Tool.API:
+            wait_for(f"the tasks of {self.host} to end", lambda: not self._has_task(), COMMAND_SECONDS, pause=3)
+
     def run_script(self, script: str) -> str:
         run = self.shell.administer if self.may_be_interrupted else self.shell.run
         return run(self.host, script, COMMAND_SECONDS)
+
+    def _has_task(self) -> bool:
+        tasks = json.loads(Api(self.shell, self.host).send("GET /tasks"))
+        return any(task["state"] == "running" for task in tasks)

@@ -13,8 +13,8 @@ from ..world import World
 from . import commands
 from .terminal import Command, Terminal, Tool
 
-# The lock of a killed command lasts for 30 s, and a task of the API goes on without its client.
-RETRY_SECONDS = 240
+# The lock of a killed command lasts for 30 s, and a start or stop that it has begun goes on.
+RETRY_SECONDS = 120
 EFFECT_SECONDS = 120
 
 
@@ -96,6 +96,7 @@ class HostWork(Event):
             self.finish(world, terminal)
 
     def _complete(self, world: World, terminal: Terminal) -> None:
+        terminal.await_tasks()
         self.go_on(world, terminal)
         self.note(world, terminal)
         self._is_done = True

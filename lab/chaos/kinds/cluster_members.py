@@ -30,6 +30,10 @@ def _has_entry(world: World, via: str, node: str) -> bool:
     return facts.is_in_cib(world.lab, via, f"//nodes/node[@uname='{node}']")
 
 
+def _has_connection(world: World, via: str, remote: str) -> bool:
+    return facts.is_in_cib(world.lab, via, f"//primitive[@id='{remote}']")
+
+
 def _go_on_adding(world: World, terminal: Terminal, node: str) -> None:
     level_files(terminal)
     if _is_listed(world, terminal.host, node):
@@ -201,12 +205,13 @@ class ReplaceNode(NodeWork):
         terminal.run(self.command, old=self.node, node=steps.with_addresses(world.layout, self.new))
 
     def go_on(self, world: World, terminal: Terminal) -> None:
-        if _is_listed(world, self.via, self.node) and not _is_listed(world, self.via, self.new):
+        level_files(terminal)
+        if _is_listed(world, self.via, self.node):
             self.work(world, terminal)
             return
         _go_on_removing(world, terminal, self.node)
+        terminal.run(commands.RENAME_IN_CIB, old=self.node, node=self.new)
         _go_on_adding(world, terminal, self.new)
-        steps.add_levels(world, self.via, self.new)
 
     def note(self, world: World, terminal: Terminal) -> None:
         nodes = tuple(self.new if node == self.node else node for node in world.layout.nodes)
@@ -258,7 +263,8 @@ class AddRemote(NodeWork):
         _trust_watchdog(world, terminal, self.node)
 
     def go_on(self, world: World, terminal: Terminal) -> None:
-        if not facts.is_in_cib(world.lab, self.via, f"//primitive[@id='{self.node}']"):
+        if not _has_connection(world, self.via, self.node):
+            terminal.on(self.node).run(commands.DESTROY, nodes="")
             self.work(world, terminal)
 
     def note(self, world: World, terminal: Terminal) -> None:
@@ -283,7 +289,7 @@ class RemoveRemote(NodeWork):
         return [world.layout.remote] if world.layout.remote and not world.layout.spare else []
 
     def go_on(self, world: World, terminal: Terminal) -> None:
-        if self._is_configured(world):
+        if _has_connection(world, self.via, self.node):
             self.work(world, terminal)
 
     def note(self, world: World, terminal: Terminal) -> None:
@@ -291,7 +297,6 @@ class RemoveRemote(NodeWork):
         _forget(world, terminal, self.node)
 
     def missing(self, world: World) -> str:
-        return f"the CIB still has {self.node}" if self._is_configured(world) else effects.cleared(world, self.node)
-
-    def _is_configured(self, world: World) -> bool:
-        return facts.is_in_cib(world.lab, self.via, f"//primitive[@id='{self.node}']")
+        if _has_connection(world, self.via, self.node):
+            return f"the CIB still has {self.node}"
+        return effects.cleared(world, self.node)

@@ -31,7 +31,7 @@ class Routine(HostWork):
         self._earlier = self._status(world)
 
     def go_on(self, world: World, terminal: Terminal) -> None:
-        # A task of the API and the turn of the administrator's own node go on without the command.
+        # The turn of the administrator's own node goes on without the command.
         status = wait_for("the work to halt", lambda: self._halted_status(world), COMMAND_SECONDS, pause=2)
         if status == self._earlier:
             self.work(world, terminal)
