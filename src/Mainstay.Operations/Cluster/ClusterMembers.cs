@@ -206,6 +206,7 @@ public sealed class ClusterMembers(HostSession session)
         // Until the others have the new list, a leaving node is only stopped: the command can be repeated, or the node started again.
         new ClusterDaemons(session).StopRegardless(leaving);
         change.Members.RemoveAll(names.Contains);
+        using var signals = session.HoldSignals();
         change.Commit();
         Peers.All(leaving, name => peers.Call(name, "cluster_destroy"));
         Forget(change.Members, names);

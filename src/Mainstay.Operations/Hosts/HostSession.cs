@@ -13,6 +13,7 @@ public sealed class HostSession(OperationContext context, HostOptions options) :
 
     private Peers? _peers;
     private RunningRoutineGuard? _routineGuard;
+    private HeldSignals? _signals;
 
     /// <summary>The caller's environment, clock and cancellation.</summary>
     public OperationContext Context => context;
@@ -39,7 +40,28 @@ public sealed class HostSession(OperationContext context, HostOptions options) :
     public string RingFile => Options.RingFile ?? Paths.CorosyncConf;
 
     /// <inheritdoc/>
-    public void Emit(Report report) => context.Emit(report);
+    public void Emit(Report report)
+    {
+        try
+        {
+            context.Emit(report);
+        }
+        catch (IOException) when (_signals is { IsDisposed: false })
+        {
+            // The loss of the terminal must not end the change through a failed write either.
+        }
+    }
+
+    /// <summary>Keeps signals from ending the command while its change is half made, until the result is disposed.</summary>
+    /// <returns>Null if an enclosing step holds the signals already.</returns>
+    public IDisposable? HoldSignals()
+    {
+        if (_signals is { IsDisposed: false }) return null;
+        _signals = new HeldSignals(() => Emit(Report.Warning(
+            "host-change-goes-on",
+            "the command goes on, because it has begun to change the nodes. If you kill it, run 'cluster sync' here")));
+        return _signals;
+    }
 
     /// <summary>Ends the operation with an error, or only warns of it if the operation is forced.</summary>
     public void Overridable(Report error)
@@ -91,5 +113,9 @@ public sealed class HostSession(OperationContext context, HostOptions options) :
         content, source, doubt => Emit(Report.Warning("ring-configuration-doubt", $"{doubt:problem}")));
 
     /// <inheritdoc/>
-    public void Dispose() => _peers?.Dispose();
+    public void Dispose()
+    {
+        _peers?.Dispose();
+        _signals?.Dispose();
+    }
 }

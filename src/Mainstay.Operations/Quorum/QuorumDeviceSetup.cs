@@ -53,8 +53,12 @@ public sealed class QuorumDeviceSetup(HostSession session)
 
         var answers = CheckArbiter(change.Conf);
         Certify(change);
-        change.Commit();
-        CallAll(change, "qdevice_client_enable", "qdevice_client_start");
+        using (session.HoldSignals())
+        {
+            change.Commit();
+            CallAll(change, "qdevice_client_enable", "qdevice_client_start");
+        }
+
         if (!answers) return;
         if (!Waiter.Uninterrupted.Until(s_voteLimit, () => VotesOnAll(change.Members)))
         {
@@ -89,6 +93,7 @@ public sealed class QuorumDeviceSetup(HostSession session)
         change.Conf.Require("quorum").Sections.Remove(Device(change));
         change.SetTwoNode();
         change.GuardFencing();
+        using var signals = session.HoldSignals();
         CallAll(change, "qdevice_client_stop");
         if (change.IsOneFile)
         {
@@ -162,6 +167,7 @@ public sealed class QuorumDeviceSetup(HostSession session)
     internal void CommitAndRestart(RingChange change)
     {
         RequireDispensable(change);
+        using var signals = session.HoldSignals();
         change.Commit();
         CallAll(change, "qdevice_client_stop", "qdevice_client_start");
     }

@@ -54,11 +54,11 @@ public sealed class LinkChanges(HostSession session)
         {
             change.RequireStopped(Message.Of("setting-only-link", "The only link"));
         }
-        else if (movesEnds && !change.IsOneFile)
-        {
-            Remove(change, [link]);
-            change.Commit();
-        }
+
+        var isRecreated = movesEnds && Numbers(wanted).Count > 1 && !change.IsOneFile;
+        if (isRecreated) Remove(change, [link]);
+        using var signals = isRecreated ? session.HoldSignals() : null;
+        if (isRecreated) change.Commit();
 
         wanted.Require("totem").Set("config_version", change.Conf.Require("totem")["config_version"]);
         change.Conf.Sections.Clear();

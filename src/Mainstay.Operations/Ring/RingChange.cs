@@ -168,23 +168,26 @@ public sealed class RingChange
     /// </summary>
     public void Replace(string file, Func<string, string> putNew, Func<string, string> putOld)
     {
+        // The members are asked first, so that Ctrl-C still ends the wait for a silent host.
+        var members = Members;
+        using var signals = _session.HoldSignals();
         var isWritten = false;
         try
         {
-            Peers.AllOrNothing(Members, Change, putOld, s_resend);
+            Peers.AllOrNothing(members, Change, putOld, s_resend);
         }
         catch (CommandFailure) when (isWritten)
         {
             // Some nodes may have taken the file that another has refused, so all read the old one again.
-            ReloadEachRing(_session.Peers, Members, name => TryReload(_session.Peers, name));
+            ReloadEachRing(_session.Peers, members, name => TryReload(_session.Peers, name));
             throw;
         }
 
         void Change()
         {
-            Peers.All(Members, putNew);
+            Peers.All(members, putNew);
             isWritten = true;
-            ReportReplaced(file, Reload(_session.Peers, Members));
+            ReportReplaced(file, Reload(_session.Peers, members));
         }
     }
 
