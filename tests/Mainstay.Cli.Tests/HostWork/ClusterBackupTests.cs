@@ -1,3 +1,4 @@
+using System.Collections.ObjectModel;
 using System.Security.Cryptography;
 using System.Text;
 using Mainstay.Agents;
@@ -18,7 +19,7 @@ public sealed class ClusterBackupTests : IDisposable
     private const string OtherNode = "node {\n ring0_addr: 127.0.0.2\n name: other\n nodeid: 2\n}\n";
 
     private readonly ScratchFolder _folder = new();
-    private readonly List<Report> _reports = [];
+    private readonly ObservableCollection<Report> _reports = [];
     private readonly HostPaths _paths;
     private readonly SecretFiles _secrets;
     private string _output = "";
@@ -90,6 +91,25 @@ public sealed class ClusterBackupTests : IDisposable
         Succeeds("restore", "--yes");
 
         Assert.DoesNotMatch("mainstay-routine|standby|fence-proven|node_state", File.ReadAllText(RestoredCib));
+    }
+
+    [Fact]
+    [Suite(Suite.Long)]
+    public void Changing_node_attributes_do_not_starve_a_backup()
+    {
+        RenameDuringEachCollection("standby");
+
+        Create();
+
+        Assert.Single(_reports, report => report.Code == "backup-collecting");
+    }
+
+    [Fact]
+    public void A_backup_gives_up_if_resources_keep_changing()
+    {
+        RenameDuringEachCollection("Dummy");
+
+        Assert.Equal(["backup-overtaken"], Errors(Passphrase, "create", "--force"));
     }
 
     [Fact]
@@ -338,6 +358,13 @@ public sealed class ClusterBackupTests : IDisposable
         </configuration><status><node_state id="1"/></status></cib>
         """);
 
+    private void RenameDuringEachCollection(string name) => _reports.CollectionChanged += (_, _) =>
+    {
+        if (_reports is not [.., { Code: "backup-collecting" }]) return;
+        var file = Path.Combine(_paths.CibDir, "cib.xml");
+        HostFile.Write(file, File.ReadAllText(file).Replace(name, name + "2", StringComparison.Ordinal));
+    };
+
     private void Create() => Succeeds("create", "--force");
 
     private void Succeeds(string verb, params string[] options) =>
@@ -359,7 +386,7 @@ public sealed class ClusterBackupTests : IDisposable
 
         _output = output.ToString();
         Assert.DoesNotMatch($"{SecretValue}|{Passphrase}", _output + string.Join('\n', _reports));
-        var errors = _reports.FindAll(report => report.Severity == ReportSeverity.Error);
+        var errors = _reports.Where(report => report.Severity == ReportSeverity.Error).ToList();
         Assert.Equal(errors.Count > 0 ? 1 : 0, exitCode);
         return errors.ConvertAll(report => report.Code);
     }
