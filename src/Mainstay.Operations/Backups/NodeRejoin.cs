@@ -132,7 +132,7 @@ public sealed class NodeRejoin(OperationContext context, HostSession session, st
     private void Introduce()
     {
         var peers = session.Peers;
-        peers.Introduce(peers.Members, [node]);
+        peers.Introduce(peers.MembersAndRemoteNodes(), [node]);
         var call = PeerFiles.KnownHostsChange([peers.Entry(node)], []);
         foreach (var answer in Peers.Each(peers.Members, member => peers.Call(member, call)))
         {

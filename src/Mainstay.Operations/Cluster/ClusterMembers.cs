@@ -138,7 +138,7 @@ public sealed class ClusterMembers(HostSession session)
         void Send()
         {
             Peers.All(hosts, name => ClusterCreation.Clear(session, name));
-            session.Peers.Introduce([.. session.Peers.Members, .. hosts], hosts);
+            session.Peers.Introduce(session.Peers.MembersAndRemoteNodes().Union(hosts, StringComparer.Ordinal), hosts);
             session.Peers.ShareFiles(hosts);
             new QuorumDeviceSetup(session).ShareCertificate(hosts);
             BoothInstance.ShareAll(session, hosts);

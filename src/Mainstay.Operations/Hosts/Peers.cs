@@ -86,6 +86,13 @@ public sealed class Peers : IDisposable
         }
     }
 
+    /// <summary>The hosts that a member must be able to manage: all members, remote nodes and guest nodes.</summary>
+    public IReadOnlyList<string> MembersAndRemoteNodes()
+    {
+        var remotes = _session.Cluster.RemoteNodes()?.Nodes ?? [];
+        return [.. Members.Union(remotes.Select(node => node.Name), StringComparer.Ordinal)];
+    }
+
     /// <summary>Returns the names, or the members of the cluster if there are none.</summary>
     public IReadOnlyList<string> OrMembers(IReadOnlyList<string> names) => names.Count > 0 ? names : Members;
 

@@ -32,17 +32,21 @@ internal sealed class AskedHosts : IDisposable
     public IEnumerable<string> Calls(string pattern) =>
         Agent.Calls.Select(call => Regex.Match(call, pattern)).Where(match => match.Success).Select(match => match.Value);
 
-    public string Run(string line, int exitCode)
+    public ToolContext Context(string program, TextWriter text)
     {
         var environment = Paths.Variables.ToDictionary(pair => pair.Name, pair => pair.Value, StringComparer.Ordinal);
         environment["HOME"] = _folder.Path;
-        var words = line.Split(' ');
-        using var text = new StringWriter();
-        var context = new ToolContext(words[0], text, text, TextReader.Null, environment.GetValueOrDefault, TerminalFacts.Plain)
+        return new ToolContext(program, text, text, TextReader.Null, environment.GetValueOrDefault, TerminalFacts.Plain)
         {
             Clock = Clock,
         };
-        var code = ToolRegistry.Run(context, words[1..]);
+    }
+
+    public string Run(string line, int exitCode)
+    {
+        var words = line.Split(' ');
+        using var text = new StringWriter();
+        var code = ToolRegistry.Run(Context(words[0], text), words[1..]);
         Assert.True(code == exitCode, $"{line}: exit code {code}: {text}");
         return text.ToString();
     }
