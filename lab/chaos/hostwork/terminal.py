@@ -11,6 +11,9 @@ from ..shell import Shell
 # On a busy machine, a takeover can need more than ten minutes.
 COMMAND_SECONDS = 1200
 
+# An administrator gives up after this time if a fault lets a command wait.
+PATIENCE_SECONDS = 180
+
 
 class Tool(Enum):
     MAINSTAY = "mainstay"
@@ -57,9 +60,10 @@ class Terminal:
     host: str
     tool: Tool = Tool.MAINSTAY
     may_be_interrupted: bool = False
+    limit: float = COMMAND_SECONDS
 
     def on(self, host: str) -> "Terminal":
-        return Terminal(self.shell, host)
+        return Terminal(self.shell, host, limit=self.limit)
 
     def run(self, command: Command, **fields: object) -> str:
         script = command.line(self.tool).format(**fields)
@@ -70,11 +74,11 @@ class Terminal:
     def await_tasks(self) -> None:
         """A task of the API goes on after a signal has ended its client."""
         if self.tool is Tool.API:
-            wait_for(f"the tasks of {self.host} to end", lambda: not self._has_task(), COMMAND_SECONDS, pause=3)
+            wait_for(f"the tasks of {self.host} to end", lambda: not self._has_task(), self.limit, pause=3)
 
     def run_script(self, script: str) -> str:
         run = self.shell.administer if self.may_be_interrupted else self.shell.run
-        return run(self.host, script, COMMAND_SECONDS)
+        return run(self.host, script, self.limit)
 
     def _has_task(self) -> bool:
         tasks = json.loads(Api(self.shell, self.host).send("GET /tasks"))

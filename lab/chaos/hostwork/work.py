@@ -1,7 +1,7 @@
 """The course of an administrator's work on hosts or the ring."""
 import time
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from random import Random
 from typing import Any, ClassVar, Self
 
@@ -11,7 +11,7 @@ from ..event import Event, FalseWord, Family, Harm, Impact
 from ..shell import Interrupted, Refused, Shell
 from ..world import World
 from . import commands
-from .terminal import Command, Terminal, Tool
+from .terminal import COMMAND_SECONDS, PATIENCE_SECONDS, Command, Terminal, Tool
 
 # The lock of a killed command lasts for 30 s, and a start or stop that it has begun goes on.
 RETRY_SECONDS = 120
@@ -31,6 +31,7 @@ class HostWork(Event):
     _is_prepared: bool = field(init=False, default=False)
     _is_done: bool = field(init=False, default=False)
     _is_check_due: bool = field(init=False, default=False)
+    _missing_effect: str = field(init=False, default="")
 
     @classmethod
     def draw(cls, world: World, chance: Random) -> Self | None:
@@ -66,11 +67,11 @@ class HostWork(Event):
         """Makes the cluster whole again."""
 
     def play(self, world: World, shell: Shell) -> None:
-        terminal = Terminal(shell, self.via, self.tool)
+        terminal = self._terminal(shell)
         self.prepare(world, terminal)
         self._is_prepared = True
         try:
-            self.work(world, Terminal(shell, self.via, self.tool, may_be_interrupted=True))
+            self.work(world, replace(terminal, may_be_interrupted=True))
         except Interrupted:
             if self.alone:
                 # The judges cannot know the members of a cluster while such work is half done.
@@ -80,20 +81,25 @@ class HostWork(Event):
         self._is_done = True
 
     def check(self, world: World, undisturbed: bool) -> str:
-        """A fault may hide the effect, so the check then waits for the repair. A fault may even undo a harm."""
-        self._is_check_due = not undisturbed and self.impact(world).harm is Harm.NONE
+        if not self.alone and self.impact(world).harm is Harm.NONE:
+            # Even a harmless fault can hide the effect, as a hanging node agent does, so this waits for the repair.
+            self._is_check_due = True
+            return ""
+        # Another event may have undone the work, as a reboot undoes a stop.
         return self.missing(world) if undisturbed else ""
 
     def repair(self, world: World, shell: Shell) -> None:
-        terminal = Terminal(shell, self.via, self.tool)
+        terminal = self._terminal(shell)
         if self._is_prepared and not self._is_done:
             self._complete(world, terminal)
-        try:
-            if self._is_check_due:
-                self._is_check_due = False
-                await_effect(lambda: self.missing(world))
-        finally:
-            self.finish(world, terminal)
+        if self._is_check_due:
+            self._missing_effect = _still_missing(lambda: self.missing(world))
+            self._is_check_due = False
+        self.finish(world, terminal)
+        require(self._missing_effect)
+
+    def _terminal(self, shell: Shell) -> Terminal:
+        return Terminal(shell, self.via, self.tool, limit=COMMAND_SECONDS if self.alone else PATIENCE_SECONDS)
 
     def _complete(self, world: World, terminal: Terminal) -> None:
         terminal.await_tasks()
@@ -174,5 +180,9 @@ def require(missing: str) -> None:
 
 
 def await_effect(missing: Callable[[], str]) -> None:
-    if not poll(lambda: not missing(), EFFECT_SECONDS, pause=1):
-        require(missing())
+    require(_still_missing(missing))
+
+
+def _still_missing(missing: Callable[[], str]) -> str:
+    has_come = poll(lambda: not missing(), EFFECT_SECONDS, pause=2)
+    return "" if has_come else missing()

@@ -255,6 +255,9 @@ class ScheduleDrills(HostWork):
     weight = 0.2
     command = commands.SCHEDULE_DRILLS
 
+    # A lab host starts no timers at its boot, so no fault may reset one meanwhile.
+    alone = True
+
     def missing(self, world: World) -> str:
         return facts.lacking(world.layout.nodes, "the timer runs", lambda node: _has_timer(world, node))
 
