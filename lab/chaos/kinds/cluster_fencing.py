@@ -39,7 +39,10 @@ class FenceNode(NodeWork):
 
     @classmethod
     def candidates(cls, world: World) -> Sequence[str]:
-        return [host for host in world.layout.workers if host not in world.harmed]
+        layout = world.layout
+        # The watchdog of a remote node resets it only while a service runs there, and another event may move that.
+        hosts = layout.workers if layout.has_fence_device else layout.nodes
+        return [host for host in hosts if host not in world.harmed]
 
     def claims(self, world: World) -> set[str]:
         return {"fencing", f"node:{self.node}"}
