@@ -18,8 +18,19 @@ public static class TcpDialer
     /// <exception cref="ArgumentException">The text cannot be a host name.</exception>
     public static async Task<Socket> ConnectAsync(string host, int port, AddressFamily family, CancellationToken cancellationToken)
     {
+        var addresses = await LookUpAsync(host, cancellationToken).ConfigureAwait(false);
+        return await ConnectToFirstAsync(addresses, port, family, cancellationToken).ConfigureAwait(false);
+    }
+
+    private static Task<IReadOnlyList<IPAddress>> LookUpAsync(string host, CancellationToken cancellationToken)
+    {
         if (host.Length is 0 or > NameLengthMax) throw new ArgumentException($"'{host}' is no host name or address", nameof(host));
-        var addresses = await NameResolution.ResolveAsync(host, cancellationToken).ConfigureAwait(false);
+        return NameResolution.ResolveAsync(host, cancellationToken);
+    }
+
+    private static async Task<Socket> ConnectToFirstAsync(
+        IReadOnlyList<IPAddress> addresses, int port, AddressFamily family, CancellationToken cancellationToken)
+    {
         var failure = new SocketException((int)SocketError.HostNotFound);
         foreach (var address in addresses.Where(address => family == AddressFamily.Unspecified || address.AddressFamily == family))
         {
@@ -47,18 +58,25 @@ public static class TcpDialer
     }
 
     /// <summary>Connects within a time, which includes the look-up of the name.</summary>
-    /// <exception cref="TimeoutException">The time is over.</exception>
-    public static async Task<Socket> ConnectAsync(string host, int port, TimeSpan limit, CancellationToken cancellationToken)
+    /// <exception cref="TimeoutException">The time is over. The message says what has not answered.</exception>
+    public static Task<Socket> ConnectAsync(string host, int port, TimeSpan limit, CancellationToken cancellationToken) =>
+        ConnectWithinAsync(attempt => LookUpAsync(host, attempt), port, limit, cancellationToken);
+
+    internal static async Task<Socket> ConnectWithinAsync(
+        Func<CancellationToken, Task<IReadOnlyList<IPAddress>>> lookUp, int port, TimeSpan limit, CancellationToken cancellationToken)
     {
         using var attempt = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         attempt.CancelAfter(limit);
+        var problem = "the name server does not answer; put the name into /etc/hosts, or use an address";
         try
         {
-            return await ConnectAsync(host, port, AddressFamily.Unspecified, attempt.Token).ConfigureAwait(false);
+            var addresses = await lookUp(attempt.Token).ConfigureAwait(false);
+            problem = $"port {port} does not answer";
+            return await ConnectToFirstAsync(addresses, port, AddressFamily.Unspecified, attempt.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new TimeoutException();
+            throw new TimeoutException(problem);
         }
     }
 

@@ -19,4 +19,15 @@ public sealed class TcpDialerTests
         Assert.Equal(1, socket.GetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive));
         Assert.Equal(3, socket.GetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime));
     }
+
+    [Fact]
+    public async Task A_hanging_look_up_is_not_blamed_on_the_port()
+    {
+        var lookUp = new TaskCompletionSource<IReadOnlyList<IPAddress>>();
+
+        var error = await Assert.ThrowsAsync<TimeoutException>(() =>
+            TcpDialer.ConnectWithinAsync(lookUp.Task.WaitAsync, 3121, TimeSpan.Zero, TestContext.Current.CancellationToken));
+
+        Assert.StartsWith("the name server does not answer", error.Message, StringComparison.Ordinal);
+    }
 }

@@ -50,7 +50,7 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
         }
         catch (TimeoutException error)
         {
-            throw new IOException($"port {port} does not answer", error);
+            throw new IOException(error.Message, error);
         }
     }
 
