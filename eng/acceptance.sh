@@ -10,6 +10,7 @@
 #   NEMESIS_CLUSTERS   how many clusters the nemesis draws (12)
 #   NEMESIS_JOBS       how many of them run side by side (one for each processor)
 #   NEMESIS_MINUTES    how long each of them lives (30)
+#   NEMESIS_IDLE       how many seconds each of them is left alone before a round (0)
 #   NEMESIS_SEED       the seed of the first of them (a random one)
 #   SIM_ROUNDS         how many rounds of 200 runs "sim-cluster" plays (100)
 set -u -o pipefail
@@ -133,7 +134,8 @@ nemesis() {
 
 nemesis_life() {
     nemesis nemesis-life --upgrade-from "$earlier_package" --clusters "${NEMESIS_CLUSTERS:-12}" \
-        --jobs "${NEMESIS_JOBS:-$(nproc)}" --minutes "${NEMESIS_MINUTES:-30}" ${NEMESIS_SEED:+--seed "$NEMESIS_SEED"}
+        --jobs "${NEMESIS_JOBS:-$(nproc)}" --minutes "${NEMESIS_MINUTES:-30}" --idle "${NEMESIS_IDLE:-0}" \
+        ${NEMESIS_SEED:+--seed "$NEMESIS_SEED"}
 }
 
 nemesis_scripts() {
