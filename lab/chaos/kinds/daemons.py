@@ -1,8 +1,10 @@
 """Daemons that crash, hang or are stopped with systemctl."""
 from typing import ClassVar
 
+from labkit.hosts import TIMED_OUT
+
 from ..event import Harm, Impact, Licence
-from ..shell import Shell
+from ..shell import Refused, Shell
 from ..targets import HostFault, OfArbiter, OfRemote, forget_stalls
 from ..timeline import Role
 from ..world import World
@@ -27,7 +29,9 @@ class Hang(HostFault):
 
     def repair(self, world: World, shell: Shell) -> None:
         # This fails if the host has been fenced, and then the daemon no longer hangs.
-        shell.try_run(self.host, _signal("CONT", self.unit), SIGNAL_SECONDS)
+        result = shell.try_run(self.host, _signal("CONT", self.unit), SIGNAL_SECONDS)
+        if result.code == TIMED_OUT:
+            raise Refused(f"systemd on {self.host} has not continued {self.unit} within {SIGNAL_SECONDS} s")
 
 
 class KillManager(Kill):
@@ -35,7 +39,7 @@ class KillManager(Kill):
     unit = "mainstay-manager"
 
     def impact(self, world: World) -> Impact:
-        return _new_manager(self.host)
+        return _impact_of_restart(self.host)
 
 
 class HangManager(Hang):
@@ -44,7 +48,7 @@ class HangManager(Hang):
 
     def impact(self, world: World) -> Impact:
         # The manager feeds the watchdog, which does not wait until systemd has replaced it.
-        return super().impact(world) if world.layout.has_watchdog else _new_manager(self.host)
+        return super().impact(world) if world.layout.has_watchdog else _impact_of_restart(self.host)
 
     def claims(self, world: World) -> set[str]:
         return {"fencing"}
@@ -145,6 +149,6 @@ def _signal(name: str, unit: str) -> str:
     return f"systemctl kill --kill-whom=main --signal={name} {unit}"
 
 
-def _new_manager(node: str) -> Impact:
+def _impact_of_restart(node: str) -> Impact:
     """The next manager takes the services over, if nothing delays its return. The promotion scores are lost."""
     return Impact(victims=(node,), fragile=(node,), licences=(Licence(host=node, role=Role.PROMOTED),))
