@@ -56,7 +56,8 @@ class Cluster:
         for host in sorted(powerless):
             self.world.lab.try_command("poweron", host)
         for host in sorted(set(victims) - powerless):
-            stopped = " ".join(unit for unit, state in self._units(host).items() if state in ("inactive", "failed"))
+            states = self._unit_states(host)
+            stopped = " ".join(unit for unit, state in states.items() if state in ("inactive", "failed"))
             if stopped:
                 script = f"systemctl reset-failed {stopped} || true; systemctl start --no-block {stopped}"
                 self.shell.try_run(host, script, ASK_SECONDS)
@@ -65,7 +66,7 @@ class Cluster:
         witnesses = self.world.healthy_nodes
         if situation.must_recover:
             yield from missing_services(self.world, situation)
-            yield from self._motion()
+            yield from self._moving_services()
         if situation.must_recover and witnesses:
             asked = self._chance.choice(witnesses)
             # The cluster is not idle while a change waits for a disk, or while it tries to reach a lost remote node.
@@ -74,21 +75,21 @@ class Cluster:
                 yield from self._unfinished_actions(asked)
             yield from self._look_at_status(asked, members=())
         if situation.must_take_changes and not self.writer.is_paused:
-            yield from self._refusals(witnesses)
+            yield from self._refused_changes(witnesses)
 
     def look_whole(self) -> Iterator[Violation]:
         layout = self.world.layout
         for host in sorted(self.powerless):
             yield Violation(Rule.STUCK, f"{host} has no power")
         yield from missing_services(self.world, Situation(layout))
-        yield from self._motion()
+        yield from self._moving_services()
         yield from self._look_at_status(layout.nodes[0], layout.workers)
         for host in layout.hosts:
-            for unit, state in self._units(host).items():
+            for unit, state in self._unit_states(host).items():
                 if state != "active":
                     yield Violation(Rule.STUCK, f"{unit} is {state} on {host}")
         # A node that takes a change is a member, so its status is not out of date.
-        yield from self._refusals(layout.nodes)
+        yield from self._refused_changes(layout.nodes)
         yield from self._missing_votes()
         yield from self._unfinished_actions(layout.nodes[0])
         for node in layout.nodes[1:]:
@@ -123,7 +124,7 @@ class Cluster:
         if status and status.has_failures:
             self.shell.try_run(node, f"crm_resource --cleanup; crm_resource --wait -T {ASK_SECONDS}")
 
-    def _motion(self) -> Iterator[Violation]:
+    def _moving_services(self) -> Iterator[Violation]:
         recently = time.time() - QUIET_SECONDS
         instances = self.world.observer.instances()
         for name in sorted({each.service for each in instances if (each.end or each.first_seen) > recently}):
@@ -146,7 +147,7 @@ class Cluster:
             yield Violation(Rule.STUCK, f"{asked} shows a pending fencing")
         yield from false_status(self.world, status, self.powerless)
 
-    def _refusals(self, nodes: Iterable[str]) -> Iterator[Violation]:
+    def _refused_changes(self, nodes: Iterable[str]) -> Iterator[Violation]:
         for node in nodes:
             answer = self.writer.write(node)
             if not answer.succeeded:
@@ -165,7 +166,7 @@ class Cluster:
         answer = self._ask(node, "crm_mon --output-as=xml")
         return Status(node, answer.output) if answer.succeeded else None
 
-    def _units(self, host: str) -> dict[str, str]:
+    def _unit_states(self, host: str) -> dict[str, str]:
         units = self.world.layout.units(host)
         if not units or host not in self.world.versions:
             return {}

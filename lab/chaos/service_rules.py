@@ -104,8 +104,8 @@ def missing_services(world: World, situation: Situation) -> Iterator[Violation]:
 
 def _may_be_down(world: World, situation: Situation, service: Service) -> bool:
     hosts = set(world.possible_hosts(service))
-    lasting = [licence for licence in situation.licences if licence.stays_down]
-    if any(_covers(lasting, service, host, service.leading_role) for host in hosts):
+    until_repair = [licence for licence in situation.licences if licence.stays_down]
+    if any(_covers(until_repair, service, host, service.leading_role) for host in hosts):
         return True
     # A licence for one host, as for a standby or a ban, may keep the service away from there.
     local = [licence for licence in situation.licences if licence.host]
