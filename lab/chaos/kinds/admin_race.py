@@ -19,7 +19,7 @@ from ..world import World
 EDITS = 8
 EDIT = Step(pcs("resource meta {resource} {name}=1"),
             "crm resource meta {resource} set {name} 1",
-            "crm configure filter \"sed 's/ race-0=/ {name}=1&/'\" {resource}",
+            "crm configure filter \"sed -z '/ race-0=/!q1; s/ race-0=/ {name}=1&/'\" {resource}",
             "crm_resource -r {resource} --meta -p {name} -v 1")
 CONDITIONAL_PUT = "put"
 
@@ -48,7 +48,7 @@ class Race(Event):
         return {self.kind}
 
     def play(self, world: World, shell: Shell) -> None:
-        # The filter of crm puts its attributes next to this one.
+        # The filter of crm puts its attributes next to this one. It fails on a node that has missed it.
         shell.run(self.nodes[0], f"pcs resource meta {self.resource} race-0=1")
         with ThreadPoolExecutor() as pool:
             list(pool.map(lambda person: self._work(world, shell, person), range(len(self.nodes))))
