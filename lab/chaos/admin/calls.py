@@ -21,14 +21,15 @@ class Journal:
         self._world = world
         self._taken = self._read()
 
-    def news(self) -> Counter[Call]:
+    def unjudged(self) -> Counter[Call]:
+        """Returns the calls since the last `take`."""
         return self._read() - self._taken
 
     def take(self) -> Counter[Call]:
-        """Returns the news, which then are none any more."""
-        news = self.news()
-        self._taken += news
-        return news
+        """Returns the same calls, and marks them as judged."""
+        calls = self.unjudged()
+        self._taken += calls
+        return calls
 
     def _read(self) -> Counter[Call]:
         calls: Counter[Call] = Counter()

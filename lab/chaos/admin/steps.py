@@ -38,7 +38,7 @@ class Step:
 
     def __init__(self, *ways: Ways | str, then: Sequence[Fact] = (), calls: str = "", on: str = "{via}",
                  captures: str = "", refusal: str = "", atomic: bool = True, seconds: float = 0) -> None:
-        self.ways = _by_name([way for each in ways for way in (typed(each) if isinstance(each, str) else each)])
+        self.ways = _by_name(ways)
         self.stored = [fact for fact in then if isinstance(fact, Stored)]
         self.effects = [fact for fact in then if not isinstance(fact, Stored)]
         self.calls = calls
@@ -66,9 +66,9 @@ class Administrator:
         if step.refusal:
             output = self._expect_refusal(step, way)
         elif may_be_interrupted:
-            output = self._risk_signal(step, way)
+            output = self._send_with_signal(step, way)
         else:
-            output = self._insist(step, way)
+            output = self._send_with_retries(step, way)
         if missing := self.look(step).missing(step.stored):
             raise self._mismatch(Rule.FALSE_WORD, way, missing)
         captured = re.search(step.captures, output)
@@ -83,15 +83,15 @@ class Administrator:
         moves = self.preview(step, way)
         begin = time.time()
         output = self.ask(step, way, may_be_interrupted)
-        if way.waits and (late := expected - self._journal.news()):
+        if way.waits and (late := expected - self._journal.unjudged()):
             raise self._mismatch(Rule.FALSE_WORD, way, f"it returned without {print_calls(late)}")
 
         def missing() -> str:
-            if absent := expected - self._journal.news():
+            if absent := expected - self._journal.unjudged():
                 return f"nothing did {print_calls(absent)}"
             return self.look(step, begin, output).missing(step.effects)
 
-        if not poll(lambda: not missing(), self._patience(step), pause=0.3):
+        if not poll(lambda: not missing(), self._effect_seconds(step), pause=0.3):
             raise self._mismatch(Rule.FALSE_WORD, way, missing() or "the effect came too late")
         self.await_rest(self._host(step))
         self._judge_calls(way, expected, moves)
@@ -100,14 +100,14 @@ class Administrator:
         return Scene(self._world, self._host(step), self._values, since, output)
 
     def await_rest(self, host: str) -> None:
-        """Only the time of the next look depends on the cluster's word. A later action counts against the next step."""
+        """Waits until the cluster reports that it is idle. An action after that counts against the next step."""
         self._shell.run(host, "crm_resource --wait")
 
     def await_earlier_writes(self) -> None:
         """A command that was ended may have left its change on the way. Changes from one node keep their order."""
         self._shell.run(self._values["via"], "cibadmin --bump", limit=30)
 
-    def _patience(self, step: Step) -> float:
+    def _effect_seconds(self, step: Step) -> float:
         # The effect counts only on an undisturbed cluster, so a harmed one is not worth a long wait.
         return step.seconds or (HARMED_EFFECT_SECONDS if self._world.harmed else EFFECT_SECONDS)
 
@@ -120,17 +120,17 @@ class Administrator:
 
     def _expect_refusal(self, step: Step, way: Way) -> str:
         try:
-            self._insist(step, way)
+            self._send_with_retries(step, way)
         except Refused as refusal:
             if not re.search(step.refusal, str(refusal).partition(" ended with ")[2]):
                 raise
             return str(refusal)
         raise self._mismatch(Rule.FALSE_WORD, way, "it reported success, although it had to fail")
 
-    def _risk_signal(self, step: Step, way: Way) -> str:
+    def _send_with_signal(self, step: Step, way: Way) -> str:
         before = self.look(step).missing(step.stored)
         try:
-            return self._insist(step, way, may_be_interrupted=True)
+            return self._send_with_retries(step, way, may_be_interrupted=True)
         except Interrupted as interruption:
             self.await_earlier_writes()
             after = self.look(step).missing(step.stored)
@@ -138,7 +138,7 @@ class Administrator:
                 raise Mismatch(Rule.FALSE_WORD, f"{interruption}, and left half a change: {after}") from None
             raise
 
-    def _insist(self, step: Step, way: Way, may_be_interrupted: bool = False) -> str:
+    def _send_with_retries(self, step: Step, way: Way, may_be_interrupted: bool = False) -> str:
         """`apply` refuses if anybody has changed anything since its preview. The manual says to try again."""
         for _ in range(APPLY_RETRIES if "mainstay apply" in way.line else 0):
             try:
@@ -170,11 +170,14 @@ class Administrator:
         return Mismatch(rule, f"after '{fill(way.line, self._values)[:250]}', {detail}")
 
 
-def _by_name(ways: Sequence[Way]) -> dict[str, Way]:
+def _by_name(choices: Sequence[Ways | str]) -> dict[str, Way]:
     """A script names a way by its tool. Further ways with the same tool get a number, as in crm2."""
     counts: Counter[str] = Counter()
     named = {}
-    for way in ways:
-        counts[way.tool] += 1
-        named[way.tool if counts[way.tool] == 1 else f"{way.tool}{counts[way.tool]}"] = way
+    for choice in choices:
+        ways = typed(choice) if isinstance(choice, str) else choice
+        for way in ways:
+            counts[way.tool] += 1
+            number = counts[way.tool]
+            named[way.tool if number == 1 else f"{way.tool}{number}"] = way
     return named
