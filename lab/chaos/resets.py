@@ -57,6 +57,10 @@ def _verdict(situation: Situation, down: set[str], host: str) -> Verdict:
         return Verdict.UNKNOWN
     if host in contestants and not failed & contestants:
         return Verdict.VICTIM
+    if host == situation.layout.remote and (failed or contestants):
+        # Its owner may have failed. If no member can take the connection over, only fencing stops its services.
+        if any(situation.strands_remote(gone | down) for gone in situation.outcomes):
+            return Verdict.VICTIM
     if host in leaving:
         # A node that leaves while another host is gone may lose quorum before it has stopped its resources.
         others = (failed | leaving) - {host}

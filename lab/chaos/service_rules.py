@@ -56,13 +56,9 @@ def _unlicensed(
 
 
 def _all_licences(situation: Situation, gone: set[str]) -> list[Licence]:
-    if not situation.keeps_quorum:
+    if not situation.keeps_quorum or situation.strands_remote(gone & situation.harmed):
         return [Licence()]
-    licences = situation.licences + [Licence(host=host) for host in gone & situation.harmed]
-    # A remote node needs a member that can run its connection.
-    if all(Licence(host=node) in licences for node in situation.layout.nodes):
-        return [Licence()]
-    return licences
+    return situation.licences + [Licence(host=host) for host in gone & situation.harmed]
 
 
 def _covers(licences: Sequence[Licence], service: Service, host: str, role: Role) -> bool:

@@ -67,6 +67,10 @@ class Situation:
             licences += [licence for impact in self.impacts for licence in impact.further_licences]
         return licences
 
+    def strands_remote(self, gone: set[str]) -> bool:
+        """Whether every member is gone or in standby, so that none can run the connection of a remote node."""
+        return all(node in gone or Licence(host=node) in self.licences for node in self.layout.nodes)
+
 
 def has_quorum(layout: Layout, gone: set[str]) -> bool:
     votes = len(set(layout.voters) - gone)

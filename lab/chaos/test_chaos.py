@@ -80,6 +80,13 @@ class ResetTests(unittest.TestCase):
         self.assertEqual([Verdict.VICTIM, Verdict.HEALTHY, Verdict.NO_QUORUM],
                          verdicts(THREE, [fails("n1")], "n1", "n2", "n3"))
 
+    def test_a_remote_node_may_be_reset_only_if_no_member_can_replace_a_failed_one(self) -> None:
+        layout = replace(TWO, remote="n3")
+        first, second = (Impact(licences=(Licence(host=node),)) for node in layout.nodes)
+        self.assertEqual([Verdict.VICTIM], verdicts(layout, [first, fails("n2")], "n3"))
+        self.assertEqual([Verdict.HEALTHY], verdicts(layout, [fails("n2")], "n3"))
+        self.assertEqual([Verdict.HEALTHY], verdicts(layout, [first, second], "n3"))
+
     def test_the_survivor_of_two_has_quorum_only_with_the_arbiter(self) -> None:
         self.assertEqual([Verdict.HEALTHY], verdicts(PAIR, [fails("n1")], "n2"))
         self.assertEqual([Verdict.HEALTHY], verdicts(PAIR, [fails("n3")], "n2"))
