@@ -43,7 +43,7 @@ internal sealed partial class HistoryPass
             {
                 reason = DueTo.ReconnectInterval;
             }
-            else if (state.ClearsUncountedFailures && entry is { IsLastFailure: true, IntervalMs: > 0 } && node.IsOnlineAndClean)
+            else if (state.ClearsUncountedFailures && entry is { IsLastFailure: true, IntervalMs: > 0 } && CanClear(run))
             {
                 reason = DueTo.Expired;
             }
@@ -64,6 +64,10 @@ internal sealed partial class HistoryPass
     /// probe did not fail.
     /// </summary>
     private static bool IsAnsweredProbe(HistoryEntry entry) => entry.IsProbe && entry.ExitStatus is 0 or 7 or 8 or 190 or 191;
+
+    /// <summary>The action names the resource by its present id. It would miss a history with another id in every plan.</summary>
+    private static bool CanClear(ResourceRun run) =>
+        run.Node.IsOnlineAndClean && run.History.Id == (run.Resource.IsUnique ? run.Resource.Id : run.Resource.BaseName);
 
     private bool ParametersChanged(ResourceRun run, HistoryEntry entry)
     {
