@@ -220,6 +220,7 @@ public sealed partial class ManagerCore
             NodeId = _identity.NodeId,
             NodeName = _identity.NodeName,
             Incarnation = _identity.Incarnation,
+            Boot = _identity.Boot,
             IsLive = state is not null,
             Term = RankOf(state),
             HasLostRevisions = _stored.HasLostRevisions,
@@ -283,7 +284,7 @@ public sealed partial class ManagerCore
     private void TakeHello(HelloCommand hello, CoreOutbox outbox)
     {
         if (!_exchange.TakeHello(hello)) return;
-        foreach (var promise in hello.Promises ?? []) _selfFencer.Promises.Merge(promise);
+        _selfFencer.TakeHello(hello);
         if (_exchange.CompleteRound is { } round) Decide(round, outbox);
     }
 

@@ -22,7 +22,7 @@ public sealed class CheckpointTests
 
     /// <summary>The names that recordings have. A later release finds its fields by them.</summary>
     private const string StoredNames = """
-        MessagesDropped Mode _absent _alertSource _askedAt _attributeWaits _bootstrapped _codec _deadlines
+        MessagesDropped Mode _absent _alertSource _askedAt _attributeWaits _boots _bootstrapped _codec _deadlines
         _declaredFenced _delayedUntilMs _digestNonce _digestRound _echo _engine _exchangeCount _executor _feeding
         _eventAges _failureAges _lastRuns
         _fenceDeadlines _fencedMembers _fencePauses _group _heard _heldBack _heldBackWithoutQuorum

@@ -56,6 +56,29 @@ public sealed class SelfFencingTests
         Assert.True(cluster.Violations.Count == 0, cluster.Tail());
     }
 
+    [Theory]
+    [InlineData(false, "success")]
+    [InlineData(true, "failed")]
+    public void A_requested_reset_succeeds_only_if_the_host_that_returns_has_booted(bool restartsManager, string expected)
+    {
+        var cluster = Start();
+        var target = cluster[2];
+        var boot = target.Boot;
+        var request = cluster[1].Request(id => new FenceNode(id, target.Name, "reboot", 60_000, ToleranceMs: 0, DelayMs: 0, "test"));
+        cluster.RunFor(200);
+        if (restartsManager)
+        {
+            target.KillManager();
+            target.StartManager();
+        }
+
+        cluster.RunUntil(() => cluster[1].Answers.ContainsKey(request), "the fencing ends", limitMs: 200_000);
+
+        Assert.Equal(restartsManager ? boot : boot + 1, target.Boot);
+        Assert.Equal(expected, cluster[1].Core.GetFencingHistory().Single().State);
+        AssertSound(cluster);
+    }
+
     [Fact]
     public void A_node_whose_watchdog_an_sbd_feeds_is_not_taken_to_be_down()
     {

@@ -28,12 +28,10 @@ internal sealed class RunJournal(string? folder, Action<string> warn)
     /// </summary>
     private const int OpenFilesMax = 16;
 
-    private const string BootIdFile = "/proc/sys/kernel/random/boot_id";
-
     private readonly Dictionary<int, RunFile> _files = [];
     private readonly Stack<RunFile> _free = [];
     private readonly Stack<RunFile> _closed = [];
-    private readonly string _boot = File.Exists(BootIdFile) ? File.ReadAllText(BootIdFile).Trim() : string.Empty;
+    private readonly string _boot = HostBoot.ReadKernelId() ?? string.Empty;
 
     // The monotonic clock makes this id unique among the managers of one boot.
     private readonly string _manager = System.Diagnostics.Stopwatch.GetTimestamp().ToString("x", CultureInfo.InvariantCulture);

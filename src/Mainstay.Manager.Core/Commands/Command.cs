@@ -166,6 +166,9 @@ internal sealed record HelloCommand : Command
 
     /// <summary>The newest entries of its fencing history; null for none.</summary>
     public List<FencingEntry>? FencingHistory { get; init; }
+
+    /// <inheritdoc cref="ManagerIdentity.Boot"/>
+    public string? Boot { get; init; }
 }
 
 /// <summary>The donor's state at the position at which the exchange completed.</summary>

@@ -29,6 +29,10 @@ public sealed record ManagerIdentity(uint NodeId, string NodeName, string Incarn
     /// <summary>The number of the host's processors; null if it is not known.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Processors { get; init; }
+
+    /// <summary>A text that changes only when the host boots; null if it is not known.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Boot { get; init; }
 }
 
 /// <summary>A node of the ring's node list.</summary>

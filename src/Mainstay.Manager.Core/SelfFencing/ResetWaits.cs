@@ -5,6 +5,9 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses)
 {
     private readonly OrdinalMap<Wait> _waits = [];
 
+    /// <summary>The last manager that each node has introduced, by the node's name.</summary>
+    private readonly OrdinalMap<ManagerBoot> _boots = [];
+
     /// <summary>Until this moment a lost node may have had quorum without any node of this partition.</summary>
     private long _quorumSinceMs = long.MinValue / 2;
 
@@ -36,8 +39,13 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses)
     }
 
     /// <summary>This node was chosen to wait for the target's reset.</summary>
-    public void Begin(FencingOperation operation, FenceAttempt attempt) =>
-        _waits[operation.Id] = new Wait(attempt.Number, operation.Target, NowMs, attempt.TimeoutMs);
+    public void Begin(FencingOperation operation, FenceAttempt attempt)
+    {
+        var boot = BootOf(operation.Target, operation.Incarnation);
+        _waits[operation.Id] = new Wait(attempt.Number, operation.Target, NowMs, attempt.TimeoutMs, boot);
+    }
+
+    public void NoteBoot(HelloCommand hello) => _boots[hello.NodeName] = new ManagerBoot(hello.Incarnation, hello.Boot);
 
     /// <summary>Reports the waits that are over, and drops those whose operations have ended.</summary>
     public void EndDue(CoreOutbox outbox)
@@ -46,7 +54,7 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses)
         foreach (var (id, wait) in _waits.ToList())
         {
             var isWanted = replica.State?.Data.Fencing.GetValueOrDefault(id)?.Running?.Number == wait.Attempt;
-            if (isWanted && DownAt(wait) > NowMs) continue;
+            if (isWanted && DownAt(wait) > NowMs && !HasBooted(wait)) continue;
             _waits.Remove(id);
             if (!isWanted) continue;
             var done = new FenceDoneCommand(id, wait.Attempt, IsSuccess: true, IsUnanswered: false, "");
@@ -62,7 +70,21 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses)
     {
         checkpoint.Keep(_waits, "_selfFencing");
         checkpoint.Keep(ref _quorumSinceMs);
+        checkpoint.Keep(_boots);
     }
+
+    private string? BootOf(string node, string? incarnation) =>
+        _boots.TryGetValue(node, out var known) && known.Incarnation == incarnation ? known.Boot : null;
+
+    /// <summary>
+    /// Whether the target has joined again after a boot. Its new pulses would otherwise prolong the wait until it fails. A new
+    /// manager alone proves no reset.
+    /// </summary>
+    private bool HasBooted(Wait wait) =>
+        wait.Boot is not null
+        && replica.State?.FindNode(wait.Target) is { IsMember: true } node
+        && BootOf(wait.Target, node.Incarnation) is { } boot
+        && boot != wait.Boot;
 
     private long DownAt(Wait wait)
     {
@@ -75,5 +97,7 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses)
         return Math.Max(heardMs ?? wait.SinceMs, _quorumSinceMs) + wait.WaitMs;
     }
 
-    internal readonly record struct Wait(int Attempt, string Target, long SinceMs, long WaitMs);
+    internal readonly record struct Wait(int Attempt, string Target, long SinceMs, long WaitMs, string? Boot = null);
+
+    internal readonly record struct ManagerBoot(string Incarnation, string? Boot);
 }

@@ -128,6 +128,13 @@ internal sealed class SelfFencer
         if (attempt.NodeId == _replica.Identity.NodeId) _waits.Begin(operation, attempt);
     }
 
+    /// <summary>Learns the promises that a member knows, and the boot of its host.</summary>
+    public void TakeHello(HelloCommand hello)
+    {
+        foreach (var promise in hello.Promises ?? []) Promises.Merge(promise);
+        _waits.NoteBoot(hello);
+    }
+
     /// <summary>Revises the promise, sends a pulse that is due, and lets the shell feed the watchdog.</summary>
     /// <param name="state">The state that this node shares with the others; null while it has none.</param>
     /// <param name="outbox">Receives the outputs.</param>

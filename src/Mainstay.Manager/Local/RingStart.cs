@@ -1,3 +1,4 @@
+using Mainstay.Agents.Processes;
 using Mainstay.Manager.Core;
 using Mainstay.Ring.Client;
 using Microsoft.Extensions.Logging;
@@ -53,6 +54,7 @@ internal static class RingStart
         return new ManagerIdentity(identity.LocalNodeId, name, Guid.NewGuid().ToString(), identity.ClusterName)
         {
             Processors = Environment.ProcessorCount,
+            Boot = HostBoot.Identify(),
         };
     }
 }

@@ -180,7 +180,7 @@ internal sealed partial class SimNode : SimHost
         _outputsLeft = int.MaxValue;
         _cluster.Note($"START {Name}");
         var incarnation = string.Create(CultureInfo.InvariantCulture, $"00000000-0000-0000-{Id:0000}-{Run:000000000000}");
-        var identity = new ManagerIdentity(Id, Name, incarnation, "sim") { Processors = Processors };
+        var identity = new ManagerIdentity(Id, Name, incarnation, "sim") { Processors = Processors, Boot = $"boot-{Boot}" };
         _core = new ManagerCore(identity, _cluster.Directory, Disk, _cluster.Planner) { Protocol = Protocol };
         if (_cluster.Recording is { } open)
         {
