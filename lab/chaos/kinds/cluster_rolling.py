@@ -2,6 +2,7 @@
 import json
 import shlex
 import time
+from collections.abc import Sequence
 from dataclasses import dataclass, field
 from random import Random
 from typing import Any, Self
@@ -25,6 +26,11 @@ class Routine(HostWork):
     _earlier: dict[str, Any] = field(init=False, default_factory=dict)
     _begin: float = field(init=False, default=0)
     _was_resumed: bool = field(init=False, default=False)
+
+    @classmethod
+    def drawn(cls, world: World, chance: Random, *arguments: Any, not_on: Sequence[str] = ()) -> Self | None:
+        # With a goal, one slow fencing or one stall of the machine is a new finding that rightly stops the work.
+        return None if world.has_failover_goal else super().drawn(world, chance, *arguments, not_on=not_on)
 
     def prepare(self, world: World, terminal: Terminal) -> None:
         self._begin = time.time()
