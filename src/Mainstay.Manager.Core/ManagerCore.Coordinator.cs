@@ -104,6 +104,7 @@ public sealed partial class ManagerCore
             if (state.IsIdle) _returned.ClearAfterRecovery();
             if (state.IsIdle) _failureAges.Rest(state);
             WriteDampened(state, outbox);
+            AbandonWithheld(state, outbox);
             _unprobed.Review(state, now, outbox);
             if (IsCoordinator) Coordinate(state, outbox);
         }
@@ -192,6 +193,7 @@ public sealed partial class ManagerCore
             {
                 AwaitsManagers = awaitsManagers,
                 IsContested = _race.IsOpen ? true : null,
+                HasWonRace = _race.IsWon ? true : null,
                 ListedVotes = awaitsManagers is null ? null : (uint)_directory.Values.Sum(node => (long)node.Votes),
                 Time = _now.WallMs,
                 Lineage = state.Data.Lineage,

@@ -173,6 +173,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         var stored = new StoredCommand(_identity.NodeId, _storeGoal, durability.Term, error)
         {
             Time = now.WallMs,
+            HasUrgentChange = _hasUrgentChange && _rollCall.AllSpeak(HelloCommand.Release4Protocol) ? true : null,
             FollowsReferences = mayRepairFencing && _rollCall.AllSpeak(HelloCommand.Release4Protocol) ? true : null,
         };
         Send(stored, outbox);

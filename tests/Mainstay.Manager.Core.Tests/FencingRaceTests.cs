@@ -156,6 +156,65 @@ public sealed class FencingRaceTests
         }
     }
 
+    [Theory]
+    [InlineData(null)]
+    [InlineData(HelloCommand.RemoteProtocol)]
+    public void The_change_of_an_agent_outranks_a_peer_that_has_only_waited(int? peersProtocol)
+    {
+        var cluster = Start(Pair("stonith-timeout", "300s"), firstProtocol: peersProtocol);
+        cluster.Devices.Mood = DeviceMood.Hangs;
+        cluster[1].IsFencingBroken = true;
+        Split(cluster);
+        var urgent = Change(cluster[2], "agent", isUrgent: true);
+        cluster.RunFor(30_000);
+        Assert.IsType<CibChanged>(cluster[2].Answers[urgent]);
+        Assert.False(cluster[1].Core.State!.IsContested);
+        Assert.True(cluster[2].Core.State!.IsContested);
+        Reunite(cluster);
+
+        Assert.All(cluster.Nodes, node => Assert.True(Has(node.Disk, "agent")));
+    }
+
+    [Theory]
+    [InlineData("stop", false)]
+    [InlineData("ignore", true)]
+    public void A_change_that_cannot_be_confirmed_has_an_unknown_outcome(string policy, bool isDiskFull)
+    {
+        var cluster = Start(Pair("no-quorum-policy", "ignore"), isTwoNode: false);
+        cluster.Devices.Mood = DeviceMood.Fails;
+        cluster[2].PowerOff();
+        cluster.RunFor(1000);
+        var request = Change(cluster[1], "no-quorum-policy", value: policy);
+        cluster.RunFor(1000);
+        Assert.Empty(cluster[1].Answers);
+        cluster[1].IsDiskFull = isDiskFull;
+        cluster.RunFor(FencingRace.WaitMaxMs);
+
+        Assert.Equal(AnswerCodes.Disconnected, Assert.IsType<Refused>(cluster[1].Answers[request]).Code);
+    }
+
+    [Fact]
+    public void A_further_rival_begins_a_new_race_after_a_timeout()
+    {
+        var cluster = new SimCluster(4, Configurations.Standard(4, Pair("no-quorum-policy", "ignore")));
+        cluster.StartAll();
+        cluster.RunUntilIdle();
+        cluster.Devices.Mood = DeviceMood.Fails;
+        var coordinator = cluster.Nodes.Single(node => node.Id == node.Core.State!.Coordinator);
+        var others = cluster.Nodes.FindAll(node => node != coordinator);
+        others[0].PowerOff();
+        others[1].PowerOff();
+        cluster.RunFor(FencingRace.WaitMaxMs + 1000);
+        Assert.False(coordinator.Core.State!.IsContested);
+        others[2].PowerOff();
+        var request = Change(coordinator, "late");
+        cluster.RunFor(5000);
+
+        Assert.Empty(coordinator.Answers);
+        cluster.RunFor(FencingRace.WaitMaxMs);
+        Assert.IsType<CibChanged>(coordinator.Answers[request]);
+    }
+
     private static SimCluster Start(string option = "", bool isTwoNode = true, int? firstProtocol = null)
     {
         var cluster = new SimCluster(2, Configurations.Standard(2, option)) { IsTwoNode = isTwoNode };
@@ -184,13 +243,13 @@ public sealed class FencingRaceTests
         Assert.IsType<CibChanged>(cluster[1].Answers.GetValueOrDefault(request));
     }
 
-    private static long Change(SimNode node, string name, bool isUrgent = false)
+    private static long Change(SimNode node, string name, bool isUrgent = false, string value = "true")
     {
         var change = new CibChange
         {
             Operation = "modify",
             Scope = "crm_config",
-            Xml = $"<cluster_property_set id='cib-bootstrap-options'>{Pair(name, "true")}</cluster_property_set>",
+            Xml = $"<cluster_property_set id='cib-bootstrap-options'>{Pair(name, value)}</cluster_property_set>",
         };
         return node.Request(id => new ChangeCib(id, change, IsDryRun: false) { IsUrgent = isUrgent });
     }

@@ -189,6 +189,9 @@ internal sealed record QuorumCommand(
 
     /// <summary>True during a <see cref="FencingRace"/>. Null otherwise, and while a member of an earlier release takes part.</summary>
     public bool? IsContested { get; init; }
+
+    /// <summary>True if the race has ended because all rivals are down. Null as for <see cref="IsContested"/>.</summary>
+    public bool? HasWonRace { get; init; }
 }
 
 /// <summary>Asks all managers to reply, because the sender has waited too long for another manager.</summary>
@@ -232,6 +235,9 @@ internal sealed record StoredCommand(uint NodeId, long Goal, long Term, string? 
     /// fencing has failed, or while a member of an earlier release takes part.
     /// </summary>
     public bool? FollowsReferences { get; init; }
+
+    /// <summary>True if the member acknowledges a change during a <see cref="FencingRace"/>. Null otherwise.</summary>
+    public bool? HasUrgentChange { get; init; }
 }
 
 /// <summary>The coordinator has planned (from the state at position Base), or finished.</summary>

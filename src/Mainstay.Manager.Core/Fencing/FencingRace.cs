@@ -16,6 +16,9 @@ internal sealed class FencingRace
     /// <summary>The wait while the first attempt to fence is running.</summary>
     public const int WaitMaxMs = 60_000;
 
+    /// <summary>The rivals for which a race has begun.</summary>
+    private readonly SortedSet<uint> _raced = [];
+
     private long? _sinceMs;
 
     /// <summary>When the race counts as over even without a winner.</summary>
@@ -23,8 +26,13 @@ internal sealed class FencingRace
 
     public bool IsOpen => DeadlineMs != long.MaxValue;
 
+    /// <summary>Whether the last race has ended because all rivals are down.</summary>
+    public bool IsWon { get; private set; }
+
     public void Reset()
     {
+        IsWon = false;
+        _raced.Clear();
         _sinceMs = null;
         DeadlineMs = long.MaxValue;
     }
@@ -33,10 +41,14 @@ internal sealed class FencingRace
     public void Begin(ReplicatedState state, RingQuorum quorum, ClusterOptionValues options, long nowMs)
     {
         var hasMajority = quorum.Votes * 2 > quorum.ExpectedVotes;
-        if (_sinceMs is not null || hasMajority || state.Data.Durability.ConfigurationTerm == 0) return;
-        var votes = Rivals(state, options).Where(node => !quorum.Members.Contains(node.NodeId)).Sum(node => node.Votes);
+        if (hasMajority || state.Data.Durability.ConfigurationTerm == 0) return;
+        var lost = Rivals(state, options).FindAll(node => !quorum.Members.Contains(node.NodeId));
+        if (lost.TrueForAll(node => _raced.Contains(node.NodeId))) return;
+        var votes = lost.Sum(node => node.Votes);
         var mayBothAct = (quorum.IsQuorate && votes >= quorum.Quorum) || options.Choice("no-quorum-policy") == "ignore";
         if (votes == 0 || !mayBothAct || !CanFence(state, options)) return;
+        IsWon = false;
+        _raced.UnionWith(lost.Select(node => node.NodeId));
         _sinceMs = nowMs;
         DeadlineMs = nowMs + WaitMs;
     }
@@ -52,6 +64,7 @@ internal sealed class FencingRace
         if (rivals.Count == 0)
         {
             Reset();
+            IsWon = true;
             return true;
         }
 
@@ -63,7 +76,9 @@ internal sealed class FencingRace
     /// <summary>Saves or restores the fields.</summary>
     public void Keep(Checkpoint checkpoint)
     {
+        checkpoint.Keep(_raced);
         checkpoint.Keep(ref _sinceMs);
+        IsWon = checkpoint.Pass(IsWon);
         DeadlineMs = checkpoint.Pass(DeadlineMs);
     }
 

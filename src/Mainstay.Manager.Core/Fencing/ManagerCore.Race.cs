@@ -37,6 +37,17 @@ public sealed partial class ManagerCore
         _withheld.Clear();
     }
 
+    private void AbandonWithheld(ReplicatedState state, CoreOutbox outbox)
+    {
+        if (_withheld.Count == 0 || !state.CannotConfirm) return;
+        var refusal = new Refused(AnswerCodes.Disconnected, Message.Of(
+            "change-not-confirmed",
+            "The change is in force here, but quorum, managers or disks are missing to confirm it, so its outcome is unknown. "
+            + "Check the configuration when the other nodes are back."));
+        foreach (var request in _withheld.Keys) AnswerRequest(request, refusal, outbox);
+        _withheld.Clear();
+    }
+
     private Ancestry? AncestryToStore(ReplicatedState state)
     {
         var requests = state.Data.Durability.Prepared?.Requests ?? [];

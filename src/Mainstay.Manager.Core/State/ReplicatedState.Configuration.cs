@@ -133,6 +133,13 @@ internal sealed partial class ReplicatedState
         var durability = Data.Durability;
         if (command.Goal != durability.Goal || command.Term != durability.Term || !IsMember(command.NodeId) || !MayWrite) return;
         if (durability.IsTermDeferred) return;
+        if (command.HasUrgentChange == true && IsContested && durability.IsPromised && durability.ConfigurationTerm != durability.Term)
+        {
+            // In the old term, the change would lose against a rival that has merely waited for the end of its race.
+            StoreInOwnTerm(effects);
+            return;
+        }
+
         Mark(durability.Stored, command.NodeId, command.Error is null);
         Mark(durability.Failed, command.NodeId, command.Error is not null);
         if (command.Error is not null)
@@ -143,8 +150,7 @@ internal sealed partial class ReplicatedState
             effects.Add(new Noted(TraceTopic.Storage, text, node) { Level = TraceLevel.Error });
         }
 
-        var needed = VotesNeeded();
-        if (VotesOf(durability.Stored) >= needed)
+        if (VotesOf(durability.Stored) >= VotesNeeded())
         {
             if (durability.IsPromised)
             {
@@ -156,7 +162,7 @@ internal sealed partial class ReplicatedState
             if (!IsProvisional && !IsContested) durability.ConfigurationTerm = durability.Term;
             NewGoal(effects);
         }
-        else if (VotesOf(Data.MemberOrder) - VotesOf(durability.Failed) < needed)
+        else if (LacksDisks)
         {
             GiveUp(effects);
         }

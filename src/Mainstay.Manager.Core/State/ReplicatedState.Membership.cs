@@ -223,8 +223,7 @@ internal sealed partial class ReplicatedState
             TryFencingAgain();
         }
 
-        SetContested(command.IsContested, effects);
-        BeginTerm(effects);
+        UpdateTerm(command, effects);
     }
 
     private void UpdateRingMembership(QuorumCommand command)

@@ -21,10 +21,13 @@ internal sealed partial class ReplicatedState
     public bool IsProvisional => AllowsFewManagers && IsNew && (IsMinority || !Data.Quorum.IsQuorate);
 
     /// <summary>
-    /// Whether a <see cref="FencingRace"/> is open. Revisions then keep the term from before the split, so that the winner's
-    /// configuration outranks whatever the loser has stored.
+    /// Whether a <see cref="FencingRace"/> is open. Revisions then keep the term from before the split until an urgent change is
+    /// acknowledged, so that unanswered changes outrank nothing.
     /// </summary>
     public bool IsContested => Data.Quorum.IsContested == true;
+
+    /// <summary>Whether no race is open, and yet this partition is not about to commit its configuration.</summary>
+    public bool CannotConfirm => Data.Quorum.IsCurrent && !IsContested && (!MayWrite || Data.Durability.IsTermDeferred || LacksDisks);
 
     /// <summary>The term with which the newest configuration competes in an exchange.</summary>
     public long Rank => NewCluster.Rank(Data.Durability.ConfigurationTerm, GoalAncestry, GoalConfiguration);
@@ -32,6 +35,8 @@ internal sealed partial class ReplicatedState
     private Ancestry? GoalAncestry => Data.Durability.Prepared?.Ancestry ?? Data.Durability.Ancestry;
 
     private bool IsNew => NewCluster.IsNew(Data.Durability.ConfigurationTerm, Data.Durability.Ancestry, Data.Configuration);
+
+    private bool LacksDisks => VotesOf(Data.MemberOrder) - VotesOf(Data.Durability.Failed) < VotesNeeded();
 
     private bool IsMinority => VotesOf(Data.MemberOrder) * 2 <= (Data.Quorum.ListedVotes ?? VotesOf(Directory.Keys));
 
@@ -109,16 +114,24 @@ internal sealed partial class ReplicatedState
         if (isDue) NewTerm(effects);
     }
 
-    /// <summary>At the end of a race, the members store the configuration again, now in their own term.</summary>
-    private void SetContested(bool? isContested, List<Effect> effects)
+    /// <summary>
+    /// Follows a report of the quorum. At the end of a race, the members store the configuration again in their own term. A winner
+    /// begins a further term, because the loser may have taken the same one for an urgent change.
+    /// </summary>
+    private void UpdateTerm(QuorumCommand command, List<Effect> effects)
     {
-        var isOver = IsContested && isContested != true;
-        Data.Quorum.IsContested = isContested;
-        if (!isOver) return;
+        var isOver = IsContested && command.IsContested != true;
+        Data.Quorum.IsContested = command.IsContested;
         var durability = Data.Durability;
-        if (!MayWrite) durability.IsActive = false;
-        if (!durability.IsActive) return;
-        durability.ConfigurationTerm = durability.Term;
+        if (isOver && !MayWrite) durability.IsActive = false;
+        if (!isOver || !durability.IsActive) BeginTerm(effects);
+        else if (command.HasWonRace == true) NewTerm(effects);
+        else StoreInOwnTerm(effects);
+    }
+
+    private void StoreInOwnTerm(List<Effect> effects)
+    {
+        Data.Durability.ConfigurationTerm = Data.Durability.Term;
         NewGoal(effects);
     }
 
