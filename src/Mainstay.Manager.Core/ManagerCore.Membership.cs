@@ -231,7 +231,7 @@ public sealed partial class ManagerCore
             Position = state?.Data.Position ?? 0,
             Digest = state?.ComputeDigest() ?? "",
             History = _executor.History,
-            Pending = [.. _executor.Pending],
+            Pending = [.. _executor.Pending.Where(action => !UnprobedResources.IsOwnProbe(action.TransitionKey))],
             Attributes = _ownAttributes,
             Promises = SharesPromises ? [.. _selfFencer.Promises.All] : null,
             Fenced = SharesPromises ? _selfFencer.Declarations.ForHello : null,

@@ -189,6 +189,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     private void Finish(LocalExecutor executor, ActionOutcome outcome, CoreOutbox outbox)
     {
         ObserveResult(outcome, outbox);
+        if (executor == _executor && _unprobed.TryDiscardFailure(outcome, outbox)) return;
         var result = executor.Finish(outcome, _now.WallMs);
         if (result is not null && executor == _executor) _unprobed.NoteResult(result);
         if (result is null || Mode == ReplicaMode.Disconnected) return;
@@ -417,10 +418,11 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
 
     private void FollowConfiguration(CoreOutbox outbox)
     {
-        _unprobed.NoteConfiguration();
         RegisterDevices(outbox);
         ConfigureAlerts(outbox);
-        if (_state is { } state) _selfFencer.ReadOption(state);
+        if (_state is not { } state) return;
+        _unprobed.NoteConfiguration(state, _now, outbox);
+        _selfFencer.ReadOption(state);
     }
 
     private void OnDispatched(InFlightAction action, CoreOutbox outbox)

@@ -28,6 +28,7 @@ public sealed class UnprobedResourcesTests
     [InlineData("refresh delete")]
     [InlineData("delete refresh")]
     [InlineData("maintain restart resume delete")]
+    [InlineData("kill maintain resume start delete")]
     public void It_is_stopped(string steps)
     {
         Play(steps);
@@ -44,11 +45,25 @@ public sealed class UnprobedResourcesTests
     [InlineData("maintain delete refresh resume restart")]
     [InlineData("keep restart delete")]
     [InlineData("wipe restart restart")]
+    [InlineData("kill unmanage delete start")]
+    [InlineData("kill maintain delete resume start restart")]
     public void It_runs_on_if_it_was_not_for_the_cluster_to_stop(string steps)
     {
         Play(steps);
 
         Assert.Equal([_host.Name], _cluster.Where("db"));
+    }
+
+    [Theory]
+    [InlineData("refresh break delete")]
+    [InlineData("restart break delete")]
+    [InlineData("refresh break slow delete restart")]
+    public void A_failed_probe_leads_to_no_stop_and_no_fencing(string steps)
+    {
+        Play(steps);
+
+        Assert.Equal([_host.Name], _cluster.Where("db"));
+        Assert.True(_host.Core.State!.IsIdle);
     }
 
     private static string Pair(string name, string value) => $"<nvpair id=\"{name}\" name=\"{name}\" value=\"{value}\"/>";
@@ -80,6 +95,11 @@ public sealed class UnprobedResourcesTests
             case "maintain": SetOption("maintenance-mode", "true"); break;
             case "resume": SetOption("maintenance-mode", "false"); break;
             case "keep": SetOption("stop-orphan-resources", "false"); break;
+            case "slow": _host.Agents.DurationMs = 3000; break;
+            case "break":
+                _host.Agents.FailAlways["db_monitor"] = 1;
+                _host.Agents.FailAlways["db_stop"] = 1;
+                break;
             case "unmanage":
                 var set = $"<meta_attributes id='meta'>{Pair("is-managed", "false")}</meta_attributes>";
                 Change("modify", "resources", $"<primitive id='db'>{set}</primitive>");

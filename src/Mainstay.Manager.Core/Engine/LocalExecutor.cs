@@ -212,6 +212,16 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         return command;
     }
 
+    /// <summary>Forgets an action, so that it leaves no result.</summary>
+    public void Drop(string transitionKey)
+    {
+        _known.Remove(transitionKey);
+        _callIds.Remove(transitionKey);
+        _unanswered.Remove(transitionKey);
+        _cancelled.Remove(transitionKey);
+        _awaitingMetadata.Remove(transitionKey);
+    }
+
     /// <summary>Forgets a resource.</summary>
     public void Forget(string resource, CoreOutbox outbox)
     {
@@ -289,15 +299,6 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         _known[action.TransitionKey] = action;
         _unanswered.Add(action.TransitionKey);
         _callIds[action.TransitionKey] = ++_lastCallId;
-    }
-
-    private void Drop(string transitionKey)
-    {
-        _known.Remove(transitionKey);
-        _callIds.Remove(transitionKey);
-        _unanswered.Remove(transitionKey);
-        _cancelled.Remove(transitionKey);
-        _awaitingMetadata.Remove(transitionKey);
     }
 
     /// <summary>

@@ -10,7 +10,11 @@ namespace Mainstay.Manager.Core;
 /// </summary>
 internal sealed class UnprobedResources(ManagerIdentity identity, LocalExecutor executor)
 {
+    private const int Running = 0;
     private const int NotRunning = 7;
+    private const int Promoted = 8;
+    private const int Degraded = 190;
+    private const int DegradedPromoted = 191;
 
     /// <summary>The configured timeout is gone with the resource, so this one is generous.</summary>
     private const int ProbeTimeoutMs = 120_000;
@@ -22,6 +26,15 @@ internal sealed class UnprobedResources(ManagerIdentity identity, LocalExecutor 
 
     private bool _isReviewDue;
     private int _probeCount;
+    private CibVersion _seenVersion;
+    private ChangeMark? _seenChange;
+
+    /// <summary>
+    /// Whether a node has begun this action by itself, perhaps under its last manager. The cluster must not learn of such a probe
+    /// before its result, or it could plan a stop.
+    /// </summary>
+    public static bool IsOwnProbe(string transitionKey) =>
+        TransitionKey.TryParse(transitionKey, out var key) && key is { Transition: 0, Action: > int.MaxValue / 2 };
 
     /// <summary>Takes over what the last manager has left running.</summary>
     public void Inherit(IReadOnlyList<RunningResource> resources, StoredConfiguration stored, CibDateTime now)
@@ -31,6 +44,8 @@ internal sealed class UnprobedResources(ManagerIdentity identity, LocalExecutor 
         // If the node has lost its configuration, a missing resource does not mean that anybody has deleted it.
         var isSound = !stored.HasLostRevisions && NewCluster.Rank(stored.Term, stored.Ancestry, stored.Xml) > 0;
         var configuration = isSound ? CibDocument.ParsePrinted(stored.Xml).Document : null;
+        _seenVersion = configuration?.Version ?? default;
+        _seenChange = stored.Ancestry?.Newest;
         var managed = configuration is null ? null : new ManagedResources(configuration, identity.NodeName, now);
         foreach (var resource in resources)
         {
@@ -58,7 +73,36 @@ internal sealed class UnprobedResources(ManagerIdentity identity, LocalExecutor 
         if (result is { IsCancelled: false, Record: { IntervalMs: 0, Operation: not "notify" } }) Remove(result.ResourceId);
     }
 
-    public void NoteConfiguration() => _isReviewDue = _resources.Count > 0;
+    /// <summary>
+    /// Keeps a failed probe out of the history. The executor learns parameters only from a probe that finds the service running.
+    /// A stop without them could fail, and the node would then be fenced.
+    /// </summary>
+    public bool TryDiscardFailure(ActionOutcome outcome, CoreOutbox outbox)
+    {
+        if (outcome is { Status: 0, ExitCode: Running or NotRunning or Promoted or Degraded or DegradedPromoted }) return false;
+        if (!IsOwnProbe(outcome.TransitionKey) || executor.Find(outcome.TransitionKey) is not { } probe) return false;
+        executor.Drop(outcome.TransitionKey);
+        WarnLeftAlone(probe.ResourceId, outbox);
+        return true;
+    }
+
+    /// <summary>Follows a revision. Any revision that this node has missed may have made a resource unmanaged.</summary>
+    public void NoteConfiguration(ReplicatedState state, CoreTime now, CoreOutbox outbox)
+    {
+        var ancestry = state.Data.Durability.Ancestry;
+        var isNext = state.Version.AdminEpoch == _seenVersion.AdminEpoch && (state.Version.Epoch - _seenVersion.Epoch) is 0 or 1;
+        var isForked = _seenChange is not null && ancestry?.Excludes(_seenChange) == true;
+        _seenVersion = state.Version;
+        _seenChange = ancestry?.Newest;
+        _isReviewDue = _resources.Count > 0;
+        if (!_isReviewDue) return;
+        var managed = UpdateUnmanaged(state, now);
+        if (isNext && !isForked) return;
+
+        // This cannot wait for quorum. Once the revision is stored, the next manager would not know of the gap.
+        _unmanaged.UnionWith(_resources.Keys.Where(id => !managed.Contains(id)));
+        foreach (var id in IdleDeleted(managed)) LeaveAlone(id, outbox);
+    }
 
     /// <summary>Probes the resources that have been deleted, and forgets those that are meant to run on.</summary>
     public void Review(ReplicatedState state, CoreTime now, CoreOutbox outbox)
@@ -66,19 +110,16 @@ internal sealed class UnprobedResources(ManagerIdentity identity, LocalExecutor 
         // Without quorum, the node may have an outdated configuration.
         if (!_isReviewDue || !state.MayWrite) return;
         _isReviewDue = false;
-        var managed = new ManagedResources(state.Configuration, identity.NodeName, now.Local);
-        var busy = executor.Pending
-            .Where(action => action is { IntervalMs: 0, Task: not "notify" })
-            .Select(action => action.ResourceId)
-            .ToHashSet(StringComparer.Ordinal);
-        foreach (var (id, resource) in _resources.ToList())
+        var managed = UpdateUnmanaged(state, now);
+        foreach (var id in IdleDeleted(managed))
         {
-            var isConfigured = managed.Contains(id);
-            if (!managed.MayStop(id)) _unmanaged.Add(id);
-            else if (isConfigured) _unmanaged.Remove(id);
-            if (isConfigured || busy.Contains(id)) continue;
-            if (_unmanaged.Contains(id)) outbox.Add(new ForgetResource(id));
-            else _ = executor.Start(ProbeOf(resource, now), now.WallMs, outbox);
+            if (_unmanaged.Contains(id))
+            {
+                LeaveAlone(id, outbox);
+                continue;
+            }
+
+            _ = executor.Start(ProbeOf(_resources[id], now), now.WallMs, outbox);
             Remove(id);
         }
     }
@@ -90,6 +131,46 @@ internal sealed class UnprobedResources(ManagerIdentity identity, LocalExecutor 
         checkpoint.Keep(_unmanaged);
         checkpoint.Keep(ref _isReviewDue);
         checkpoint.Keep(ref _probeCount);
+        checkpoint.Keep(ref _seenVersion);
+        checkpoint.Keep(ref _seenChange);
+    }
+
+    private ManagedResources UpdateUnmanaged(ReplicatedState state, CoreTime now)
+    {
+        var managed = new ManagedResources(state.Configuration, identity.NodeName, now.Local);
+        foreach (var id in _resources.Keys)
+        {
+            if (!managed.MayStop(id)) _unmanaged.Add(id);
+            else if (managed.Contains(id)) _unmanaged.Remove(id);
+        }
+
+        return managed;
+    }
+
+    /// <summary>The deleted resources, except those that a running action is about to give a history.</summary>
+    private List<string> IdleDeleted(ManagedResources managed)
+    {
+        var busy = executor.Pending
+            .Where(action => action is { IntervalMs: 0, Task: not "notify" })
+            .Select(action => action.ResourceId)
+            .ToHashSet(StringComparer.Ordinal);
+        return [.. _resources.Keys.Where(id => !managed.Contains(id) && !busy.Contains(id))];
+    }
+
+    private void LeaveAlone(string resource, CoreOutbox outbox)
+    {
+        outbox.Add(new ForgetResource(resource));
+        WarnLeftAlone(resource, outbox);
+        Remove(resource);
+    }
+
+    private void WarnLeftAlone(string resource, CoreOutbox outbox)
+    {
+        var text = Message.Of(
+            "event-deleted-left-alone",
+            $"{resource:resource} is no longer configured, but may still run on {identity.NodeName:node}. "
+            + $"The cluster leaves it alone; stop it by hand if it is not needed");
+        outbox.Add(new Trace(TraceTopic.Resource, text, identity.NodeName, resource) { Level = TraceLevel.Warning });
     }
 
     private void Add(RunningResource resource)

@@ -101,8 +101,12 @@ internal sealed partial class SimNode
         if (_cluster.Mutation == ManagerMutation.PendingForgotten && input is SettleInput) Core.State?.Data.InFlight.Clear();
         var before = _outbox.Items.Count;
         var restore = input is SettleInput ? FencingMutations.Mislead(_cluster.Mutation, Core.State) : null;
+        var configuration = Core.State?.Data.Configuration;
+        var version = Core.State?.Version;
+        var change = Core.State?.Data.Durability.Ancestry?.Newest;
         Core.Handle(Time, input, _outbox);
         restore?.Invoke();
+        if (Core.State?.Data.Configuration != configuration) _cluster.Notify(checker => checker.Reconfigured(this, version, change));
         RemoteMutations.Forget(_cluster.Mutation, Core.State);
         _flight?.Add(Time, input, _outbox.After(before));
     }

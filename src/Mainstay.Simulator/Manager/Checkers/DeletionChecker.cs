@@ -1,22 +1,52 @@
+using Mainstay.Cib;
+using Mainstay.Manager.Core;
+
 namespace Mainstay.Simulator.Manager.Checkers;
 
 /// <summary>DEL-1: a deleted resource does not run on a member once the cluster has recovered.</summary>
 internal sealed class DeletionChecker : ManagerChecker
 {
+    /// <summary>The members that cannot know whether a stop is wanted, or whether it is safe.</summary>
+    private readonly HashSet<SimHost> _excused = [];
+
     private bool _mayRunOn;
 
     public override void MaintenanceOrdered() => _mayRunOn = true;
+
+    public override void Ended(AgentRun run)
+    {
+        if (run.Action.ResourceId != Settings.ExtraId) return;
+        if (UnprobedResources.IsOwnProbe(run.Action.TransitionKey) && run.ExitCode is not (0 or 7)) _excused.Add(run.Node);
+    }
+
+    public override void Reconfigured(SimNode node, CibVersion? version, ChangeMark? change)
+    {
+        if (node.Core.State is not { } state || !node.Agents.IsActive(Settings.ExtraId)) return;
+        if (state.Configuration.Root.Descendants("primitive").Any(primitive => primitive.Id() == Settings.ExtraId)) return;
+        if (state.Data.Nodes.GetValueOrDefault(node.Id)?.History.ContainsKey(Settings.ExtraId) == true) return;
+        if (version is null && node.Disk is { HasLostRevisions: false } disk)
+        {
+            version = CibDocument.ParsePrinted(disk.Xml).Document?.Version;
+            change = disk.Ancestry?.Newest;
+        }
+
+        var isNext = (state.Version.Epoch - version?.Epoch) is 0 or 1;
+        var isForked = change is not null && state.Data.Durability.Ancestry?.Excludes(change) == true;
+        if (!isNext || isForked) _excused.Add(node);
+    }
 
     public override void Recovered()
     {
         foreach (var host in Cluster.Hosts.Where(host => host.Agents.IsActive(Settings.ExtraId)))
         {
-            if (host is SimNode && !_mayRunOn) Report("DEL-1", $"{Settings.ExtraId} is deleted, but runs on {host.Name}");
+            var mustStop = host is SimNode && !_mayRunOn && !_excused.Contains(host);
+            if (mustStop) Report("DEL-1", $"{Settings.ExtraId} is deleted, but runs on {host.Name}");
 
             // The administrator ends a service that the cluster has left alone.
             host.Agents.Crash(Settings.ExtraId);
         }
 
         _mayRunOn = false;
+        _excused.Clear();
     }
 }

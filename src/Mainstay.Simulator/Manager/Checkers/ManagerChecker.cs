@@ -1,3 +1,4 @@
+using Mainstay.Cib;
 using Mainstay.Manager.Core;
 
 namespace Mainstay.Simulator.Manager.Checkers;
@@ -116,6 +117,11 @@ internal abstract class ManagerChecker
 
     /// <summary>A fault is about to hit a remote host or a guest, its daemon or its network.</summary>
     public virtual void Struck(SimRemoteHost host)
+    {
+    }
+
+    /// <summary>A manager has a new configuration. Before, it knew the given version and change, or else only its disk.</summary>
+    public virtual void Reconfigured(SimNode node, CibVersion? version, ChangeMark? change)
     {
     }
 
