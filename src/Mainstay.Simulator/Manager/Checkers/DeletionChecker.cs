@@ -42,7 +42,8 @@ internal sealed class DeletionChecker : ManagerChecker
             var mustStop = host is SimNode && !_mayRunOn && !_excused.Contains(host);
             if (mustStop) Report("DEL-1", $"{Settings.ExtraId} is deleted, but runs on {host.Name}");
 
-            // The administrator ends a service that the cluster has left alone.
+            // The administrator ends a service that the cluster has left alone. A remote daemon may still monitor it.
+            if (host is SimRemoteHost) host.Agents.Forget(Settings.ExtraId);
             host.Agents.Crash(Settings.ExtraId);
         }
 

@@ -76,10 +76,11 @@ internal sealed class CombinedConfiguration
         var remotes = scenario.Remote?.RemoteNames ?? [];
         List<string> all = [.. members, .. remotes];
         var hasWatchdogs = _setup.Has(CombinedFeature.Watchdogs);
+        var canRemotesReset = hasWatchdogs && !_setup.Has(CombinedFeature.TwoNode);
         foreach (var host in all) _levels[host] = [];
 
         if (scenario.SelfFencing is { HasFenceDevice: true }) AddLevel(all, "fence_sim", "fence");
-        else if (!hasWatchdogs && remotes.Count > 0) AddLevel(remotes, "fence_sim", "fence");
+        else if (!canRemotesReset && remotes.Count > 0) AddLevel(remotes, "fence_sim", "fence");
         if (_setup.Has(CombinedFeature.FencingLevels)) AddLevel(all, "fence_strip", "strip-a", "strip-b");
         if (_setup.Has(CombinedFeature.SbdDisks)) AddLevel(members, "fence_sbd", SbdDevice);
         if (hasWatchdogs) all.ForEach(host => _levels[host].Add("watchdog"));
