@@ -224,7 +224,7 @@ public sealed partial class ManagerCore
             IsLive = state is not null,
             Term = RankOf(state),
             HasLostRevisions = _stored.HasLostRevisions,
-            Promised = Math.Max(_stored.Promised, state?.Data.Durability.Term ?? 0),
+            Promised = Math.Max(Math.Max(_stored.Promised, _storing.Promised), state?.Data.Durability.Term ?? 0),
             AdminEpoch = version.AdminEpoch,
             Epoch = version.Epoch,
             NumUpdates = 0,
@@ -322,7 +322,7 @@ public sealed partial class ManagerCore
         }
 
         var keptDigest = choice.Donor.IsLive ? choice.Donor.Digest : "";
-        _state.ApplyExchange(round.Nonce, [.. round.Hellos.Values], keptDigest, round.Since, _effects);
+        _state.ApplyExchange(round, keptDigest, _effects);
         Mode = ReplicaMode.Member;
         CarryOut(outbox);
         BecomeMember(outbox);

@@ -214,6 +214,9 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
                 round.Since.Add(command);
                 if (round.Since.Count == CoreLimits.BacklogMax) Restart(outbox);
                 return CommandRoute.Apply;
+            case QuorumCommand or StoredCommand { Error: not null } when _round is not null:
+                _round.LateTerms++;
+                return CommandRoute.Apply;
             default:
                 return CommandRoute.Apply;
         }

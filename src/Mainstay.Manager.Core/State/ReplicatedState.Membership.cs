@@ -40,21 +40,18 @@ internal sealed partial class ReplicatedState
     /// others get the result by snapshot. Those others contribute the histories of their own executors (spec/manager.md
     /// section 12 point 3).
     /// </summary>
-    /// <param name="nonce">The exchange.</param>
-    /// <param name="hellos">Each member's description of its state at the start of the exchange.</param>
+    /// <param name="round">The exchange, with all its hellos.</param>
     /// <param name="keptDigest">Digest of the state that is kept.</param>
-    /// <param name="since">The commands delivered since the start of the exchange.</param>
     /// <param name="effects">Receives the effects.</param>
-    public void ApplyExchange(
-        string nonce, IReadOnlyList<HelloCommand> hellos, string keptDigest, IReadOnlyList<Command> since, List<Effect> effects)
+    public void ApplyExchange(ExchangeRound round, string keptDigest, List<Effect> effects)
     {
+        var hellos = round.Hellos.Values.ToList();
         Data.Position++;
         Data.MembershipCount++;
-        Data.Lineage = nonce;
+        Data.Lineage = round.Nonce;
         Data.Quorum.IsCurrent = false;
         Data.Durability.IsActive = false;
-        Data.Durability.Term = hellos.Max(hello => Math.Max(hello.Term, hello.Promised));
-        ResetTerm(hellos);
+        ResetTerm(hellos, round.LateTerms);
         FencingHistories.Merge(Data, hellos, others: hellos.Where(hello => !IsKeeper(hello, keptDigest)));
         var present = new SortedSet<uint>(hellos.Select(hello => hello.NodeId));
         Data.MemberOrder.RemoveAll(id => !present.Contains(id));
@@ -68,7 +65,7 @@ internal sealed partial class ReplicatedState
         }
 
         if (hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol)) ForgetSupersededNodes();
-        foreach (var command in since) Repeat(command, newcomers, effects);
+        foreach (var command in round.Since) Repeat(command, newcomers, effects);
         newcomers.ForEach(DoubtMigrationsTo);
         if (newcomers.Count > 0 && hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol))
         {

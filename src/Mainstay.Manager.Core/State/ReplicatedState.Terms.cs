@@ -145,9 +145,10 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>An exchange is complete. The state must hold nothing that a member of an earlier release would drop from it.</summary>
-    private void ResetTerm(IReadOnlyList<HelloCommand> hellos)
+    private void ResetTerm(List<HelloCommand> hellos, int lateTerms)
     {
         var durability = Data.Durability;
+        durability.Term = hellos.Max(hello => Math.Max(hello.Term, hello.Promised));
         Data.Quorum.AwaitsManagers = null;
         Data.Quorum.ListedVotes = null;
         Data.Quorum.IsContested = null;
@@ -160,6 +161,8 @@ internal sealed partial class ReplicatedState
             return;
         }
 
+        // A revision on some disk may have a term that began after the hellos. It would outrank the changes of any lower term.
+        durability.Term += lateTerms;
         var damaged = hellos.Where(hello => hello.HasLostRevisions).Select(hello => hello.NodeId).ToList();
         if (damaged.Count > 0) durability.Damaged = damaged;
     }

@@ -241,6 +241,11 @@ internal sealed partial class SimNode
         // The real store writes in the order of the tickets, and skips a revision that a later one has overtaken.
         if (_lastWrite.Run == run && _lastWrite.Ticket > store.Ticket) return;
         _lastWrite = (run, store.Ticket);
+        if (store.Promised < Disk?.Promised && _cluster.Nodes.TrueForAll(node => node.Protocol >= HelloCommand.Release4Protocol))
+        {
+            _cluster.Violate("CIB-2", $"{Name} goes back from term {Disk?.Promised} to {store.Promised}");
+        }
+
         if (store.IsOnlyPromise && Disk is not null)
         {
             Disk = Disk with { Promised = store.Promised };
