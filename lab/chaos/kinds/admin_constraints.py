@@ -68,9 +68,9 @@ class ExpiringBan(ScratchJob):
     pauses_writer = True
     steps = [
         given(primitive("a", "meta resource-stickiness=0"), calls="start a"),
-        Step("pcs resource ban try-a {node} lifetime=PT8S",
-             "crm resource ban try-a {node} PT8S",
-             "crm_resource --ban -r try-a -N {node} --lifetime PT8S",
+        Step("pcs resource ban try-a {node} lifetime=PT15S",
+             "crm resource ban try-a {node} PT15S",
+             "crm_resource --ban -r try-a -N {node} --lifetime PT15S",
              calls=f"{LEAVES}, {RETURNS}"),
         Step(pcs("resource clear try-a --expired"), then=[no(Stored("rsc_location[@rsc='try-a']"))])]
 

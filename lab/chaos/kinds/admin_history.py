@@ -10,6 +10,12 @@ PAINTED = primitive("a", "params colour=blue")
 NO_TRIAL = Succeeds("! cibadmin --query --scope crm_config | grep mainstay-trial")
 TASK_ID = r'"id": ?"(?P<task>[^"]+)"'
 
+# Even a busy cluster must finish the restart before the rollback, or it would rightly leave a call out.
+TRIAL_SECONDS = 15
+
+# The end of its input would make the command roll back at once.
+SILENCE = "exec sleep 60 2>&-"
+
 
 class HistoryJob(ScratchJob):
     """Changes at the same instant can share a revision, and any failure ends a trial. So nothing else happens."""
@@ -55,7 +61,7 @@ class CommitConfirm(HistoryJob):
     steps = [
         given_running("a"),
         Step(f"echo {PAINTED} >/tmp/trial.crm"),
-        Step(_on_trial(6, "exec sleep 20 2>&-"), refusal="rolled back",
+        Step(_on_trial(TRIAL_SECONDS, SILENCE), refusal="rolled back",
              then=[no(BLUE), NO_TRIAL], calls="restart a, restart a"),
         Step(_on_trial(60, "echo keep"), then=[BLUE, agent_gets("a", "colour", "blue"), NO_TRIAL], calls="restart a")]
 
@@ -69,7 +75,7 @@ class AbandonTrial(HistoryJob):
     steps = [
         given_running("a"),
         Step(typed(f"echo {PAINTED} >/tmp/trial.crm",
-                   _on_trial(8, "exec sleep 20 2>&-") + " &",
+                   _on_trial(TRIAL_SECONDS, SILENCE) + " &",
                    "until crm_resource -r try-a -g colour | grep blue; do sleep 0.2; done",
                    "kill -KILL $!"),
              then=[NO_TRIAL], calls="restart a, restart a")]
@@ -81,7 +87,8 @@ class CommitConfirmByApi(HistoryJob):
     _BEGIN = Step(post("/tasks", version="*", text=PAINTED, takeBackAfter=120), captures=TASK_ID, calls="restart a")
     steps = [
         given_running("a"),
-        Step(post("/tasks", version="*", text=PAINTED, takeBackAfter=6), then=[NO_TRIAL], calls="restart a, restart a"),
+        Step(post("/tasks", version="*", text=PAINTED, takeBackAfter=TRIAL_SECONDS),
+             then=[NO_TRIAL], calls="restart a, restart a"),
         _BEGIN,
         Step("POST /tasks/{task}/take-back", then=[no(BLUE), NO_TRIAL], calls="restart a"),
         _BEGIN,
