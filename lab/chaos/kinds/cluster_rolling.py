@@ -225,8 +225,7 @@ class DrillFailover(Routine):
 
     @classmethod
     def draw(cls, world: World, chance: Random) -> Self | None:
-        names = [name for name, service in world.services.items()
-                 if service.is_exclusive(service.leading_role) and world.layout.remote not in world.hosts_of(name)]
+        names = [name for name in world.services if _can_be_drilled(world, name)]
         return cls.drawn(world, chance, chance.choice(names), chance.random() < 0.3) if names else None
 
     def impact(self, world: World) -> Impact:
@@ -270,6 +269,14 @@ class ScheduleDrills(HostWork):
     def finish(self, world: World, terminal: Terminal) -> None:
         terminal.run(commands.UNSCHEDULE_DRILLS)
         require(facts.lacking(world.layout.nodes, "the timer has ended", lambda node: not _has_timer(world, node)))
+
+
+def _can_be_drilled(world: World, name: str) -> bool:
+    """The drill refuses a service on a remote node, and one that has to stay with a promoted role."""
+    service = world.services[name]
+    follows_role = any(world.services[needed].is_promotable for needed in service.needs)
+    is_remote = world.layout.remote in world.hosts_of(name)
+    return service.is_exclusive(service.leading_role) and not follows_role and not is_remote
 
 
 def _has_timer(world: World, node: str) -> bool:

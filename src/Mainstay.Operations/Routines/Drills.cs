@@ -34,6 +34,7 @@ public sealed class Drills(OperationContext context)
             $"{id:resource} has no failover to measure: name a service that runs, or is promoted, on exactly one node");
         NonMembers.Refuse(NodeSection.Remotes(_cib), [node], fences ? MemberWork.FencingDrill : MemberWork.FailoverDrill);
         if (fences) RequireProof(node, id);
+        else RequireMovable(node, id);
         if (probe is not null) ConnectionProbe.Check(probe);
         var kind = fences ? RoutineKind.FailoverByFencing : RoutineKind.Failover;
         return new RoutineRequest(kind, [node]) { Service = id, Probe = probe };
@@ -46,6 +47,16 @@ public sealed class Drills(OperationContext context)
         throw CommandFailure.Of(
             "drill-fencing-unproven",
             $"a faulty fence device would let {service:resource} run twice: first run 'mainstay drill {node:node}'");
+    }
+
+    // A service that survives the loss of its node may still be unable to leave alone, as the address of a promoted role is.
+    private void RequireMovable(string node, string service)
+    {
+        if (!LiveRoutineCluster.Of(context).WouldStopIfBanned(_view.Service(service)!)) return;
+        throw CommandFailure.Of(
+            "drill-service-immovable",
+            $"{service:resource} would stop instead of leaving {node:node}. If it follows another resource, such as a promoted role, "
+            + $"name that resource. 'mainstay explain {service:_}' shows what holds it");
     }
 
     private long ProvenAt(string node)

@@ -1,3 +1,4 @@
+using Mainstay.Operations.Records;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Routines;
@@ -16,6 +17,9 @@ public interface IRoutineCluster
 
     /// <summary>The top-level resources that would not run while a node is stopped.</summary>
     IReadOnlyList<LostService> LostWithout(string node);
+
+    /// <summary>Whether a service would run nowhere if it were banned from its present node.</summary>
+    bool WouldStopIfBanned(ServicePlace place);
 
     /// <summary>What is wrong with the cluster's health.</summary>
     IReadOnlyList<Surprise> Health();

@@ -1,8 +1,11 @@
+using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Client;
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Records;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Routines;
@@ -34,6 +37,15 @@ internal sealed class LiveRoutineCluster(OperationContext context) : IRoutineClu
         var lost = check.Evaluate([node], [node]).Services;
         var outermost = lost.Select(service => service with { Resource = OutermostId(cib, service.Resource) });
         return [.. outermost.DistinctBy(service => service.Resource, StringComparer.Ordinal)];
+    }
+
+    public bool WouldStopIfBanned(ServicePlace place)
+    {
+        var draft = new XDocument(ReadCib().Xml);
+        RoutineEdits.Constrain(draft, place, "-INFINITY");
+        var options = new ForecastOptions(Planning, Live: null) { KeepsTransitions = false };
+        var forecast = ClusterForecast.Of(PlannedFuture.Upgraded(draft), options);
+        return RoutineView.Of(forecast.State).Service(place.Id) is null;
     }
 
     public IReadOnlyList<Surprise> Health() => Surprise.Of(ClusterHealth.Check(context).Findings);

@@ -124,6 +124,8 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
         ? [new LostService("web", ServiceLoss.Stopped, 1, 0, default, Message.Verbatim("banned"))]
         : [];
 
+    public bool WouldStopIfBanned(ServicePlace place) => LostWithout(place.Nodes[0]).Count > 0;
+
     public IReadOnlyList<Surprise> Health() => Findings;
 
     public string Fence(string node)
