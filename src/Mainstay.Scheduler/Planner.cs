@@ -64,6 +64,12 @@ public sealed record PlannerOptions
     /// </summary>
     public bool ClearsUncountedFailures { get; init; }
 
+    /// <summary>
+    /// Whether a guest is probed before its connection stops while its machine runs on. Pacemaker drops those probes, and may
+    /// start a second copy of what runs there.
+    /// </summary>
+    public bool ProbesLeavingGuests { get; init; }
+
     /// <summary>Adds the deviations from Pacemaker's plans that a running manager makes.</summary>
     public PlannerOptions AsManager() => this with
     {
@@ -72,6 +78,7 @@ public sealed record PlannerOptions
         AvoidsAbsentRemotes = true,
         FreezesAfterFailedProbes = true,
         ClearsUncountedFailures = true,
+        ProbesLeavingGuests = true,
     };
 }
 
@@ -193,6 +200,7 @@ public static class Planner
             AvoidsAbsentRemotes = options.AvoidsAbsentRemotes,
             FreezesAfterFailedProbes = options.FreezesAfterFailedProbes,
             ClearsUncountedFailures = options.ClearsUncountedFailures,
+            ProbesLeavingGuests = options.ProbesLeavingGuests,
         };
         if (options.RecordReasons) state.Reasons = new ReasonRecorder(state, cib);
         var now = new CibDateTime(options.Now, options.LocalOffsetSeconds);

@@ -59,8 +59,4 @@ internal sealed record RemoteMaintenanceCommand(List<string> Entering, List<stri
 /// <param name="Pending">The actions that the daemon has not answered yet.</param>
 /// <param name="Attributes">The node's transient attributes as the owner knows them.</param>
 internal sealed record HeldConnection(
-    string Node, ConnectionFacts Facts, List<InFlightAction> Pending, OrdinalMap<NodeAttribute> Attributes)
-{
-    /// <summary>The results that the owner has seen, if the node is shutting down; otherwise null.</summary>
-    public OrdinalMap<ResourceHistory>? History { get; init; }
-}
+    string Node, ConnectionFacts Facts, List<InFlightAction> Pending, OrdinalMap<NodeAttribute> Attributes);

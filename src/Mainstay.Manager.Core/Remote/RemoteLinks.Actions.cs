@@ -44,17 +44,12 @@ internal sealed partial class RemoteLinks
     /// <summary>The open connections for this member's hello; null if there are none.</summary>
     public List<HeldConnection>? ForHello()
     {
-        var held = _links.Values.Where(IsHeld).Select(Describe).ToList();
+        var held = _links.Values
+            .Where(IsHeld)
+            .Select(link => new HeldConnection(
+                link.Session.Node, link.Facts!, [.. _executors[link.Session.Node].Pending], AttributesOf(link)))
+            .ToList();
         return held.Count > 0 ? held : null;
-    }
-
-    private HeldConnection Describe(RemoteLink link)
-    {
-        var executor = _executors[link.Session.Node];
-        return new HeldConnection(link.Session.Node, link.Facts!, [.. executor.Pending], AttributesOf(link))
-        {
-            History = link.Shutdown == ShutdownAnswer.Accepted ? executor.History : null,
-        };
     }
 
     /// <summary>

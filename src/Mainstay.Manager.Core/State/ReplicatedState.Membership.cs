@@ -70,13 +70,7 @@ internal sealed partial class ReplicatedState
         if (newcomers.Count > 0 && hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol))
         {
             UnrecordedArrivals.ForgetStopped(this, _configuration.Section("resources"), _configuration.Section("rsc_defaults"));
-            foreach (var node in newcomers)
-            {
-                var hello = hellos.First(sent => sent.NodeId == node.Id);
-                ForgetLostConnections(node, hello);
-                RestoreLeavingNodes(hello);
-            }
-
+            foreach (var node in newcomers) ForgetLostConnections(node, round.Hellos[node.Id]);
             ForgetUnmatchedMigrations();
         }
 

@@ -30,22 +30,6 @@ internal sealed partial class ReplicatedState
         }
     }
 
-    /// <summary>A guest that shuts down is not probed. Without its history, it would leave with its resources running.</summary>
-    private void RestoreLeavingNodes(HelloCommand hello)
-    {
-        foreach (var held in hello.Connections ?? [])
-        {
-            if (FindRemote(held.Node) is not { IsShuttingDown: true, Remote: { } remote } node || remote.Owner != hello.NodeId) continue;
-            foreach (var (resource, history) in held.History ?? [])
-            {
-                node.History.TryAdd(resource, history);
-                remote.Unconfirmed.Remove(resource);
-            }
-        }
-
-        ForgetMigrated();
-    }
-
     /// <summary>Whether a member other than this one is connected to a remote node.</summary>
     public bool HasOtherOwner(string node, uint member) => FindRemote(node)?.Remote is { Owner: not 0 } remote && remote.Owner != member;
 

@@ -178,9 +178,16 @@ internal sealed class RemoteOrdersPass(ClusterState state, ActionStore actions, 
             case TaskKind.Stop or TaskKind.Demote:
                 if (container is { IsFailed: false }) ThenStop(action, connection, OrderFlags.None);
                 break;
+            case TaskKind.Monitor when action.IsProbe && state.ProbesLeavingGuests && IsLeaving(node, connection):
+                ThenStop(action, connection, OrderFlags.Ordered);
+                break;
             default:
                 StartThen(connection, action, action.Key.IntervalMs > 0 ? OrderFlags.FirstImpliesThen : OrderFlags.None);
                 break;
         }
     }
+
+    /// <summary>Whether a node is connected, and the plan stops its connection.</summary>
+    private bool IsLeaving(ClusterNode node, ClusterResource connection) =>
+        connection.CurrentNode() is { IsOnlineAndClean: true } && RemoteConnections.StateOf(state, node) == RemoteConnectionState.Stopped;
 }
