@@ -74,9 +74,9 @@ public static class TcpDialer
             problem = $"port {port} does not answer";
             return await ConnectToFirstAsync(addresses, port, AddressFamily.Unspecified, attempt.Token).ConfigureAwait(false);
         }
-        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        catch (OperationCanceledException error) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new TimeoutException(problem);
+            throw new TimeoutException(problem, error);
         }
     }
 
