@@ -214,6 +214,10 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
                 round.Since.Add(command);
                 if (round.Since.Count == CoreLimits.BacklogMax) Restart(outbox);
                 return CommandRoute.Apply;
+            case StoredCommand when replica.State?.Data.Quorum.AwaitsManagers is not null:
+                // The donor is chosen by the hellos, which would not show a change that is acknowledged now. The next term stores
+                // it again. The condition excludes states that are shared with a member of an earlier release.
+                return CommandRoute.Withhold;
             case QuorumCommand or StoredCommand { Error: not null } when _round is not null:
                 _round.LateTerms++;
                 return CommandRoute.Apply;
