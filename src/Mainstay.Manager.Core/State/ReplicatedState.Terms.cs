@@ -12,6 +12,9 @@ internal sealed partial class ReplicatedState
 {
     private const int RunDigestBytes = 3;
 
+    /// <summary>The loser of a race may have begun a term for each repeated report of its quorum. The winner skips far more.</summary>
+    private const int WinnersLead = 1000;
+
     /// <summary>
     /// Whether this partition may change the configuration (spec/manager.md section 1; no-quorum-policy=ignore relaxes it).
     /// </summary>
@@ -123,6 +126,7 @@ internal sealed partial class ReplicatedState
         var isOver = IsContested && command.IsContested != true;
         Data.Quorum.IsContested = command.IsContested;
         var durability = Data.Durability;
+        if (isOver && command.HasWonRace == true) durability.Term += WinnersLead;
         if (isOver && !MayWrite) durability.IsActive = false;
         if (!isOver || !durability.IsActive) BeginTerm(effects);
         else if (command.HasWonRace == true) NewTerm(effects);
