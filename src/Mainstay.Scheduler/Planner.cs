@@ -70,6 +70,12 @@ public sealed record PlannerOptions
     /// </summary>
     public bool ProbesLeavingGuests { get; init; }
 
+    /// <summary>
+    /// Whether a primitive that is half migrated goes to its target, if it may run there. Pacemaker restarts it if another node has
+    /// a better score by now.
+    /// </summary>
+    public bool FinishesMigrations { get; init; }
+
     /// <summary>Adds the deviations from Pacemaker's plans that a running manager makes.</summary>
     public PlannerOptions AsManager() => this with
     {
@@ -79,6 +85,7 @@ public sealed record PlannerOptions
         FreezesAfterFailedProbes = true,
         ClearsUncountedFailures = true,
         ProbesLeavingGuests = true,
+        FinishesMigrations = true,
     };
 }
 
@@ -201,6 +208,7 @@ public static class Planner
             FreezesAfterFailedProbes = options.FreezesAfterFailedProbes,
             ClearsUncountedFailures = options.ClearsUncountedFailures,
             ProbesLeavingGuests = options.ProbesLeavingGuests,
+            FinishesMigrations = options.FinishesMigrations,
         };
         if (options.RecordReasons) state.Reasons = new ReasonRecorder(state, cib);
         var now = new CibDateTime(options.Now, options.LocalOffsetSeconds);

@@ -3,15 +3,12 @@ using System.Xml.Linq;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// Live migrations that are half done. A new plan may prefer another node, as when the load changes or the source leaves standby. It
-/// would have to restart the service to get it there. After the migration has ended, the service can migrate again instead.
+/// Live migrations that are half done. Among nodes of equal score the scheduler takes the one with the fewest resources. If that count
+/// changes during a migration, a new plan would choose another target, and would restart the service to get it there.
 /// </summary>
 internal static class BegunMigrations
 {
-    /// <summary>This outweighs ordinary preferences and stickiness, but no ban and no mandatory constraint.</summary>
-    private const string TargetScore = "100000";
-
-    /// <summary>Makes each service prefer its target, in the scheduler's input.</summary>
+    /// <summary>Gives each target the least score that breaks a tie, in the scheduler's input.</summary>
     public static void PreferTargets(XElement? constraints, ReplicatedState state)
     {
         foreach (var migration in state.Data.Nodes.Values.SelectMany(HalfDone))
@@ -24,7 +21,7 @@ internal static class BegunMigrations
                 new XAttribute("id", $"mainstay-migration-{migration.ResourceId}-{target}"),
                 new XAttribute("rsc", migration.ResourceId),
                 new XAttribute("node", target),
-                new XAttribute("score", TargetScore)));
+                new XAttribute("score", "1")));
         }
     }
 

@@ -80,6 +80,14 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
             return;
         }
 
+        // Any other node would restart the resource. It can migrate there once it has arrived.
+        if (state.FinishesMigrations && resource is { IsRemoteConnection: false, Parent: null, MigrationTarget: { } target }
+            && table.Contains(target) && NodeOrder.IsUsable(table, target))
+        {
+            Finalize(resource, target, stopIfFail, force: false);
+            return;
+        }
+
         if (preferred is not null && table.Contains(preferred) && table.Score(preferred) >= table.Score(best)
             && NodeOrder.IsUsable(table, preferred))
         {

@@ -169,6 +169,9 @@ public sealed partial class ClusterState
     /// <summary>See <see cref="PlannerOptions.ProbesLeavingGuests"/>.</summary>
     internal bool ProbesLeavingGuests { get; init; }
 
+    /// <summary>See <see cref="PlannerOptions.FinishesMigrations"/>.</summary>
+    internal bool FinishesMigrations { get; init; }
+
     /// <summary>The first resource, in list order, whose history was found under a name.</summary>
     internal ClusterResource? FindByHistoryId(string id) => _byHistoryId.GetValueOrDefault(id);
 
