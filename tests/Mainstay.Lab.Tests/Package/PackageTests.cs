@@ -155,7 +155,8 @@ public sealed class PackageTests
         await hosts.UntilAsync("journalctl | grep -q 'Requesting fencing (reboot) of n1'", "n2");
 
         // The newer configuration makes the merged cluster keep the state of n1, which knows only the later request.
-        hosts.Run("pcs property set batch-limit=5");
+        hosts.Run("setsid --fork pcs property set batch-limit=5 </dev/null >/dev/null 2>&1");
+        await hosts.UntilAsync("journalctl | grep -q 'is not acknowledged yet'", "n1");
         hosts.Lab.Heal();
         await LabCluster.UntilAsync("a node is fenced", TimeSpan.FromSeconds(90), () =>
         {
