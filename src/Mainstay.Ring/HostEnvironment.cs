@@ -16,7 +16,7 @@ internal static class HostEnvironment
         // The full host name is needed. The runtime's machine name ends at the first dot.
         HostName = NameResolution.OwnName(),
         LocalAddresses = InterfaceAddresses.List(),
-        Resolve = NameResolution.Resolve,
+        Resolve = running is null ? NameResolution.Resolve : ReloadResolver.For(running).Resolve,
         ReadKeyFile = path => ReadKeyFile(path, files),
         ResolveIdentity = FindIdentity,
         NodeName = arguments.NodeName,
