@@ -62,6 +62,8 @@ class Campaign:
     def _play_round(self, steps: Iterable[Step]) -> bool:
         """Returns whether the cluster is whole after the round."""
         begin = time.time()
+        # A cluster that is stopped before its first round does not count.
+        self._counts.numbers["clusters"] = 1
         self._counts.add("rounds")
         number = self._counts.numbers["rounds"]
         self._write(f"\n# round {number} at {clock(begin)}")

@@ -4,7 +4,7 @@ import shutil
 import subprocess
 import time
 from collections import deque
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from pathlib import Path
 
@@ -28,22 +28,35 @@ class Fleet:
         self._folder = results_folder(lab)
         self._running: dict[int, subprocess.Popen[bytes]] = {}
 
-    def run(self, seeds: Sequence[int], jobs: int) -> None:
+    def run(self, seeds: Sequence[int], jobs: int, must_stop: Callable[[], bool]) -> None:
         shutil.rmtree(self._folder, ignore_errors=True)
         self._folder.mkdir(parents=True)
         waiting = deque(seeds)
         try:
             while waiting or self._running:
+                if must_stop():
+                    waiting.clear()
                 if waiting and len(self._running) < jobs and not self._is_building():
                     self._start(waiting.popleft())
                 time.sleep(POLL_SECONDS)
                 for seed in [seed for seed, process in self._running.items() if process.poll() is not None]:
                     self._collect(seed)
+                self._save_totals()
         finally:
             for process in self._running.values():
                 process.terminate()
             for seed in list(self._running):
                 self._collect(seed)
+            self._save_totals()
+
+    def _save_totals(self) -> None:
+        """The file also counts the finished rounds of the clusters that still play."""
+        totals = Counts()
+        totals.numbers.update(self.counts.numbers)
+        for seed in self._running:
+            with suppress(FileNotFoundError):
+                totals.add_file(results_folder(self._lab_of(seed)) / "counts.json")
+        totals.save(self._folder / "counts.json")
 
     def _is_building(self) -> bool:
         """Several installations at once would starve the clusters that already run."""
@@ -70,7 +83,6 @@ class Fleet:
             lab.folder.rmdir()
         if (target / "counts.json").exists():
             self.counts.add_file(target / "counts.json")
-            self.counts.save(self._folder / "counts.json")
         if code not in _VERDICTS:
             self.unfinished.append(seed)
         print(f"{time.strftime('%T')} seed {seed}: {_VERDICTS.get(code, 'NOT FINISHED')}; see {target}.log", flush=True)

@@ -31,6 +31,10 @@ class Plan:
     settle_seconds: float
     menu: Menu
     script: Script | None
+    stop_file: Path | None = None
+
+    def must_stop(self) -> bool:
+        return self.stop_file is not None and self.stop_file.exists()
 
 
 def results_folder(lab: Lab) -> Path:
@@ -67,14 +71,14 @@ def play_kept(lab: Lab, plan: Plan) -> Counts:
 
 def _play(world: World, plan: Plan, opening: list[list[Step]]) -> Counts:
     counts = Counts()
-    counts.add("clusters")
     counts.add(f"seeds/{'a script' if plan.script else plan.seed}")
     digest = hashlib.sha256(world.package.read_bytes()).hexdigest()
     counts.add(f"packages/{world.package.name} (SHA-256 {digest[:12]})")
     world.observer = observer.start(world)
     try:
         campaign = Campaign(world, counts, plan.seed, plan.settle_seconds)
-        campaign.run(plan.script.rounds if plan.script else _draw_rounds(world, plan, opening))
+        rounds: Iterable[Iterable[Step]] = plan.script.rounds if plan.script else _draw_rounds(world, plan, opening)
+        campaign.run(itertools.takewhile(lambda _: not plan.must_stop(), rounds))
     finally:
         world.observer.stop()
         _keep_world(world)
