@@ -13,6 +13,8 @@ public static class TcpDialer
     // .NET has no name for the option TCP_USER_TIMEOUT.
     private const int UserTimeoutOption = 18;
 
+    private static readonly TimeSpan s_resolverPatience = TimeSpan.FromSeconds(2);
+
     /// <summary>Tries the addresses in the resolver's order, and returns the first connection.</summary>
     /// <exception cref="SocketException">The name is unknown, or no address has accepted.</exception>
     /// <exception cref="ArgumentException">The text cannot be a host name.</exception>
@@ -25,7 +27,23 @@ public static class TcpDialer
     private static Task<IReadOnlyList<IPAddress>> LookUpAsync(string host, CancellationToken cancellationToken)
     {
         if (host.Length is 0 or > NameLengthMax) throw new ArgumentException($"'{host}' is no host name or address", nameof(host));
-        return NameResolution.ResolveAsync(host, cancellationToken);
+        var lookUp = NameResolution.ResolveAsync(host, cancellationToken);
+        return AwaitOrFallBackAsync(lookUp, () => HostsFile.Find(host), s_resolverPatience);
+    }
+
+    /// <summary>Takes the listed addresses if the resolver stays silent. Without any, it goes on waiting.</summary>
+    internal static async Task<IReadOnlyList<IPAddress>> AwaitOrFallBackAsync(
+        Task<IReadOnlyList<IPAddress>> lookUp, Func<IReadOnlyList<IPAddress>> readListed, TimeSpan patience)
+    {
+        try
+        {
+            return await lookUp.WaitAsync(patience).ConfigureAwait(false);
+        }
+        catch (TimeoutException)
+        {
+            var listed = readListed();
+            return listed.Count > 0 ? listed : await lookUp.ConfigureAwait(false);
+        }
     }
 
     private static async Task<Socket> ConnectToFirstAsync(

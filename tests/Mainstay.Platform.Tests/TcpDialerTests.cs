@@ -20,6 +20,23 @@ public sealed class TcpDialerTests
         Assert.Equal(3, socket.GetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveTime));
     }
 
+    [Theory]
+    [InlineData("n1", false, "192.0.2.1 2001:db8::1")]
+    [InlineData("n1", true, "192.0.2.9")]
+    [InlineData("n2", false, "192.0.2.9")]
+    public async Task The_hosts_file_stands_in_only_for_a_silent_resolver(string name, bool answersInTime, string expected)
+    {
+        string[] lines = ["", "192.0.2.1\tn1.example  N1 # n2", "192.0.2.2 n1-link1", "nonsense n2", "2001:db8::1 n1"];
+        IPAddress[] answer = [IPAddress.Parse("192.0.2.9")];
+        var lookUp = new TaskCompletionSource<IReadOnlyList<IPAddress>>();
+        if (answersInTime) lookUp.SetResult(answer);
+
+        var finding = TcpDialer.AwaitOrFallBackAsync(lookUp.Task, () => HostsFile.Find(name, lines), TimeSpan.Zero);
+        lookUp.TrySetResult(answer);
+
+        Assert.Equal(expected, string.Join(' ', await finding));
+    }
+
     [Fact]
     public async Task A_hanging_look_up_is_not_blamed_on_the_port()
     {
