@@ -153,6 +153,8 @@ public sealed class FailoverBudget(FailoverFacts facts)
         var devices = Message.Join(ListStyle.And, cost.Devices);
         var description = cost switch
         {
+            { ResetsItself: true } => Message.Of(
+                "failover-part-watchdog-unknown", $"the others wait for the watchdog of {cost.Node:node}, whose timing is not reported"),
             { Devices: [] } => Message.Of("failover-part-no-means", $"nothing is known that can fence {cost.Node:node}"),
             { DeviceMs: null } => Message.Of("failover-part-device-unknown", $"fencing by {devices:devices}, which has not been checked"),
             { IsMeasured: true } => Message.Of("failover-part-device", $"fencing by {devices:devices}, measured in a real fencing"),

@@ -28,6 +28,9 @@ public sealed record FencingCost(string Node)
     /// <summary>The longest delay that the administrator has configured, in milliseconds.</summary>
     public long ConfiguredDelayMs { get; init; }
 
+    /// <summary>Whether only its watchdog can fence the node. A remote node does not report the timing of that.</summary>
+    public bool ResetsItself { get; init; }
+
     /// <summary>The node's watchdog, if only that can fence it.</summary>
     public WatchdogTiming? Watchdog { get; init; }
 
@@ -98,6 +101,7 @@ public sealed record FailoverFacts
             var promises = NodeWatchdog.Read(cluster.Cib, cluster.State, cluster.Time / 1000);
             return new FencingCost(target.Node)
             {
+                ResetsItself = resetsItself,
                 Watchdog = resetsItself ? own?.Watchdog : null,
                 PromisedWaitMs = promises.FirstOrDefault(promise => promise.Node == target.Node)?.WaitMs,
             };

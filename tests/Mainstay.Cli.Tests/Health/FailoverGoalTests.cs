@@ -86,6 +86,18 @@ public sealed class FailoverGoalTests
     }
 
     [Fact]
+    public void A_watchdog_without_a_reported_timing_still_counts_as_a_means_of_fencing()
+    {
+        var timers = new FailoverBudget(s_three with { Fencing = [Power(200)] }).Derive(30_000)!;
+        var budget = new FailoverBudget(s_three with { Fencing = [new FencingCost("edge1") { ResetsItself = true }] });
+
+        var fencing = budget.Estimate(timers, goalMs: null).Parts[^1];
+
+        Assert.Null(fencing.DurationMs);
+        Assert.Equal("the others wait for the watchdog of edge1, whose timing is not reported", fencing.Description.Text);
+    }
+
+    [Fact]
     public void Health_shows_the_parts()
     {
         var report = ClusterWith(goalMs: null, stallMs: 2000, fencingMs: 400).Check();
