@@ -12,6 +12,7 @@ from .cluster import HEALTH_PAUSE_SECONDS, Cluster, lasting
 from .counts import Counts
 from .event import Change, Event, FalseWord, Family, Harm, Impact, Mismatch
 from .findings import Rule, Violation
+from .hostwork.steps import REMOTE_DETECTION_SECONDS
 from .script import Play, Sleep, Step
 from .service_rules import false_preview, missing_services
 from .shell import Interrupted, Shell
@@ -77,8 +78,9 @@ class Round:
             self._judge_outcome(act)
         faults = [act for act in reversed(self._acts) if act.event.family is Family.FAULT]
         work = [act for act in reversed(self._acts) if act.event.family is not Family.FAULT]
-        self.violations += lasting(lambda: self._try_repairs(faults, revived=[]), self._limit)
-        self.violations += lasting(lambda: self._try_repairs(work, revived=faults), self._limit)
+        self.violations += lasting(lambda: self._try_repairs(faults, revives=False), self._limit)
+        self.violations += lasting(lambda: self._try_repairs(work, revives=True), self._limit)
+        self._await_remote_monitor()
         self._world.harmed = frozenset()
         self._cluster.writer.resume()
         self._next_revival = 0
@@ -195,6 +197,12 @@ class Round:
             if act.impact.harm not in (Harm.NONE, Harm.LEAVES):
                 time.sleep(max(0, act.begin + seconds - time.time()))
 
+    def _await_remote_monitor(self) -> None:
+        """A remote node seems online until its monitor fails. Its fencing must not fall into the next round."""
+        for act in self._acts:
+            if act.impact.harm is Harm.FAILS and self._world.layout.remote in act.impact.victims:
+                time.sleep(max(0, act.end + REMOTE_DETECTION_SECONDS - time.time()))
+
     def _judge_effect(self, act: _Act) -> None:
         undisturbed = self._is_undisturbed(act)
         can_ask = self.situation.must_take_changes and self._world.healthy_nodes
@@ -238,14 +246,14 @@ class Round:
         if missing := next(missing_services(self._world, situation), None):
             self.violations += self._cluster.look_at_health(missing.detail)
 
-    def _try_repairs(self, acts: list[_Act], revived: list[_Act]) -> Iterator[Violation]:
+    def _try_repairs(self, acts: list[_Act], revives: bool) -> Iterator[Violation]:
         """Tries all open repairs, also after one has failed. It may need the quorum that a later one brings back."""
         failures: list[Violation] = []
         for act in acts:
             if act.is_repaired:
                 continue
-            if revived:
-                self._revive(revived)
+            if revives and (repaired := [other for other in self._acts if other.is_repaired]):
+                self._revive(repaired)
             failures += self._try_repair(act)
         return iter(failures)
 

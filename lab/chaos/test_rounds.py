@@ -112,6 +112,26 @@ class RoundTests(unittest.TestCase):
             self.assertEqual([], broken_rules(Order("n1"), Order("n2")))
         self.assertEqual(["n1", "n2"], repaired)
 
+    def test_the_victim_of_repaired_work_is_revived_for_the_next_repair(self) -> None:
+        revived: list[str] = []
+        cluster = mock.Mock(world=make_world(), revive=revived.extend, look_whole=lambda: iter(()))
+
+        def repair(order: Order, *_: object) -> None:
+            if order.harm is Harm.NONE and order.node not in revived:
+                raise Refused("the daemons do not run")
+
+        current = Round(cluster, Counts(), 0)
+        current.take(Play(Order("n1")))
+        current.take(Play(Order("n1", harm=Harm.FAILS)))
+        with mock.patch.object(Order, "repair", repair):
+            current.repair()
+        self.assertEqual([], current.violations)
+
+    def test_a_round_outlasts_the_monitor_of_a_failed_remote_node(self) -> None:
+        with mock.patch("time.time", return_value=0), mock.patch("time.sleep") as sleep:
+            broken_rules(Order("n4", harm=Harm.FAILS))
+        self.assertGreater(sleep.call_args.args[0], 15)
+
     def test_a_preview_holds_unless_another_event_interferes(self) -> None:
         wrong = Order("n1", "other than previewed")
         self.assertEqual([Rule.FALSE_PREVIEW], broken_rules(wrong, Order("n2")))

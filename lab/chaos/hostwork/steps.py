@@ -15,6 +15,9 @@ DEFAULT_TOKEN = 3000
 # These are the settings of the tutorial for a remote node.
 REMOTE_OPTIONS = "reconnect_interval=20s op monitor interval=5s timeout=10s"
 
+# That monitor has noticed a failure after its interval and its timeout, with a margin.
+REMOTE_DETECTION_SECONDS = 17
+
 
 def quoted(path: Path) -> str:
     return shlex.quote(str(path))

@@ -8,8 +8,8 @@ from labkit import wait_for
 from ..api import Api
 from ..shell import Shell
 
-# On a busy machine, a takeover can need more than ten minutes.
-COMMAND_SECONDS = 1200
+# On a busy machine, the takeover of three nodes has needed ten minutes.
+COMMAND_SECONDS = 2400
 
 # An administrator gives up after this time if a fault lets a command wait.
 PATIENCE_SECONDS = 180
