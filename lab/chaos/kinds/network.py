@@ -63,7 +63,8 @@ class Unplug(Cut):
         return replace(super().impact(world), licences=(Licence(host=self.host),))
 
     def play(self, world: World, shell: Shell) -> None:
-        for link in range(world.layout.links):
+        # The first link goes last, so that the host loses its peers and its clients at the same moment.
+        for link in reversed(range(world.layout.links)):
             shell.lab("link", self.host, link, "down")
 
     def claims(self, world: World) -> set[str]:
@@ -115,7 +116,6 @@ class Split(Healed):
         return Impact(Harm.FAILS, self.minority)
 
     def play(self, world: World, shell: Shell) -> None:
-        # The cuts are made one after the other, but within far less than a token timeout.
         shell.lab("cut", ",".join(self.minority), other_nodes(world, *self.minority))
 
 
