@@ -134,7 +134,7 @@ class Campaign:
         self._comment("All hosts are rebooted.")
         for command in ("heal", "fencemode all ok", "poweroff all", "poweron all"):
             self._world.lab.try_command(*command.split())
-        troubles = lasting(self._cluster.look_whole, self._settle_seconds + 8 * self._world.reform_seconds)
+        troubles = lasting(self._cluster.look_whole, self._settle_seconds + self._world.fencing_seconds)
         self._forget_the_past()
         return not troubles
 

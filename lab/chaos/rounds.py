@@ -97,7 +97,7 @@ class Round:
     @property
     def _limit(self) -> float:
         # A takeover by watchdog and a hold-out last a multiple of the time that the ring needs to form again.
-        return self._settle_seconds + 8 * self._reform_seconds
+        return self._settle_seconds + self._world.fencing_factor * self._reform_seconds
 
     def _sleep(self, seconds: float) -> None:
         """The time before the first event is meant to spare the processors, so the writer rests too."""

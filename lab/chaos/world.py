@@ -49,6 +49,19 @@ class World:
         """The nodes on which an administrator would type a command now. Events are drawn only while there is one."""
         return [node for node in self.layout.nodes if node not in self.harmed]
 
+    @property
+    def fencing_factor(self) -> int:
+        """A fencing may take so many times `reform_seconds`. The manual's page on fencing has the waits."""
+        if not self.layout.has_watchdog:
+            return 8
+        member = 12 if self.layout.arbiter else 8
+        # A remote node must outlast the fencing of its owner, and its own wait begins only after that.
+        return 3 * member if self.layout.remote else member
+
+    @property
+    def fencing_seconds(self) -> float:
+        return self.fencing_factor * self.reform_seconds
+
     def hosts_of(self, service: str, role: Role = Role.STARTED) -> list[str]:
         """Returns the hosts on which the observer sees a service now."""
         return sorted({instance.host for instance in self.observer.instances()

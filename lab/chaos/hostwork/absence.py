@@ -1,4 +1,6 @@
 """A node that stays dead while the survivors work."""
+from labkit.checks import WAIT_SECONDS
+
 from ..world import World
 from . import commands, facts
 from .terminal import Terminal
@@ -19,7 +21,7 @@ def switch_off(world: World, terminal: Terminal, node: str) -> None:
 def await_absence(world: World, via: str, node: str, is_unclean: bool) -> None:
     """Watches the status, as an administrator does before the next step."""
     shown = f'<node name="{node}".* online="false".* unclean="{str(is_unclean).lower()}"'
-    world.lab.until(via, f"crm_mon --output-as=xml | grep '{shown}'")
+    world.lab.until(via, f"crm_mon --output-as=xml | grep '{shown}'", WAIT_SECONDS + world.fencing_seconds)
 
 
 def bring_back(world: World, terminal: Terminal, node: str) -> None:

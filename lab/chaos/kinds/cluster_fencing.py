@@ -50,7 +50,7 @@ class FenceNode(NodeWork):
     def work(self, world: World, terminal: Terminal) -> None:
         self._begin = time.time()
         boot = world.lab.process_of(self.node)
-        super().work(world, terminal)
+        super().work(world, replace(terminal, limit=terminal.limit + world.fencing_seconds))
         if boot is not None and world.lab.process_of(self.node) == boot:
             require(f"{self.node} counts as fenced, but was not reset")
 

@@ -220,7 +220,7 @@ class HangService(_ServiceEvent):
 
     def play(self, world: World, shell: Shell) -> None:
         super().play(world, shell)
-        if not poll(lambda: self._has_ended(world), _HANG_SECONDS + 4 * world.reform_seconds, pause=1):
+        if not poll(lambda: self._has_ended(world), _HANG_SECONDS + world.fencing_seconds, pause=1):
             raise FalseWord(f"the cluster monitors {self.service}, but has left it hanging")
 
     def repair(self, world: World, shell: Shell) -> None:
