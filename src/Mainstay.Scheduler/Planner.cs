@@ -34,59 +34,10 @@ public sealed record PlannerOptions
     /// <summary>Whether private parameters may be missing from the CIB, as in files that were sanitized before being sent.</summary>
     public bool IsSanitized { get; init; }
 
-    /// <summary>
-    /// Whether a guest that cannot be fenced leaves the fence devices and the other connections alone. Pacemaker stops them all,
-    /// because no probe has shown that they are not on that guest. They can never run there.
-    /// </summary>
-    public bool SparesConnections { get; init; }
-
-    /// <summary>
-    /// Whether a healthy resource runs on if its probe on another node ends with that node's connection. Pacemaker takes the
-    /// probe for a second copy, and restarts the resource.
-    /// </summary>
-    public bool IgnoresDroppedProbes { get; init; }
-
-    /// <summary>
-    /// Whether an empty remote node that was fenced, or has failed to reconnect, gets no resources and no probes until it is
-    /// connected. Pacemaker counts on each try to connect, so starts on other nodes wait for it.
-    /// </summary>
-    public bool AvoidsAbsentRemotes { get; init; }
-
-    /// <summary>
-    /// Whether a frozen partition leaves a resource stopped that only failed probes show as active. Pacemaker recovers it there,
-    /// although it may run in the partition with quorum.
-    /// </summary>
-    public bool FreezesAfterFailedProbes { get; init; }
-
-    /// <summary>
-    /// Whether the expired failure of a monitor is cleared although it has no fail count. A node brings such a failure along if it
-    /// was away from the ring. Pacemaker keeps it, and starts the monitor again in every plan.
-    /// </summary>
-    public bool ClearsUncountedFailures { get; init; }
-
-    /// <summary>
-    /// Whether a guest is probed before its connection stops while its machine runs on. Pacemaker drops those probes, and may
-    /// start a second copy of what runs there.
-    /// </summary>
-    public bool ProbesLeavingGuests { get; init; }
-
-    /// <summary>
-    /// Whether a primitive that is half migrated goes to its target, if it may run there. Pacemaker restarts it if another node has
-    /// a better score by now.
-    /// </summary>
-    public bool FinishesMigrations { get; init; }
+    internal ManagerDeviations Deviations { get; init; }
 
     /// <summary>Adds the deviations from Pacemaker's plans that a running manager makes.</summary>
-    public PlannerOptions AsManager() => this with
-    {
-        SparesConnections = true,
-        IgnoresDroppedProbes = true,
-        AvoidsAbsentRemotes = true,
-        FreezesAfterFailedProbes = true,
-        ClearsUncountedFailures = true,
-        ProbesLeavingGuests = true,
-        FinishesMigrations = true,
-    };
+    public PlannerOptions AsManager() => this with { Deviations = new ManagerDeviations(IsOn: true) };
 }
 
 /// <summary>The result of a run of the scheduler.</summary>
@@ -202,13 +153,7 @@ public static class Planner
         {
             Now = options.Now,
             IsSanitized = options.IsSanitized,
-            SparesConnections = options.SparesConnections,
-            IgnoresDroppedProbes = options.IgnoresDroppedProbes,
-            AvoidsAbsentRemotes = options.AvoidsAbsentRemotes,
-            FreezesAfterFailedProbes = options.FreezesAfterFailedProbes,
-            ClearsUncountedFailures = options.ClearsUncountedFailures,
-            ProbesLeavingGuests = options.ProbesLeavingGuests,
-            FinishesMigrations = options.FinishesMigrations,
+            Deviations = options.Deviations,
         };
         if (options.RecordReasons) state.Reasons = new ReasonRecorder(state, cib);
         var now = new CibDateTime(options.Now, options.LocalOffsetSeconds);

@@ -225,7 +225,7 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
     }
 
     private bool IsOnlySuspected(ClusterResource resource) =>
-        state.FreezesAfterFailedProbes && resource.SuspectedCopies > 0 && resource.SuspectedCopies >= resource.Active.Count;
+        state.Deviations.FreezesAfterFailedProbes && resource.SuspectedCopies > 0 && resource.SuspectedCopies >= resource.Active.Count;
 
     private QuorumPolicy EffectivePolicy(ClusterResource resource, ClusterNode node)
     {

@@ -109,7 +109,7 @@ internal sealed class FencingPass(ClusterState state, ActionStore actions, Order
     }
 
     private bool IsSpared(ClusterResource resource, ClusterNode node) =>
-        state.SparesConnections
+        state.Deviations.SparesConnections
         && node.IsGuest
         && resource != node.Connection
         && (resource.IsRemoteConnection || resource.Settings.IsFenceDevice);

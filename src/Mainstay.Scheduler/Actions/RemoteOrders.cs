@@ -178,7 +178,7 @@ internal sealed class RemoteOrdersPass(ClusterState state, ActionStore actions, 
             case TaskKind.Stop or TaskKind.Demote:
                 if (container is { IsFailed: false }) ThenStop(action, connection, OrderFlags.None);
                 break;
-            case TaskKind.Monitor when action.IsProbe && state.ProbesLeavingGuests && IsLeaving(node, connection):
+            case TaskKind.Monitor when action.IsProbe && state.Deviations.ProbesLeavingGuests && IsLeaving(node, connection):
                 ThenStop(action, connection, OrderFlags.Ordered);
                 break;
             default:

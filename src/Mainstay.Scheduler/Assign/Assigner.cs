@@ -81,7 +81,7 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
         }
 
         // Any other node would restart the resource. It can migrate there once it has arrived.
-        if (state.FinishesMigrations && resource is { IsRemoteConnection: false, Parent: null, MigrationTarget: { } target }
+        if (state.Deviations.FinishesMigrations && resource is { IsRemoteConnection: false, Parent: null, MigrationTarget: { } target }
             && table.Contains(target) && NodeOrder.IsUsable(table, target))
         {
             Finalize(resource, target, stopIfFail, force: false);
@@ -200,7 +200,7 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
     private void UpdateRemoteNode(ClusterResource connection)
     {
         if (connection.RemoteNode is not { } remote) return;
-        if (state.AvoidsAbsentRemotes && IsAbsent(remote))
+        if (state.Deviations.AvoidsAbsentRemotes && IsAbsent(remote))
         {
             // The host may stay down, and every start would wait for its probes. The manager plans again when it has connected.
             remote.Online = false;

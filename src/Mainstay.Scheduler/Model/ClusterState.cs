@@ -151,26 +151,7 @@ public sealed partial class ClusterState
     /// <summary>True if inputs may lack private parameters, so that only secure digests can be compared.</summary>
     internal bool IsSanitized { get; init; }
 
-    /// <summary>See <see cref="PlannerOptions.SparesConnections"/>.</summary>
-    internal bool SparesConnections { get; init; }
-
-    /// <summary>See <see cref="PlannerOptions.IgnoresDroppedProbes"/>.</summary>
-    internal bool IgnoresDroppedProbes { get; init; }
-
-    /// <summary>See <see cref="PlannerOptions.AvoidsAbsentRemotes"/>.</summary>
-    internal bool AvoidsAbsentRemotes { get; init; }
-
-    /// <summary>See <see cref="PlannerOptions.FreezesAfterFailedProbes"/>.</summary>
-    internal bool FreezesAfterFailedProbes { get; init; }
-
-    /// <summary>See <see cref="PlannerOptions.ClearsUncountedFailures"/>.</summary>
-    internal bool ClearsUncountedFailures { get; init; }
-
-    /// <summary>See <see cref="PlannerOptions.ProbesLeavingGuests"/>.</summary>
-    internal bool ProbesLeavingGuests { get; init; }
-
-    /// <summary>See <see cref="PlannerOptions.FinishesMigrations"/>.</summary>
-    internal bool FinishesMigrations { get; init; }
+    internal ManagerDeviations Deviations { get; init; }
 
     /// <summary>The first resource, in list order, whose history was found under a name.</summary>
     internal ClusterResource? FindByHistoryId(string id) => _byHistoryId.GetValueOrDefault(id);

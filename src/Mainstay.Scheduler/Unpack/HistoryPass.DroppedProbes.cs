@@ -1,7 +1,7 @@
 namespace Mainstay.Scheduler;
 
 /// <content>
-/// Probes that got no answer because the connection to their node ended (<see cref="PlannerOptions.IgnoresDroppedProbes"/>).
+/// Probes that got no answer because the connection to their node ended (<see cref="ManagerDeviations.IgnoresDroppedProbes"/>).
 /// </content>
 internal sealed partial class HistoryPass
 {
@@ -23,7 +23,7 @@ internal sealed partial class HistoryPass
     /// <summary>Puts off a history that has only a dropped probe, until those of all other nodes are read.</summary>
     private bool TryDeferDroppedProbe(SortedHistory history)
     {
-        if (!state.IgnoresDroppedProbes || history.Node.Connection is not { IsManaged: true } connection) return false;
+        if (!state.Deviations.IgnoresDroppedProbes || history.Node.Connection is not { IsManaged: true } connection) return false;
         if (history.Entries.Length == 0 || !Array.TrueForAll(history.Entries, IsDroppedProbe)) return false;
 
         // An instance of a clone on another node does not show that this node has none.

@@ -43,7 +43,7 @@ internal sealed partial class HistoryPass
             {
                 reason = DueTo.ReconnectInterval;
             }
-            else if (state.ClearsUncountedFailures && entry is { IsLastFailure: true, IntervalMs: > 0 } && CanClear(run))
+            else if (state.Deviations.ClearsUncountedFailures && entry is { IsLastFailure: true, IntervalMs: > 0 } && CanClear(run))
             {
                 reason = DueTo.Expired;
             }
