@@ -12,6 +12,7 @@ public sealed class CampaignSeedTests
     [InlineData(4179138706364739UL, "--profile=self-fencing --time=4m")] // Terms begin after the hellos of an exchange.
     [InlineData(1969733807169198UL, "--profile=combined")] // The source leaves standby during the live migration of a guest.
     [InlineData(1349414402443455UL, "--profile=combined")] // A guest asks to shut down just after all managers have restarted.
+    [InlineData(1494025859022050UL, "--profile=storm")] // A machine was restarted before the stop on its source.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

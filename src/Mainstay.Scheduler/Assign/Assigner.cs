@@ -66,6 +66,14 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
         foreach (var child in resource.ChildList) Dump(child, phase, true);
     }
 
+    /// <summary>A migration is finished only when the resource has also been stopped on its source.</summary>
+    private static ClusterNode? UnfinishedMigrationTarget(ClusterResource resource) => resource switch
+    {
+        { IsRemoteConnection: true } or { Parent: not null } => null,
+        { DanglingSources.Count: > 0, IsFailed: false, Active: [var target] } => target,
+        _ => resource.MigrationTarget,
+    };
+
     /// <summary>Chooses the node for a primitive (section 9.2.1).</summary>
     private void Choose(ClusterResource resource, ClusterNode? preferred, bool stopIfFail)
     {
@@ -81,7 +89,7 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
         }
 
         // Any other node would restart the resource. It can migrate there once it has arrived.
-        if (state.Deviations.FinishesMigrations && resource is { IsRemoteConnection: false, Parent: null, MigrationTarget: { } target }
+        if (state.Deviations.FinishesMigrations && UnfinishedMigrationTarget(resource) is { } target
             && table.Contains(target) && NodeOrder.IsUsable(table, target))
         {
             Finalize(resource, target, stopIfFail, force: false);
