@@ -16,12 +16,20 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
 
     private readonly HashSet<(string Service, SimHost Host)> _started = [];
 
+    /// <summary>The last <c>migrate_to</c> of each service whose <c>migrate_from</c> has not begun.</summary>
+    private readonly Dictionary<string, AgentRun> _departures = new(StringComparer.Ordinal);
+
     public override void Recovered()
     {
         _services.Clear();
         _copies.Clear();
         _started.Clear();
+        _departures.Clear();
     }
+
+    /// <summary>The result of a migration can be lost with the source's manager. Only a restart is safe then.</summary>
+    public override void ManagerGone(SimHost node) =>
+        _services.UnionWith(_departures.Where(pair => pair.Value.Node == node).Select(pair => pair.Key));
 
     public override void InterruptionOrdered(string service) => _services.Add(service);
 
@@ -49,6 +57,8 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
     {
         var (id, host) = (run.Action.ResourceId, run.Node);
         if (run.Action.Name == "start") _started.Add((id, host));
+        if (run.Action.Name == "migrate_to") _departures[id] = run;
+        if (run.Action.Name == "migrate_from") _departures.Remove(id);
         if (run.Action.Name is not ("stop" or "demote" or "migrate_to") || !host.Agents.IsActive(id)) return;
         if (!plans.Services.Exists(service => service.Id == id)) return;
         if (run.Action.Name == "demote" && !host.Agents.IsPromoted(id)) return;
