@@ -25,8 +25,11 @@ internal enum FencingVerdict
 /// </summary>
 internal sealed class FiringPolicy
 {
-    /// <summary>How long a manager may take to come back on a node that never left the ring.</summary>
-    public const int ManagerReturnMs = 3000;
+    /// <summary>
+    /// How long a manager may take to come back on a node that never left the ring. Its services run on meanwhile. The restart
+    /// takes little more than a second on an idle host, and has taken four on an overloaded one.
+    /// </summary>
+    public const int ManagerReturnMs = 8000;
 
     /// <summary>
     /// Probes that a node gets at one time. An action's time runs from its dispatch, so a node that got thousands at once

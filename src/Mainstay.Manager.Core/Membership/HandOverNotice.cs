@@ -12,7 +12,7 @@ public static class HandOverNotice
     public const string Attribute = "mainstay-hand-over";
 
     /// <summary>With <see cref="FiringPolicy.ManagerReturnMs"/>, this gives the new manager 30 s.</summary>
-    private const int ExtraWaitMs = 27_000;
+    private const int ExtraWaitMs = 30_000 - FiringPolicy.ManagerReturnMs;
 
     /// <summary>The notice expires, so that an abandoned upgrade does not delay a later recovery.</summary>
     private const int ValiditySeconds = 60;

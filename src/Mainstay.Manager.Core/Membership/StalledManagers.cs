@@ -7,7 +7,7 @@ namespace Mainstay.Manager.Core;
 internal static class StalledManagers
 {
     /// <summary>With the roll call and <see cref="FiringPolicy.ManagerReturnMs"/>, the cluster outlasts a stall of 40 s.</summary>
-    private const int ExtraWaitMs = 17_000;
+    private const int ExtraWaitMs = 20_000 - FiringPolicy.ManagerReturnMs;
 
     /// <summary>The wait also delays recoveries on other nodes, so a node without services does not get it.</summary>
     public static int ExtraWaitFor(NodeRecord? node) => node is not null && LocalRest.RunsServices(node.History.Values) ? ExtraWaitMs : 0;

@@ -3,7 +3,7 @@ namespace Mainstay.Simulator.Manager.Checkers;
 /// <summary>Records for <see cref="InterruptionChecker"/> what has happened to each host since the cluster last recovered.</summary>
 internal sealed class HostTroubles : ManagerChecker
 {
-    /// <summary>The others wait three seconds for a killed manager. Their clocks may be fast, and joining takes a moment.</summary>
+    /// <summary>The others wait longer for a killed manager, but the host's own watchdog may not.</summary>
     private const int ManagerReturnMs = 2500;
 
     private readonly HashSet<SimHost> _failed = [];
