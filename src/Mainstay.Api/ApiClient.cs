@@ -17,6 +17,12 @@ public sealed class ApiClient(HttpClient http, string secret)
 
     private const int AnswerSizeMax = 64 << 20;
 
+    /// <summary>The kernel accepts a connection however busy the node is, so a lost node is noticed quickly.</summary>
+    private static readonly TimeSpan s_acceptLimit = TimeSpan.FromSeconds(5);
+
+    /// <summary>The TLS handshake needs the node agent, which is slow on an overloaded host.</summary>
+    private static readonly TimeSpan s_handshakeLimit = TimeSpan.FromSeconds(30);
+
     /// <summary>A connection over TLS to a node whose certificate has one of the fingerprints; without any, an authority's.</summary>
     public static HttpClient Connect(string address, IReadOnlyList<string> fingerprints)
     {
@@ -27,10 +33,8 @@ public sealed class ApiClient(HttpClient http, string secret)
         }
 
         var handler = Handler();
-
-        // The handler's own time limit covers the connection and the handshake.
         handler.ConnectCallback = (context, cancellation) =>
-            TcpDialer.OpenWatchedAsync(context.DnsEndPoint, Timeout.InfiniteTimeSpan, cancellation);
+            TcpDialer.OpenWatchedAsync(context.DnsEndPoint, s_acceptLimit, cancellation);
         if (fingerprints.Count > 0) handler.SslOptions.CertificateChainPolicy = CertificateSuccession.WithoutAuthorities();
         handler.SslOptions.RemoteCertificateValidationCallback = (_, certificate, _, errors) =>
         {
@@ -119,7 +123,7 @@ public sealed class ApiClient(HttpClient http, string secret)
     }
 
     private static SocketsHttpHandler Handler() =>
-        new() { AllowAutoRedirect = false, UseCookies = false, UseProxy = false, ConnectTimeout = TimeSpan.FromSeconds(5) };
+        new() { AllowAutoRedirect = false, UseCookies = false, UseProxy = false, ConnectTimeout = s_handshakeLimit };
 
     private static HttpClient Client(SocketsHttpHandler handler, Uri place) =>
         new(handler) { BaseAddress = place, Timeout = TimeSpan.FromMinutes(6), MaxResponseContentBufferSize = AnswerSizeMax };
@@ -150,10 +154,18 @@ public sealed class ApiClient(HttpClient http, string secret)
         }
         catch (Exception error) when (error is HttpRequestException or OperationCanceledException && !cancellation.IsCancellationRequested)
         {
-            var cause = error.GetBaseException();
-            throw Unreachable((cause as UnknownCertificateException)?.Reason ?? Message.Verbatim(cause.Message));
+            throw Unreachable(CauseOf(error));
         }
     }
+
+    private static Message CauseOf(Exception error) => error switch
+    {
+        HttpRequestException { InnerException: TimeoutException unaccepted } => Message.Verbatim(unaccepted.Message),
+        OperationCanceledException => Message.Of(
+            "api-too-slow", "the time limit has passed; check the load of that node and its service mainstay-node"),
+        _ when error.GetBaseException() is UnknownCertificateException unknown => unknown.Reason,
+        _ => Message.Verbatim(error.GetBaseException().Message),
+    };
 
     private ApiException Unreachable(Message cause) => new(
         ApiCodes.Unreachable, Message.Of(
