@@ -110,6 +110,7 @@ public sealed partial class ManagerCore
         checkpoint.Keep(ref _registered);
         checkpoint.Keep(_fenceDeadlines);
         checkpoint.Keep(_fencePauses);
+        checkpoint.Keep(_deviceRuns);
         checkpoint.Keep(_heldBack);
         checkpoint.Keep(ref _heldBackWithoutQuorum);
         checkpoint.Keep(_silentSinceHit);

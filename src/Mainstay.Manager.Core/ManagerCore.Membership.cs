@@ -238,6 +238,7 @@ public sealed partial class ManagerCore
             IsBusy = SharesPromises && !_selfFencer.IsNodeAtRest,
             Connections = _remotes.ForHello(),
             FencingHistory = FencingHistories.ForHello(state?.Data),
+            DeviceRuns = _deviceRuns.Count > 0 ? [.. _deviceRuns] : null,
         };
     }
 

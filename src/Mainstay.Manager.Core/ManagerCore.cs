@@ -230,6 +230,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     public void HandleFenceResult(CoreTime now, string fenceId, int attempt, DeviceOutcome outcome, CoreOutbox outbox)
     {
         Advance(now);
+        _deviceRuns.RemoveAll(run => run.Matches(_identity.NodeId, fenceId, attempt));
         if (Mode == ReplicaMode.Disconnected) return;
         Send(new FenceDoneCommand(fenceId, attempt, outcome.IsSuccess, IsUnanswered: false, outcome.Reason) { Time = now.WallMs }, outbox);
     }

@@ -167,6 +167,9 @@ internal sealed record HelloCommand : Command
     /// <summary>The newest entries of its fencing history; null for none.</summary>
     public List<FencingEntry>? FencingHistory { get; init; }
 
+    /// <summary>Its fence devices that have not answered yet; null for none.</summary>
+    public List<DeviceRun>? DeviceRuns { get; init; }
+
     /// <inheritdoc cref="ManagerIdentity.Boot"/>
     public string? Boot { get; init; }
 }

@@ -47,6 +47,9 @@ internal sealed class StateSnapshot
     /// <summary>The entries that other partitions have brought along (<see cref="FencingHistories"/>); null for none.</summary>
     public List<FencingEntry>? MergedFencingHistory { get; set; }
 
+    /// <summary>The devices that still work for an operation which the state no longer has; null for none.</summary>
+    public List<DeviceRun>? OrphanedDeviceRuns { get; set; }
+
     /// <summary>The current fencing failures, by <see cref="FencingBackOff.Key"/>.</summary>
     public OrdinalMap<FencingFailure> FencingTroubles { get; set; } = [];
 }

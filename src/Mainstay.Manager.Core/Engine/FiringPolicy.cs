@@ -194,7 +194,7 @@ internal sealed class FiringPolicy
     /// <summary>Without quorum a node still stops its resources at once, because others may take them over.</summary>
     private static bool AwaitsFencing(ReplicatedState state, uint node, GraphAction action)
     {
-        if (state.Data.Fencing.Count == 0) return false;
+        if (!state.HasFencingUnderWay) return false;
         if (!state.Data.Quorum.IsQuorate && !LocalRest.Begins(action.Task)) return false;
         if (state.IsBeingFenced(state.NodeName(node))) return true;
 

@@ -22,6 +22,9 @@ public sealed partial class ManagerCore
     private readonly OrdinalMap<FencingPause> _fencePauses = [];
     private readonly FencedRingMembers _fencedMembers = new();
 
+    /// <summary>This node's devices that have not answered. They outlast a state that is given up.</summary>
+    private readonly List<DeviceRun> _deviceRuns = [];
+
     /// <summary>Nodes that had joined again when a device reported their fencing, and that have sent nothing since.</summary>
     private readonly SortedSet<uint> _silentSinceHit = [];
 
@@ -221,8 +224,12 @@ public sealed partial class ManagerCore
         outbox.Add(new FindDevices(operation.Id, operation.Target, operation.Action, operation.TimeoutMs, AllowSelf: isSelf));
     }
 
-    private static void RunDevice(FencingOperation operation, FenceAttempt attempt, CoreOutbox outbox) => outbox.Add(new RunFence(
-        operation.Id, attempt.Number, attempt.Device, attempt.Action, operation.Target, attempt.TimeoutMs, attempt.DelayMs));
+    private void RunDevice(FencingOperation operation, FenceAttempt attempt, CoreOutbox outbox)
+    {
+        if (attempt.Action != "on") _deviceRuns.Add(new DeviceRun(attempt.NodeId, operation.Id, attempt.Number, operation.Target));
+        outbox.Add(new RunFence(
+            operation.Id, attempt.Number, attempt.Device, attempt.Action, operation.Target, attempt.TimeoutMs, attempt.DelayMs));
+    }
 
     private List<FencingTrouble> FencingTroubles(ReplicatedState state)
     {

@@ -22,6 +22,9 @@ internal sealed class ExchangeRound(string nonce)
     /// <summary>The commands that were delivered after the start, so that the hellos do not include them.</summary>
     public List<Command> Since { get; } = [];
 
+    /// <summary>The fence devices that have answered after the start.</summary>
+    public List<(uint NodeId, string FenceId, int Attempt)> DeviceAnswers { get; } = [];
+
     /// <summary>How many terms a member may have begun since it composed its hello.</summary>
     public int LateTerms { get; set; }
 

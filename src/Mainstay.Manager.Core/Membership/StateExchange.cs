@@ -214,6 +214,9 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
                 round.Since.Add(command);
                 if (round.Since.Count == CoreLimits.BacklogMax) Restart(outbox);
                 return CommandRoute.Apply;
+            case FenceDoneCommand { IsUnanswered: false } done:
+                _round?.DeviceAnswers.Add((sender, done.Id, done.Attempt));
+                return CommandRoute.Apply;
             case StoredCommand when replica.State?.Data.Quorum.AwaitsManagers is not null:
                 // The donor is chosen by the hellos, which would not show a change that is acknowledged now. The next term stores
                 // it again. The condition excludes states that are shared with a member of an earlier release.

@@ -8,6 +8,8 @@ internal sealed partial class ReplicatedState
 {
     private const string UnfencedAttribute = "#node-unfenced";
 
+    public bool HasFencingUnderWay => Data.Fencing.Count > 0 || Data.OrphanedDeviceRuns is not null;
+
     private void ApplyFenceStart(FenceStartCommand command, List<Effect> effects)
     {
         if (RefusesLimited(command, command.Request, effects)) return;
@@ -71,8 +73,13 @@ internal sealed partial class ReplicatedState
     /// Whether a device may still take the node down. This includes operations against an earlier incarnation, because
     /// a host can rejoin before the device has finished.
     /// </summary>
-    public bool IsBeingFenced(string target) => Data.Fencing.Values.Any(operation =>
-        operation.Action != "on" && operation.Target.Equals(target, StringComparison.OrdinalIgnoreCase));
+    public bool IsBeingFenced(string target)
+    {
+        return Data.Fencing.Values.Any(operation => operation.Action != "on" && IsTarget(operation.Target))
+            || Data.OrphanedDeviceRuns?.Exists(run => IsTarget(run.Target)) == true;
+
+        bool IsTarget(string name) => name.Equals(target, StringComparison.OrdinalIgnoreCase);
+    }
 
     /// <summary>Whether the incarnation is that of the node's latest manager.</summary>
     public bool IsCurrent(string target, string incarnation) => (FindNode(target)?.Incarnation ?? "") == incarnation;
@@ -134,8 +141,10 @@ internal sealed partial class ReplicatedState
         if (!attempt.IsDone) effects.Add(new FenceOrdered(operation, attempt));
     }
 
-    private void ApplyFenceDone(FenceDoneCommand command)
+    private void ApplyFenceDone(uint sender, FenceDoneCommand command)
     {
+        // Both sides of a split may have gone on with one operation, so the kept attempt can have the same number.
+        if (!command.IsUnanswered && EndOrphanedDeviceRuns(run => run.Matches(sender, command.Id, command.Attempt))) return;
         if (!Data.Fencing.TryGetValue(command.Id, out var operation) || operation.Running is not { } running) return;
         if (running.Number != command.Attempt) return;
         operation.Attempts[^1] = running with
@@ -150,6 +159,7 @@ internal sealed partial class ReplicatedState
     /// <summary>Drops the offers of a departed member, and marks its running attempts as unanswered.</summary>
     private void ForgetFencer(uint nodeId)
     {
+        EndOrphanedDeviceRuns(run => run.NodeId == nodeId);
         foreach (var operation in Data.Fencing.Values)
         {
             operation.Asked.Remove(nodeId);

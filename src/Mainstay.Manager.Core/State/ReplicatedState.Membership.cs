@@ -53,6 +53,7 @@ internal sealed partial class ReplicatedState
         Data.Durability.IsActive = false;
         ResetTerm(hellos, round.LateTerms);
         FencingHistories.Merge(Data, hellos, others: hellos.Where(hello => !IsKeeper(hello, keptDigest)));
+        AdoptOrphanedDeviceRuns(round);
         var present = new SortedSet<uint>(hellos.Select(hello => hello.NodeId));
         Data.MemberOrder.RemoveAll(id => !present.Contains(id));
         var newcomers = new List<NodeRecord>();

@@ -69,7 +69,7 @@ internal sealed partial class ReplicatedState
         && !Data.Transition.IsRunning
         && Data.Transition.Base >= Data.LastTrigger
         && Data.InFlight.Count == 0
-        && Data.Fencing.Count == 0
+        && !HasFencingUnderWay
         && Data.Durability is { Prepared: null, Queue.Count: 0 };
 
     /// <summary>Restores a state from another member's snapshot; null if it cannot be read.</summary>
@@ -143,7 +143,7 @@ internal sealed partial class ReplicatedState
             case FenceOffersCommand offers: ApplyFenceOffers(offers); break;
             case FenceQueryOverCommand over: ApplyFenceQueryOver(over); break;
             case FenceRunCommand run: ApplyFenceRun(run, effects); break;
-            case FenceDoneCommand done: ApplyFenceDone(done); break;
+            case FenceDoneCommand done: ApplyFenceDone(sender, done); break;
             case FenceEndCommand end: ApplyFenceEnd(end, effects); break;
             case FenceConfirmCommand confirm: ApplyFenceConfirm(confirm, effects); break;
             case PulseCommand pulse when Data.Nodes.TryGetValue(sender, out var node): node.SelfResetMs = pulse.DownWithinMs; break;

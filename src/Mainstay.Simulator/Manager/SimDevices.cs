@@ -97,7 +97,7 @@ internal sealed class SimDevices(SimCluster cluster)
 
         if (Sbd is not null && (Sbd.Device ?? fence.Device) == fence.Device)
         {
-            Sbd.Fence(node, fence);
+            if (!IsCancelled(node, fence)) Sbd.Fence(node, fence);
             return;
         }
 
@@ -112,6 +112,7 @@ internal sealed class SimDevices(SimCluster cluster)
             return;
         }
 
+        if (IsCancelled(node, fence)) return;
         var isLate = mood == DeviceMood.AnswersLate;
         var replyMs = isLate ? cluster.Random.Between(timeout / 4, timeout / 2) : node.FencingReplyMs;
         _busyUntil[queue] = cluster.Now + duration + replyMs;
@@ -140,6 +141,16 @@ internal sealed class SimDevices(SimCluster cluster)
                 node.Input(run, new FenceResultInput(fence.FenceId, fence.Attempt, outcome));
             });
         });
+    }
+
+    /// <summary>Like the manager's daemon, this checks after the delay and the queue that the operation still exists.</summary>
+    private bool IsCancelled(SimNode node, RunFence fence)
+    {
+        if (node.Core.State?.Data.Fencing.ContainsKey(fence.FenceId) == true) return false;
+        var run = node.Run;
+        var result = new FenceResultInput(fence.FenceId, fence.Attempt, new DeviceOutcome(IsSuccess: false, "no longer needed"));
+        cluster.At(0, () => node.Input(run, result));
+        return true;
     }
 
     /// <summary>A device of the storage network: it leaves the node's power alone.</summary>
