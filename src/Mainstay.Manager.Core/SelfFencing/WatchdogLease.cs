@@ -168,7 +168,9 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
             if (_pulseAt == long.MaxValue) _pulseAt = NowMs;
         }
 
-        if (pulse.IsAsking) Hurry();
+        // Each message wakes the ring for many rotations, so the members keep their pulses together.
+        var isDueSoon = _pulseAt <= NowMs + (SelfFencingBounds.PulseMs / 2);
+        if (pulse.IsAsking || isDueSoon) Hurry();
     }
 
     /// <summary>The group has changed, so earlier answers of these members count no more.</summary>
