@@ -11,7 +11,8 @@ public sealed class HandOverNoticeTests
     [Theory]
     [InlineData(1000, 25_000, false)]
     [InlineData(1000, 35_000, true)]
-    [InlineData(90_000, 5000, true)]
+    [InlineData(90_000, 7000, false)]
+    [InlineData(90_000, 9000, true)]
     public void A_recent_notice_gives_the_new_manager_half_a_minute(int noticeAgeMs, int startMs, bool isFenced)
     {
         Replace(noticeAgeMs);

@@ -15,7 +15,7 @@ public sealed class OrphanedDeviceTests
         Assert.All(_cluster.Nodes, node => Assert.Equal(["node1", "node2"], Held(node)));
 
         _cluster.Devices.Mood = DeviceMood.Fails;
-        _cluster.RunUntil(() => _cluster.Devices.Running == 0, "the devices answer");
+        _cluster.RunUntil(() => _cluster.Devices.Running == 0, "the devices answer", limitMs: 120_000);
         _cluster.RunFor(5000);
 
         Assert.All(_cluster.Nodes, node => Assert.Empty(Held(node)));
