@@ -18,7 +18,7 @@ public interface IRoutineCluster
     /// <summary>The top-level resources that would not run while a node is stopped.</summary>
     IReadOnlyList<LostService> LostWithout(string node);
 
-    /// <summary>Whether a service would run nowhere if it were banned from its present node.</summary>
+    /// <summary>Whether a service would run, or be promoted, nowhere if it were banned from its present node.</summary>
     bool WouldStopIfBanned(ServicePlace place);
 
     /// <summary>What is wrong with the cluster's health.</summary>

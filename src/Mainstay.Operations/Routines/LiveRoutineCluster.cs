@@ -45,7 +45,8 @@ internal sealed class LiveRoutineCluster(OperationContext context) : IRoutineClu
         RoutineEdits.Constrain(draft, place, "-INFINITY");
         var options = new ForecastOptions(Planning, Live: null) { KeepsTransitions = false };
         var forecast = ClusterForecast.Of(PlannedFuture.Upgraded(draft), options);
-        return RoutineView.Of(forecast.State).Service(place.Id) is null;
+        var after = RoutineView.Of(forecast.State).Service(place.Id);
+        return after is null || (place.Promoted.Count > 0 && after.Promoted.Count == 0);
     }
 
     public IReadOnlyList<Surprise> Health() => Surprise.Of(ClusterHealth.Check(context).Findings);

@@ -25,18 +25,26 @@ public sealed class FailoverChoiceTests
         Assert.Equal("drill-service-immovable", Assert.Single(failure.Reports).Code);
     }
 
-    private static RoutineRequest Choose(string service)
+    [Fact]
+    public void A_promoted_role_is_refused_if_no_other_copy_can_take_it()
+    {
+        var failure = Assert.Throws<CommandFailure>(() => Choose("db-clone", standbyScore: -1));
+
+        Assert.Equal("drill-service-immovable", Assert.Single(failure.Reports).Code);
+    }
+
+    private static RoutineRequest Choose(string service, int standbyScore = 1)
     {
         using var folder = new ScratchFolder();
         var file = Path.Combine(folder.Path, "cib.xml");
-        var cib = RunningCluster();
+        var cib = RunningCluster(standbyScore);
         File.WriteAllText(file, cib.ToString());
         var context = new ToolContext(
             "mainstay", TextWriter.Null, TextWriter.Null, TextReader.Null, name => name == "CIB_file" ? file : null, TerminalFacts.Plain);
         return new Drills(context).Failover(CibTree.FindResource(cib, service)!, fences: false, probe: null);
     }
 
-    private static XDocument RunningCluster()
+    private static XDocument RunningCluster(int standbyScore)
     {
         var cib = XElement.Parse($"""
             <cib validate-with="pacemaker-3.9" epoch="1" num_updates="0" admin_epoch="0" have-quorum="1" dc-uuid="1"><configuration>
@@ -57,9 +65,10 @@ public sealed class FailoverChoiceTests
                 <rsc_colocation id="with-box" rsc="box-ip" with-rsc="box" score="INFINITY"/>
                 <rsc_colocation id="with-db" rsc="db-ip" with-rsc="db-clone" with-rsc-role="Promoted" score="INFINITY"/>
               </constraints>
-            </configuration><status>{Member(1, promotionScore: 1000)}{Member(2, promotionScore: 1)}</status></cib>
+            </configuration><status>{Member(1, promotionScore: 1000)}{Member(2, standbyScore)}</status></cib>
             """);
-        return ClusterForecast.Of(CibDocument.FromRoot(cib), new ForecastOptions(new PlannerOptions { Now = 1_700_000_000 }, Live: null)).Cib.Xml;
+        var options = new ForecastOptions(new PlannerOptions { Now = 1_700_000_000 }, Live: null);
+        return ClusterForecast.Of(CibDocument.FromRoot(cib), options).Cib.Xml;
     }
 
     private static string Member(int id, int promotionScore) => $"""
