@@ -69,7 +69,7 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
     /// <summary>A migration is finished only when the resource has also been stopped on its source.</summary>
     private static ClusterNode? UnfinishedMigrationTarget(ClusterResource resource) => resource switch
     {
-        { IsRemoteConnection: true } or { Parent: not null } => null,
+        { IsRemoteConnection: true } or { Parent.Variant: not ResourceVariant.Group } or { Parent.Parent: not null } => null,
         { DanglingSources.Count: > 0, IsFailed: false, Active: [var target] } => target,
         _ => resource.MigrationTarget,
     };
