@@ -140,8 +140,8 @@ public sealed partial class ManagerCore
     private bool IsWaitingForOthers()
     {
         if (_exchange.IsUnderWay || _exchange.IsReceiving) return true;
-        if (SharedState is not { Data: var data }) return Mode == ReplicaMode.Joining;
-        if (data.InFlight.Count > 0 || data.Fencing.Count > 0) return true;
+        if (SharedState is not { Data: var data } state) return Mode == ReplicaMode.Joining;
+        if (data.InFlight.Count > 0 || state.HasFencingUnderWay) return true;
         return !data.Quorum.IsCurrent || data.Transition.IsRunning || data.Transition.Base < data.LastTrigger;
     }
 

@@ -230,7 +230,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     public void HandleFenceResult(CoreTime now, string fenceId, int attempt, DeviceOutcome outcome, CoreOutbox outbox)
     {
         Advance(now);
-        _deviceRuns.RemoveAll(run => run.Matches(_identity.NodeId, fenceId, attempt));
+        ForgetDeviceRun(fenceId, attempt);
         if (Mode == ReplicaMode.Disconnected) return;
         Send(new FenceDoneCommand(fenceId, attempt, outcome.IsSuccess, IsUnanswered: false, outcome.Reason) { Time = now.WallMs }, outbox);
     }
@@ -311,6 +311,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         }
 
         var route = _exchange.Route(sender, command, outbox);
+
+        // A device that has outlasted its time may never answer, so it must not hold its target after the next exchange.
+        if (command is FenceDoneCommand { IsUnanswered: true } expired) ForgetDeviceRun(expired.Id, expired.Attempt);
         if (route == CommandRoute.Apply && Mode == ReplicaMode.Member) Apply(sender, command, outbox);
         if (route != CommandRoute.Refuse || command is not ConfigureCommand change) return;
         AnswerRequest(change.Request, ReplicatedState.TooManyChanges, outbox);

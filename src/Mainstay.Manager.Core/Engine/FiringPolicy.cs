@@ -163,7 +163,7 @@ internal sealed class FiringPolicy
 
         // A second request would queue behind the first, and could hit the node when it has joined again. If the node boots
         // faster than the device answers, each such hit causes the next request.
-        if (state.IsBeingFenced(target)) return FencingVerdict.Hold;
+        if (state.HasOperationAgainst(target)) return FencingVerdict.Hold;
 
         // The manager that is about to return may be the only one that can connect to this remote node again.
         if (node?.Remote is { Owner: 0 } remote && _recentlyLostManagers.Contains(remote.LastOwner)) return FencingVerdict.Hold;

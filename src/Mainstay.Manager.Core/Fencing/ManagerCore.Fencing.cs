@@ -231,6 +231,9 @@ public sealed partial class ManagerCore
             operation.Id, attempt.Number, attempt.Device, attempt.Action, operation.Target, attempt.TimeoutMs, attempt.DelayMs));
     }
 
+    private void ForgetDeviceRun(string fenceId, int attempt) =>
+        _deviceRuns.RemoveAll(run => run.Matches(_identity.NodeId, fenceId, attempt));
+
     private List<FencingTrouble> FencingTroubles(ReplicatedState state)
     {
         var troubles = new List<FencingTrouble>();

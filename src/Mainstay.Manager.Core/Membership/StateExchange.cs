@@ -217,9 +217,12 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
             case FenceDoneCommand { IsUnanswered: false } done:
                 _round?.DeviceAnswers.Add((sender, done.Id, done.Attempt));
                 return CommandRoute.Apply;
-            case StoredCommand when replica.State?.Data.Quorum.AwaitsManagers is not null:
+            case FenceRunCommand when replica.State is { HasNoEarlierRelease: true }:
+                // No hello would mention a device that begins now. The coordinator orders it again if the operation is kept.
+                return CommandRoute.Withhold;
+            case StoredCommand when replica.State is { HasNoEarlierRelease: true }:
                 // The donor is chosen by the hellos, which would not show a change that is acknowledged now. The next term stores
-                // it again. The condition excludes states that are shared with a member of an earlier release.
+                // it again.
                 return CommandRoute.Withhold;
             case QuorumCommand or StoredCommand { Error: not null } when _round is not null:
                 _round.LateTerms++;

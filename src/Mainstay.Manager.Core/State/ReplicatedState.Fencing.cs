@@ -73,13 +73,13 @@ internal sealed partial class ReplicatedState
     /// Whether a device may still take the node down. This includes operations against an earlier incarnation, because
     /// a host can rejoin before the device has finished.
     /// </summary>
-    public bool IsBeingFenced(string target)
-    {
-        return Data.Fencing.Values.Any(operation => operation.Action != "on" && IsTarget(operation.Target))
-            || Data.OrphanedDeviceRuns?.Exists(run => IsTarget(run.Target)) == true;
+    public bool IsBeingFenced(string target) =>
+        HasOperationAgainst(target)
+        || Data.OrphanedDeviceRuns?.Exists(run => run.Target.Equals(target, StringComparison.OrdinalIgnoreCase)) == true;
 
-        bool IsTarget(string name) => name.Equals(target, StringComparison.OrdinalIgnoreCase);
-    }
+    /// <summary>Like <see cref="IsBeingFenced"/>, but without the orphaned device runs, whose results will not count.</summary>
+    public bool HasOperationAgainst(string target) => Data.Fencing.Values.Any(operation =>
+        operation.Action != "on" && operation.Target.Equals(target, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Whether the incarnation is that of the node's latest manager.</summary>
     public bool IsCurrent(string target, string incarnation) => (FindNode(target)?.Incarnation ?? "") == incarnation;
@@ -143,10 +143,12 @@ internal sealed partial class ReplicatedState
 
     private void ApplyFenceDone(uint sender, FenceDoneCommand command)
     {
-        // Both sides of a split may have gone on with one operation, so the kept attempt can have the same number.
         if (!command.IsUnanswered && EndOrphanedDeviceRuns(run => run.Matches(sender, command.Id, command.Attempt))) return;
         if (!Data.Fencing.TryGetValue(command.Id, out var operation) || operation.Running is not { } running) return;
         if (running.Number != command.Attempt) return;
+
+        // Both sides of a split may have gone on with one operation, so another device's attempt can have the same number.
+        if (HasNoEarlierRelease && !command.IsUnanswered && sender != running.NodeId) return;
         operation.Attempts[^1] = running with
         {
             IsDone = true,

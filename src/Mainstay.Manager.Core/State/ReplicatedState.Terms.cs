@@ -20,6 +20,9 @@ internal sealed partial class ReplicatedState
     /// </summary>
     public bool MayWrite => Data.Quorum.IsCurrent && (Data.Quorum.IsQuorate || IgnoresQuorum || IsProvisional);
 
+    /// <summary>Whether the quorum report shows that all members of this state apply the rules of release 0.4.0.</summary>
+    public bool HasNoEarlierRelease => Data.Quorum.AwaitsManagers is not null;
+
     /// <summary>Whether these are the first nodes of a <see cref="NewCluster"/>, which store their changes in term 0.</summary>
     public bool IsProvisional => AllowsFewManagers && IsNew && (IsMinority || !Data.Quorum.IsQuorate);
 
@@ -43,7 +46,7 @@ internal sealed partial class ReplicatedState
 
     private bool IsMinority => VotesOf(Data.MemberOrder) * 2 <= (Data.Quorum.ListedVotes ?? VotesOf(Directory.Keys));
 
-    private bool AllowsFewManagers => Data.Quorum.AwaitsManagers is not null;
+    private bool AllowsFewManagers => HasNoEarlierRelease;
 
     private bool IgnoresQuorum => TimelessOptions.Choice("no-quorum-policy") == "ignore";
 
