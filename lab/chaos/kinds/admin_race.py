@@ -1,5 +1,6 @@
 """Two administrators edit the same resource at the same time, each through a node and a tool of their own."""
 import json
+import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from random import Random
@@ -13,7 +14,7 @@ from ..admin.ways import pcs
 from ..api import Api
 from ..event import Event, Family, Mismatch
 from ..findings import Rule
-from ..shell import Refused, Shell
+from ..shell import COMMAND_SECONDS, Refused, Shell
 from ..world import World
 
 EDITS = 8
@@ -66,6 +67,8 @@ class Race(Event):
 
     def _work(self, world: World, shell: Shell, person: int) -> None:
         node, way = self.nodes[person], self.ways[person]
+        # A fault that harms no host can still let each request wait for its time limit.
+        deadline = time.monotonic() + COMMAND_SECONDS
         for number in range(EDITS):
             name = f"race-{person}-{number}"
             try:
@@ -76,7 +79,7 @@ class Race(Event):
                     Administrator(world, shell, values).ask(EDIT, EDIT.ways[way])
                 self.acknowledged.append(name)
             except Refused:
-                if world.harmed:
+                if world.harmed or time.monotonic() > deadline:
                     return
 
     def _put(self, api: Api, name: str) -> None:
