@@ -62,6 +62,9 @@ internal sealed class HealthyNodeChecker : ManagerChecker
         // Without its disks and its peer, a node cannot know whether the peer has written a poison pill.
         var lacksDisks = cluster.Devices.Sbd?.WithoutDisks.Contains(node) == true;
         if (cluster.IsTwoNode && lacksDisks && cluster.Ring.VotesOf(node) < 2) return false;
+
+        // A new manager cannot vouch for its host before it has joined, and a ring that is forming makes it wait.
+        if (lacksDisks && node is { IsRunning: true, Core.State: null }) return false;
         var silent = cluster.Nodes.Count(other =>
             other is { IsInGroup: true } and ({ IsHung: true } or { IsPaused: true }) && other.Component == node.Component);
         return cluster.Ring.VotesOf(node) - silent >= cluster.Ring.Quorum;
