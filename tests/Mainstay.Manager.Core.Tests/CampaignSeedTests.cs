@@ -16,6 +16,7 @@ public sealed class CampaignSeedTests
     [InlineData(365040416804050UL, "--profile=combined")] // The source's manager died with the result of a migration.
     [InlineData(813597861737678UL, "--profile=storm")] // A queued fencing outlived the state that had ordered it.
     [InlineData(4008635172457458UL, "--profile=combined")] // sbd lost its disks while a new manager waited for the ring.
+    [InlineData(1702309852243744UL, "--profile=storm")] // A failure without a count outlived its timeout.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

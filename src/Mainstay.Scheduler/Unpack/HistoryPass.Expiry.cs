@@ -23,6 +23,11 @@ internal sealed partial class HistoryPass
                 state.UpdateRecheck(last + resource.Settings.FailureTimeout + 1);
             }
 
+            if (effective == 0 && !isExpired && ClearsWithoutCount(run, entry))
+            {
+                state.UpdateRecheck(changed + resource.Settings.FailureTimeout + 1);
+            }
+
             if (effective == 0 && entry.IsLastFailure && !IsAnsweredProbe(entry) && resource.Settings.ReconnectInterval != 0)
             {
                 state.UpdateReconnect(changed + resource.Settings.FailureTimeout + 1);
@@ -43,7 +48,7 @@ internal sealed partial class HistoryPass
             {
                 reason = DueTo.ReconnectInterval;
             }
-            else if (state.Deviations.ClearsUncountedFailures && entry is { IsLastFailure: true, IntervalMs: > 0 } && CanClear(run))
+            else if (ClearsWithoutCount(run, entry))
             {
                 reason = DueTo.Expired;
             }
@@ -64,6 +69,9 @@ internal sealed partial class HistoryPass
     /// probe did not fail.
     /// </summary>
     private static bool IsAnsweredProbe(HistoryEntry entry) => entry.IsProbe && entry.ExitStatus is 0 or 7 or 8 or 190 or 191;
+
+    private bool ClearsWithoutCount(ResourceRun run, HistoryEntry entry) =>
+        state.Deviations.ClearsUncountedFailures && entry is { IsLastFailure: true, IntervalMs: > 0 } && CanClear(run);
 
     /// <summary>The action names the resource by its present id. It would miss a history with another id in every plan.</summary>
     private static bool CanClear(ResourceRun run) =>
