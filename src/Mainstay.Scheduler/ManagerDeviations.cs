@@ -44,4 +44,7 @@ internal readonly record struct ManagerDeviations(bool IsOn)
     /// a better score by now.
     /// </summary>
     public bool FinishesMigrations => IsOn;
+
+    /// <summary>Whether the <see cref="DemotionGuardPass"/> runs.</summary>
+    public bool GuardsDemotions => IsOn;
 }

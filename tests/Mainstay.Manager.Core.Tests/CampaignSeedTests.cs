@@ -17,6 +17,7 @@ public sealed class CampaignSeedTests
     [InlineData(813597861737678UL, "--profile=storm")] // A queued fencing outlived the state that had ordered it.
     [InlineData(4008635172457458UL, "--profile=combined")] // sbd lost its disks while a new manager waited for the ring.
     [InlineData(1702309852243744UL, "--profile=storm")] // A failure without a count outlived its timeout.
+    [InlineData(3791004148519220UL, "--profile=self-fencing --time=4m")] // A copy was promoted beside one without a manager.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {
