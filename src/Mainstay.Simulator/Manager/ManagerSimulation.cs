@@ -307,7 +307,10 @@ public sealed class ManagerSimulation
     private void Rest()
     {
         // Each failure that expires causes a plan, and may start its monitor again. The calm begins after the last one.
-        if (_scenario.FailureTimeoutSeconds > 0) _cluster.RunFor((_scenario.FailureTimeoutSeconds * 1000) + SettleMs);
+        // The reconnect interval of a connection is its failure timeout.
+        var reconnectSeconds = _scenario.Remote is { } remote && HasFailedConnection() ? remote.ReconnectSeconds : 0;
+        var expirySeconds = Math.Max(_scenario.FailureTimeoutSeconds, reconnectSeconds);
+        if (expirySeconds > 0) _cluster.RunFor((expirySeconds * 1000) + SettleMs);
 
         var length = _random.Between(Math.Min(60_000, _scenario.CalmMs / 2), _scenario.CalmMs);
         _rest.Begin();
@@ -316,6 +319,9 @@ public sealed class ManagerSimulation
         _rest.End();
         if (WhatIsWrong() is { } problem) _cluster.Violate("REST-3", $"{problem} after {length / 1000} s of calm");
     }
+
+    private bool HasFailedConnection() => _cluster.Nodes[0].Core.State!.RingNodes.Any(node =>
+        _cluster.Remotes.Exists(remote => ReplicatedState.EntryOf(node, remote.Name, "last_failure") is not null));
 
     /// <summary>What the members think, for the log.</summary>
     private void Describe()
