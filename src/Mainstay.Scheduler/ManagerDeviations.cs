@@ -45,6 +45,6 @@ internal readonly record struct ManagerDeviations(bool IsOn)
     /// </summary>
     public bool FinishesMigrations => IsOn;
 
-    /// <summary>Whether the <see cref="DemotionGuardPass"/> runs.</summary>
-    public bool GuardsDemotions => IsOn;
+    /// <summary>Whether a promoted copy that cannot be demoted keeps others from taking its role.</summary>
+    public bool CountsStuckPrimaries => IsOn;
 }

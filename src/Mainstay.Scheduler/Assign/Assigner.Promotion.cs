@@ -134,14 +134,32 @@ internal sealed partial class Assigner
         });
 
         int promoted = 0;
+        int stranded = clone.ChildList.Count(IsStrandedPrimary);
         foreach (var instance in clone.ChildList)
         {
             DumpPromotion(instance);
-            if (TryPromote(clone, instance, promoted)) promoted++;
+
+            // The record of a stranded primary may be out of date, so it prevents a promotion but causes no demotion.
+            int taken = instance.State(true) == Role.Promoted ? promoted : promoted + stranded;
+            if (TryPromote(clone, instance, taken)) promoted++;
         }
 
         clone.Clone.PromotedCount = promoted;
     }
+
+    /// <summary>Whether an instance is promoted on a node that has no manager, and that nobody is going to fence.</summary>
+    private bool IsStrandedPrimary(ClusterResource instance) =>
+        state.Deviations.CountsStuckPrimaries
+        && instance.State(true) == Role.Promoted
+        && instance.IsManaged
+        && instance.Active.Exists(node => node is { Pending: true, Unclean: false });
+
+    /// <summary>The maintenance of a node makes the members of a group unmanaged, but not the group.</summary>
+    private bool IsUnmanagedPrimaryGroup(ClusterResource instance) =>
+        state.Deviations.CountsStuckPrimaries
+        && instance.IsGroup
+        && instance.State(true) == Role.Promoted
+        && instance.ChildList.TrueForAll(member => !member.IsManaged || !member.IsActiveAnywhere);
 
     private void SetInstancePriority(ClusterResource clone, ClusterResource instance)
     {
@@ -246,10 +264,11 @@ internal sealed partial class Assigner
         state.Reasons?.PromotionForbidden(clone);
     }
 
-    private static void SetFinalPriority(ClusterResource clone, ClusterResource instance)
+    private void SetFinalPriority(ClusterResource clone, ClusterResource instance)
     {
         var node = instance.AssignedLocation();
-        if (!instance.IsManaged && instance.State(false) == Role.Promoted) instance.Placement.PromotionPriority = Scores.Infinity;
+        bool staysPromoted = (!instance.IsManaged && instance.State(false) == Role.Promoted) || IsUnmanagedPrimaryGroup(instance);
+        if (staysPromoted) instance.Placement.PromotionPriority = Scores.Infinity;
         else if (node is null) instance.Placement.PromotionPriority = -Scores.Infinity;
         else if (instance.Placement.PromotionPriority >= 0
             && clone.Table.Contains(node)) instance.Placement.PromotionPriority = clone.Table.Score(node);
@@ -264,6 +283,8 @@ internal sealed partial class Assigner
 
     private bool TryPromote(ClusterResource clone, ClusterResource instance, int promoted)
     {
+        // Assignment has already given the members their roles.
+        if (IsUnmanagedPrimaryGroup(instance)) return true;
         var node = instance.AssignedLocation();
         bool isEligible = instance.Placement.PromotionPriority >= 0
             && (promoted < clone.Clone!.PromotedMax || !clone.IsManaged) && CanBePromoted(clone, instance);
