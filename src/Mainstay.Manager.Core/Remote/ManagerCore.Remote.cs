@@ -95,6 +95,9 @@ public sealed partial class ManagerCore : IRemoteContext
             case LongerPromiseRecorded recorded:
                 Send(new PresentCommand(recorded.Nonce) { Time = _now.WallMs }, outbox);
                 break;
+            case SuccessorLost lost when lost.FormerOwner == _identity.NodeId:
+                _remotes.FinishHandOver(lost.Node, outbox);
+                break;
             case RemoteNodeFenced fenced:
                 _remotes.Sever(fenced.Node, stopsAttempts: false, outbox);
                 break;

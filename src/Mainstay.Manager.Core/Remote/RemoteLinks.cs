@@ -93,6 +93,15 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         link.TakeoverUntilMs = Math.Max(link.TakeoverUntilMs, NowMs + withinMs);
     }
 
+    /// <summary>
+    /// Stops this member's end of a migration without waiting for a plan. The target's record of the takeover is about to be
+    /// erased. The scheduler would then take the migration for failed, and would fence the node.
+    /// </summary>
+    public void FinishHandOver(string node, CoreOutbox outbox)
+    {
+        if (_links.GetValueOrDefault(node) is { IsConnected: true } link) context.RunUnplanned(UnplannedStop(link), outbox);
+    }
+
     /// <summary>Ends monitors of a resource, if it is a connection. An interval of null stands for all.</summary>
     public void CancelMonitors(string resource, int? intervalMs, CoreOutbox outbox)
     {

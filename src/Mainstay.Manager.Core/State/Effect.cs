@@ -81,3 +81,6 @@ internal sealed record Noted(TraceTopic Kind, Message Detail, string? Node = nul
     /// <summary>See <see cref="Trace.IsRoutine"/>.</summary>
     public bool IsRoutine { get; init; }
 }
+
+/// <summary>The member that has just taken a connection over is lost, and the former owner has not stopped its end yet.</summary>
+internal sealed record SuccessorLost(string Node, uint FormerOwner) : Effect;

@@ -289,6 +289,7 @@ internal sealed partial class ReplicatedState
             if (remote.FormerOwner == member) ComeUp(node, effects);
             if (remote.Owner != member) continue;
             remote.OwnerLostAt = LossTimeUnknown;
+            if (remote.FormerOwner != 0) effects.Add(new SuccessorLost(node.Name, remote.FormerOwner));
 
             // No stop of this connection will ever end the request, and the node would never be connected again.
             node.Attributes.Remove("shutdown");
