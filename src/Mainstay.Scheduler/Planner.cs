@@ -137,6 +137,7 @@ public static class Planner
         new CreateActionsPass(state, actions, orders).Run();
         new RemoteOrdersPass(state, actions, orders).Run();
         new FencingPass(state, actions, orders).Run();
+        new DemotionGuardPass(state).Run();
         new OrderingPass(state, actions, assigner).Run();
         var summary = new TransitionSummary(state).Describe();
         var graph = new GraphBuilder(state, config, actions, orders).Build();

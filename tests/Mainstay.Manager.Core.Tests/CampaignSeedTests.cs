@@ -21,6 +21,7 @@ public sealed class CampaignSeedTests
     [InlineData(2324810976566458UL, "--profile=remote --time=2m")] // A ban expired in the calm period.
     [InlineData(565497447635703UL, "--profile=remote --time=2m")] // A manager dies just after taking a connection over.
     [InlineData(2184553573119144UL, "--profile=combined")] // The failed stop of a deleted resource is cleaned up.
+    [InlineData(2520969354860881UL, "--profile=remote --time=2m")] // The connection to the primary's node cannot start yet.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

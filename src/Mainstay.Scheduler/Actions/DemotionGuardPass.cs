@@ -1,0 +1,41 @@
+namespace Mainstay.Scheduler;
+
+/// <summary>
+/// Blocks a promotion while the copy that must make room for it cannot be demoted. The usual order between the two is optional,
+/// so a second primary would run beside the first. Assignment leaves the role with the copies that it knows to be stuck. Only the
+/// orders show the others, such as a copy on a remote node whose connection cannot start yet.
+/// </summary>
+internal sealed class DemotionGuardPass(ClusterState state)
+{
+    public void Run()
+    {
+        if (!state.Deviations.CountsStuckPrimaries) return;
+        foreach (var resource in state.AllResources)
+        {
+            if (resource is { IsClone: true, Clone: { RolesStarted: true } settings }) Guard(resource, settings.PromotedMax);
+        }
+    }
+
+    private void Guard(ClusterResource clone, int promotedMax)
+    {
+        // The copies of each member of a cloned group count by themselves.
+        var copiesByMember = clone.Primitives()
+            .Where(copy => copy.CurrentRole == Role.Promoted || copy.NextRole == Role.Promoted)
+            .GroupBy(copy => copy.BaseName, StringComparer.Ordinal);
+        foreach (var copies in copiesByMember.Where(copies => copies.Skip(promotedMax).Any()))
+        {
+            var promotions = copies.Where(copy => copy.CurrentRole != Role.Promoted)
+                .SelectMany(copy => ActionStore.All(copy, TaskKind.Promote, node: null))
+                .ToList();
+            var demotions = copies.Where(copy => copy.NextRole != Role.Promoted)
+                .SelectMany(copy => ActionStore.All(copy, TaskKind.Demote, node: null));
+            foreach (var demotion in demotions.Where(MustRun))
+            {
+                promotions.ForEach(promotion => RelationStore.Relate(demotion, promotion, OrderFlags.UnrunnableFirstBlocks));
+            }
+        }
+    }
+
+    /// <summary>A fencing implies the demotion. Without fencing, the cluster takes an offline node for stopped.</summary>
+    private bool MustRun(PlanAction demotion) => !demotion.IsPseudo && (state.Options.FencingEnabled || demotion.Node is { Online: true });
+}
