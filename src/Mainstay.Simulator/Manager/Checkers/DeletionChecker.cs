@@ -16,10 +16,9 @@ internal sealed class DeletionChecker : ManagerChecker
     public override void Ended(AgentRun run)
     {
         if (run.Action.ResourceId != Settings.ExtraId) return;
-        if (UnprobedResources.IsOwnProbe(run.Action.TransitionKey) && run.ExitCode is not (0 or 7)) _excused.Add(run.Node);
 
-        // A cleanup of a failed stop is the administrator's way to make the cluster forget a deleted resource.
-        if (run.Action.Name == "stop" && run.ExitCode != 0) _excused.Add(run.Node);
+        // A member leaves the resource alone if its own probe fails. The cleanup of any other failure makes the cluster forget it.
+        if (run.ExitCode != 0 && run is not { Action.Name: "monitor", ExitCode: 7 }) _excused.Add(run.Node);
     }
 
     public override void Reconfigured(SimNode node, CibVersion? version, ChangeMark? change)
