@@ -214,6 +214,12 @@ public sealed partial class ManagerCore
     public IReadOnlyList<FencingEntry> GetFencingHistory() =>
         _state is { } state ? WithPendingFencings(state, FencingHistories.Combine(state.Data)) : [];
 
+    /// <inheritdoc/>
+    public bool IsFencingStillWanted(string fenceId) =>
+        _state is { } state
+        && state.Data.Fencing.TryGetValue(fenceId, out var operation)
+        && !FencingDirector.WouldUndoFencing(state, operation);
+
     private static List<FencingEntry> WithPendingFencings(ReplicatedState state, List<FencingEntry> ended)
     {
         var pending = state.Data.Fencing.Values.Select(operation => new FencingEntry

@@ -88,6 +88,31 @@ public sealed class FencingUnderWayTests
     }
 
     [Fact]
+    public void A_queued_unfencing_is_dropped_once_its_node_has_to_be_fenced()
+    {
+        var cluster = Start(ManagerMutation.None, isUnfencing: true, agent: "fence_fabric");
+        var victim = cluster.Nodes[2];
+        cluster.Log.Clear();
+        cluster.Devices.Mood = DeviceMood.Hangs;
+
+        // The first node's device hangs in the unfencing of the second node, so the victim's unfencing waits behind it.
+        foreach (var node in cluster.Nodes.Skip(1))
+        {
+            node.KillManager();
+            node.StartManager();
+            cluster.RunFor(2000);
+        }
+
+        Assert.Equal(2, cluster[1].Core.State!.Data.Fencing.Values.Count(operation => operation.Running?.NodeId == 1));
+        cluster.Devices.Mood = DeviceMood.Works;
+        victim.PowerOff();
+        cluster.RunFor(300_000);
+
+        Assert.Equal(1, Count(cluster, $"DEVICE fence reboot {victim.Name}: Works"));
+        Assert.Equal(0, Count(cluster, $"DEVICE fence on {victim.Name}"));
+    }
+
+    [Fact]
     public void A_host_is_not_unfenced_before_its_fencing_has_ended()
     {
         var cluster = Start(ManagerMutation.None, isUnfencing: true);

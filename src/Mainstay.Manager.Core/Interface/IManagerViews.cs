@@ -65,4 +65,10 @@ public interface IManagerViews
 
     /// <summary>Fencing operations, newest first, pending ones on top.</summary>
     IReadOnlyList<FencingEntry> GetFencingHistory();
+
+    /// <summary>
+    /// Whether a device may still act after its delay and its queue. A merge may have dropped the operation meanwhile, and an
+    /// unfencing must not undo a later fencing.
+    /// </summary>
+    bool IsFencingStillWanted(string fenceId);
 }

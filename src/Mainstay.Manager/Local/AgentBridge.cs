@@ -99,7 +99,7 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
                 Target = fence.Target,
                 TimeoutMs = fence.TimeoutMs,
                 DelayMs = fence.DelayMs,
-                IsStillWanted = () => IsPendingAsync(fence.FenceId, stopping),
+                IsStillWanted = () => loop.QueryAsync(views => views.IsFencingStillWanted(fence.FenceId)).WaitAsync(stopping),
             },
             stopping).ConfigureAwait(false);
         var reason = result.Reason.Length > 0 ? result.Reason : $"exit status {result.ExitStatus.ToString(CultureInfo.InvariantCulture)}";
@@ -118,18 +118,6 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
         {
             logger.AgentSays(LogLevel.Warning, device.Id, $"the time of this fencing cannot be stored: {error.Message}");
         }
-    }
-
-    /// <summary>
-    /// Partitions can merge while a fencing waits for its delay, and then only one side's operations are kept. The cluster
-    /// would start resources on the target of a forgotten operation, so the device must not act any more.
-    /// </summary>
-    private Task<bool> IsPendingAsync(string fenceId, CancellationToken stopping)
-    {
-        var answer = loop.QueryAsync(views => views.GetFencingHistory().Any(IsMeant));
-        return answer.WaitAsync(stopping);
-
-        bool IsMeant(FencingEntry entry) => entry.Id == fenceId && entry.State == "pending";
     }
 
     /// <summary>Waits for a result, or for the end of a batch's time. It returns false when no more results can come.</summary>

@@ -143,10 +143,10 @@ internal sealed class SimDevices(SimCluster cluster)
         });
     }
 
-    /// <summary>Like the manager's daemon, this checks after the delay and the queue that the operation still exists.</summary>
+    /// <summary>Like the manager's daemon, this checks after the delay and the queue that the call is still wanted.</summary>
     private bool IsCancelled(SimNode node, RunFence fence)
     {
-        if (node.Core.State?.Data.Fencing.ContainsKey(fence.FenceId) == true) return false;
+        if (node.Core.IsFencingStillWanted(fence.FenceId)) return false;
         var run = node.Run;
         var result = new FenceResultInput(fence.FenceId, fence.Attempt, new DeviceOutcome(IsSuccess: false, "no longer needed"));
         cluster.At(0, () => node.Input(run, result));
