@@ -15,6 +15,9 @@ internal sealed class UnfencingChecker : ManagerChecker
         if (fence.Action != "on" || !by.IsRunning || by.Core.State is not { } state) return;
         if (Cluster.Nodes.Find(node => node.Name == fence.Target) is not { } target) return;
         if (state.Data.Fencing.GetValueOrDefault(fence.FenceId) is not { IsWanted: true } operation) return;
+
+        // A call for an earlier manager can wait behind a hanging device until the next manager has been unfenced.
+        if (state.IsMember(target.Id) && !state.IsCurrent(target.Name, operation.Incarnation)) return;
         var memberships = state.Data.MembershipCount;
         if (_last.TryGetValue(target.Name, out var last)
             && last.Boot == target.Boot
