@@ -23,7 +23,7 @@ public sealed class InputTests
     [Fact]
     public void What_can_be_read_takes_no_time_and_gives_no_outputs() =>
         Assert.Equal(
-            ["GetCibExcerpt: String resource"],
+            ["GetCibExcerpt: String resource", "IsFencingStillWanted: String fenceId"],
             from method in typeof(IManagerViews).GetMethods()
             from parameter in method.GetParameters()
             select $"{method.Name}: {parameter.ParameterType.Name} {parameter.Name}");

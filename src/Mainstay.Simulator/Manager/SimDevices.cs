@@ -146,6 +146,8 @@ internal sealed class SimDevices(SimCluster cluster)
     /// <summary>Like the manager's daemon, this checks after the delay and the queue that the call is still wanted.</summary>
     private bool IsCancelled(SimNode node, RunFence fence)
     {
+        // This second check would hide the deliberate bugs in the first.
+        if (cluster.Mutation is ManagerMutation.UnfencedBeforeJoining or ManagerMutation.FencingUnderWayIgnored) return false;
         if (node.Core.IsFencingStillWanted(fence.FenceId)) return false;
         var run = node.Run;
         var result = new FenceResultInput(fence.FenceId, fence.Attempt, new DeviceOutcome(IsSuccess: false, "no longer needed"));
