@@ -24,12 +24,18 @@ internal sealed class DemotionGuardPass(ClusterState state)
             .GroupBy(copy => copy.BaseName, StringComparer.Ordinal);
         foreach (var copies in copiesByMember.Where(copies => copies.Skip(promotedMax).Any()))
         {
+            var demotions = copies.Where(copy => copy.NextRole != Role.Promoted)
+                .SelectMany(copy => ActionStore.All(copy, TaskKind.Demote, node: null))
+                .Where(MustRun)
+                .ToList();
+
+            // The copies are sorted by their scores, so the best ones take the places that need no demotion.
+            int kept = copies.Count(copy => copy is { CurrentRole: Role.Promoted, NextRole: Role.Promoted });
             var promotions = copies.Where(copy => copy.CurrentRole != Role.Promoted)
+                .Skip(promotedMax - kept - demotions.Count)
                 .SelectMany(copy => ActionStore.All(copy, TaskKind.Promote, node: null))
                 .ToList();
-            var demotions = copies.Where(copy => copy.NextRole != Role.Promoted)
-                .SelectMany(copy => ActionStore.All(copy, TaskKind.Demote, node: null));
-            foreach (var demotion in demotions.Where(MustRun))
+            foreach (var demotion in demotions)
             {
                 promotions.ForEach(promotion => RelationStore.Relate(demotion, promotion, OrderFlags.UnrunnableFirstBlocks));
             }

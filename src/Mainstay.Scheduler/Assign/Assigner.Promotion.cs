@@ -159,7 +159,8 @@ internal sealed partial class Assigner
         state.Deviations.CountsStuckPrimaries
         && instance.IsGroup
         && instance.State(true) == Role.Promoted
-        && instance.ChildList.TrueForAll(member => !member.IsManaged || !member.IsActiveAnywhere);
+        && instance.ChildList.TrueForAll(member => !member.IsManaged || member.AssignedNode is null)
+        && instance.ChildList.Exists(member => member is { IsManaged: false, CurrentRole: Role.Promoted });
 
     private void SetInstancePriority(ClusterResource clone, ClusterResource instance)
     {
@@ -283,9 +284,14 @@ internal sealed partial class Assigner
 
     private bool TryPromote(ClusterResource clone, ClusterResource instance, int promoted)
     {
-        // Assignment has already given the members their roles.
-        if (IsUnmanagedPrimaryGroup(instance)) return true;
         var node = instance.AssignedLocation();
+        if (IsUnmanagedPrimaryGroup(instance))
+        {
+            // Assignment has already given the members their roles.
+            if (node is not null && clone.Table.Contains(node)) clone.Table.AddCount(node, 1);
+            return true;
+        }
+
         bool isEligible = instance.Placement.PromotionPriority >= 0
             && (promoted < clone.Clone!.PromotedMax || !clone.IsManaged) && CanBePromoted(clone, instance);
         if (!isEligible)
