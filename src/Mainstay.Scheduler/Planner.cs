@@ -137,8 +137,10 @@ public static class Planner
         new CreateActionsPass(state, actions, orders).Run();
         new RemoteOrdersPass(state, actions, orders).Run();
         new FencingPass(state, actions, orders).Run();
-        new DemotionGuardPass(state).Run();
+        var demotionGuard = new DemotionGuardPass(state);
+        demotionGuard.Run();
         new OrderingPass(state, actions, assigner).Run();
+        demotionGuard.DropUnneeded();
         var summary = new TransitionSummary(state).Describe();
         var graph = new GraphBuilder(state, config, actions, orders).Build();
         graph.Changes = summary;

@@ -7,12 +7,28 @@ namespace Mainstay.Scheduler;
 /// </summary>
 internal sealed class DemotionGuardPass(ClusterState state)
 {
+    private const OrderFlags Blocks = OrderFlags.UnrunnableFirstBlocks;
+
+    private readonly List<(PlanAction Demotion, PlanAction Promotion)> _added = [];
+
     public void Run()
     {
         if (!state.Deviations.CountsStuckPrimaries) return;
         foreach (var resource in state.AllResources)
         {
             if (resource is { IsClone: true, Clone: { RolesStarted: true } settings }) Guard(resource, settings.PromotedMax);
+        }
+    }
+
+    /// <summary>The clone's own actions already order a demotion that can run, so the graph stays the same as Pacemaker's.</summary>
+    public void DropUnneeded()
+    {
+        foreach (var (demotion, promotion) in _added.Where(pair => pair.Demotion.IsRunnable))
+        {
+            foreach (ref var input in promotion.Before.AsSpan())
+            {
+                if (input.Action == demotion && input.Flags == Blocks) input.Flags = OrderFlags.None;
+            }
         }
     }
 
@@ -37,7 +53,10 @@ internal sealed class DemotionGuardPass(ClusterState state)
                 .ToList();
             foreach (var demotion in demotions)
             {
-                promotions.ForEach(promotion => RelationStore.Relate(demotion, promotion, OrderFlags.UnrunnableFirstBlocks));
+                foreach (var promotion in promotions)
+                {
+                    if (RelationStore.Relate(demotion, promotion, Blocks)) _added.Add((demotion, promotion));
+                }
             }
         }
     }
