@@ -24,6 +24,7 @@ public sealed class CampaignSeedTests
     [InlineData(2520969354860881UL, "--profile=remote --time=2m")] // The connection to the primary's node cannot start yet.
     [InlineData(1942554912100440UL, "--profile=combined")] // The failed probe of a deleted resource is cleaned up.
     [InlineData(4454713912324758UL, "--profile=storm")] // An earlier manager's unfencing waits behind a hanging device.
+    [InlineData(4371321968870538UL, "--profile=combined")] // A failed reload moves the whole group.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -49,8 +49,9 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
         // After a failed probe or migration, the service may be active in two places.
         if (plans.IsSingle(service)) _services.Add(service);
 
-        // A service that cannot start here takes its leader to another host.
-        if (run.Action.Name == "start" && plans.Leaders.TryGetValue(service, out var leader)) _copies.Add((leader, run.Node));
+        // A service that cannot start here takes its leader to another host. A failed reload counts as a failed start.
+        var isStart = run.Action.Name is "start" or "reload" or "reload-agent";
+        if (isStart && plans.Leaders.TryGetValue(service, out var leader)) _copies.Add((leader, run.Node));
     }
 
     public override void Begun(AgentRun run)
