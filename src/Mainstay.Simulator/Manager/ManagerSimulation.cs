@@ -347,6 +347,7 @@ public sealed class ManagerSimulation
         if (_cluster.Remotes.Exists(host => host is { IsRunning: true, IsListening: false })) return false;
         if (_cluster.Nodes.Find(node => node.IsRunning && node.Core.Mode == ReplicaMode.Member) is not { } node) return false;
         _cluster.Note($"CLEANUP");
+        _cluster.Notify(static checker => checker.CleanupOrdered());
         node.Ask(id => new CleanUp(id, Resource: null, Node: null, Operation: null, IntervalMs: null, IsRefresh: false), _ => { });
         return true;
     }

@@ -9,16 +9,24 @@ internal sealed class DeletionChecker : ManagerChecker
     /// <summary>The members that cannot know whether a stop is wanted, or whether it is safe.</summary>
     private readonly HashSet<SimHost> _excused = [];
 
+    /// <summary>The members on which an action of the resource has failed. A cleanup makes the cluster forget it there.</summary>
+    private readonly HashSet<SimHost> _failed = [];
+
     private bool _mayRunOn;
+    private bool _isCleanedUp;
+
+    public override void CleanupOrdered() => _isCleanedUp = true;
 
     public override void MaintenanceOrdered() => _mayRunOn = true;
 
     public override void Ended(AgentRun run)
     {
         if (run.Action.ResourceId != Settings.ExtraId) return;
+        if (run.ExitCode == 0 || run is { Action.Name: "monitor", ExitCode: 7 }) return;
+        _failed.Add(run.Node);
 
-        // A member leaves the resource alone if its own probe fails. The cleanup of any other failure makes the cluster forget it.
-        if (run.ExitCode != 0 && run is not { Action.Name: "monitor", ExitCode: 7 }) _excused.Add(run.Node);
+        // A member leaves the resource alone if its own probe fails.
+        if (run.Action.Name == "monitor") _excused.Add(run.Node);
     }
 
     public override void Reconfigured(SimNode node, CibVersion? version, ChangeMark? change)
@@ -39,6 +47,7 @@ internal sealed class DeletionChecker : ManagerChecker
 
     public override void Recovered()
     {
+        if (_isCleanedUp) _excused.UnionWith(_failed);
         foreach (var host in Cluster.Hosts.Where(host => host.Agents.IsActive(Settings.ExtraId)))
         {
             var mustStop = host is SimNode && !_mayRunOn && !_excused.Contains(host);
@@ -50,6 +59,8 @@ internal sealed class DeletionChecker : ManagerChecker
         }
 
         _mayRunOn = false;
+        _isCleanedUp = false;
         _excused.Clear();
+        _failed.Clear();
     }
 }
