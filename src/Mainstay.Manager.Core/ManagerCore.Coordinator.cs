@@ -13,8 +13,10 @@ public sealed partial class ManagerCore
     private const long DigestPeriodMs = 60_000;
     private const long StoreRetryMs = 5_000;
     private const long PlanRetryMs = 500;
-    private const long UnfencedReturnMs = 12_000;
     private const long PlanRetryMaxMs = 30_000;
+
+    /// <summary>The extra waits for an upgrade and a stall are measured from the usual wait, so this one must grow with it.</summary>
+    private const long UnfencedReturnMs = FiringPolicy.ManagerReturnMs + 9000;
 
     /// <summary>
     /// If too few managers are present, a change waits this long for starting managers, which may have a later

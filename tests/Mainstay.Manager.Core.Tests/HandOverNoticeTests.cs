@@ -6,7 +6,7 @@ namespace Mainstay.Manager.Core.Tests;
 /// <summary>An upgrade replaces the manager of node2, and the new one takes its time.</summary>
 public sealed class HandOverNoticeTests
 {
-    private readonly SimCluster _cluster = new(3, Configurations.Standard(3));
+    private SimCluster _cluster = new(3, Configurations.Standard(3));
 
     [Theory]
     [InlineData(1000, 25_000, false)]
@@ -35,6 +35,21 @@ public sealed class HandOverNoticeTests
         _cluster.RunFor(2000);
 
         Assert.Contains(_cluster[1].Core.GetFencingHistory(), entry => entry is { Target: "node2", State: "success" });
+    }
+
+    [Fact]
+    public void Without_fencing_no_second_copy_starts_for_39_seconds()
+    {
+        var plans = new ServicePlans();
+        plans.Options["stonith-enabled"] = "false";
+        foreach (var service in new[] { "a", "b", "c" }) plans.AddSingle(service);
+        _cluster = new SimCluster(3, plans.ToXml(3));
+        Replace(noticeAgeMs: 1000);
+
+        _cluster.RunFor(38_500);
+
+        Assert.Equal(["node2"], _cluster.Where("b"));
+        Assert.Empty(_cluster.Violations);
     }
 
     private void Replace(int noticeAgeMs)
