@@ -39,6 +39,19 @@ public sealed class SecondPrimaryTests
     public void An_old_record_on_a_node_without_a_manager_does_not_demote_a_working_primary() =>
         Assert.Equal(["ip_start_0"], ChangesOnB(Cluster(isGroup: false, WithoutManager, lastOnB: "promote")));
 
+    [Fact]
+    public void A_renamed_resource_is_probed_on_a_node_in_maintenance()
+    {
+        var cib = Cluster(isGroup: false, Online);
+        cib.Descendants("node").First().Add(XElement.Parse(Pair("instance_attributes", "maintenance", "true")));
+        cib.Descendants("clone").Single().Element("primitive")!.SetAttributeValue("id", "renamed");
+
+        var plan = Planner.Plan(CibDocument.FromRoot(cib), new PlannerOptions { Now = 1_700_000_000 }.AsManager());
+
+        var actions = plan.Graph.Synapses.SelectMany(synapse => synapse.Actions);
+        Assert.Contains(actions, action => action is { NodeName: "a", Task: "monitor", Resource.Id: "renamed" });
+    }
+
     private static List<string> ChangesOnB(XElement cib)
     {
         var plan = Planner.Plan(CibDocument.FromRoot(cib), new PlannerOptions { Now = 1_700_000_000 }.AsManager());
