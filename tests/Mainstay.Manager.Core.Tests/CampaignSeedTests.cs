@@ -25,6 +25,7 @@ public sealed class CampaignSeedTests
     [InlineData(1942554912100440UL, "--profile=combined")] // The failed probe of a deleted resource is cleaned up.
     [InlineData(4454713912324758UL, "--profile=storm")] // An earlier manager's unfencing waits behind a hanging device.
     [InlineData(4371321968870538UL, "--profile=combined")] // A failed reload moves the whole group.
+    [InlineData(180521781547536UL, "--profile=remote --time=2m")] // The probe of a primary is dropped in a maintenance.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -82,13 +82,36 @@ public sealed class DroppedProbeTests
         Assert.True(cluster.Where("db") is ["node1"], cluster.Tail());
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_dropped_probe_keeps_the_role_of_its_copy(bool isPrimary)
+    {
+        var setup = new RemoteSetup { Remotes = 2, Singles = 0, HasPromotable = true };
+        var cluster = new SimCluster(3, setup.Compose(3).ToXml(3));
+        setup.Equip(cluster);
+        cluster.Shared.Add("pg");
+        cluster.Scores = new PromotionScores(cluster, new Simulator.Prng(1, stream: 4)) { Resources = { "pg" } };
+        cluster.StartAll();
+        cluster.RunFor(30_000);
+        cluster.Devices.Mood = DeviceMood.Fails;
+        var host = cluster.Remotes.Single(remote => remote.Agents.IsPromoted("pg") == isPrimary);
+
+        BeginProbe(cluster, "pg", host.Name).EndDaemon();
+        cluster.RunFor(10_000);
+
+        var failure = ReplicatedState.EntryOf(cluster[1].Core.State!.FindRemote(host.Name)!, "pg", "last_failure");
+        Assert.Equal(isPrimary ? 9 : 1, failure?.ExitCode);
+        Assert.Empty(cluster.Violations);
+    }
+
     private static SimRemoteHost BeginProbe(SimCluster cluster, string resource, string node)
     {
         var host = cluster.Remotes.Single(remote => remote.Name == node);
         host.Agents.DurationMs = 2000;
         cluster[1].Request(id => new CleanUp(id, resource, node, Operation: null, IntervalMs: null, IsRefresh: true));
         cluster.RunFor(500);
-        Assert.Contains(cluster[1].Core.State!.Data.InFlight.Values, action => action.Key == $"{resource}_monitor_0");
+        Assert.Contains(cluster[1].Core.State!.Data.InFlight.Values, action => action.ResourceId == resource && action.Task == "monitor");
         return host;
     }
 }

@@ -30,7 +30,7 @@ internal static class ReloadResults
         && action.Attribute("CRM_meta_promoted_max") is not null
         && !ReplicatedState.IsFailed(result);
 
-    private static bool IsPromoted(string resource, ResourceHistory history)
+    public static bool IsPromoted(string resource, ResourceHistory history)
     {
         var lastCall = history.Entries.GetValueOrDefault($"{resource}_last_0")?.CallId ?? 0;
         return history.Entries.Values.Any(entry =>

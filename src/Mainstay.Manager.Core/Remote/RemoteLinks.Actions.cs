@@ -66,11 +66,17 @@ internal sealed partial class RemoteLinks
     /// </summary>
     private void FailUnanswered(LocalExecutor executor, InFlightAction action, RemoteResult result, CoreOutbox outbox)
     {
-        var isProbeOfCopy = action is { Task: "monitor", IntervalMs: 0 }
+        if (action is { Task: "monitor", IntervalMs: 0 }
             && context.State?.FindRemote(action.RemoteName) is { } node
-            && UnconfirmedCopies.WasActive(node, action.ResourceId);
-        var recorded = isProbeOfCopy ? RemoteResults.AsError(result) : result;
-        context.Finish(executor, Outcome(action.TransitionKey, recorded) with { RestartParameters = null }, outbox);
+            && UnconfirmedCopies.WasActive(node, action.ResourceId))
+        {
+            result = RemoteResults.AsError(result);
+
+            // With any other exit code, plans would take the copy for unpromoted, and would promote a second one.
+            if (UnconfirmedCopies.WasPromoted(node, action.ResourceId)) result = result with { ExitCode = RemoteResults.FailedPromoted };
+        }
+
+        context.Finish(executor, Outcome(action.TransitionKey, result) with { RestartParameters = null }, outbox);
     }
 
     private static void PassOn(RemoteLink link, CoreOutbox orders, CoreOutbox outbox)

@@ -9,6 +9,8 @@ internal sealed record RemoteResult(int ExitCode, int Status, string Reason = ""
 /// <summary>The generated results, with Pacemaker's codes (spec/remote.md section 5).</summary>
 internal static class RemoteResults
 {
+    public const int FailedPromoted = 9;
+
     private const int Failed = 1;
     private const int InvalidParameter = 2;
     private const int Done = 0;

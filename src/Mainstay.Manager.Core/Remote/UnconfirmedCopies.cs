@@ -30,6 +30,17 @@ internal sealed class UnconfirmedCopies(ReplicatedState state)
             record is { Operation: "monitor", IntervalMs: 0 } && record.Status == RemoteResults.Dropped.Status;
     }
 
+    /// <summary>Whether a resource was last known to be promoted on a remote node, or was being promoted there.</summary>
+    public static bool WasPromoted(NodeRecord node, string resource)
+    {
+        var remote = node.Remote!;
+        if (remote.Unanswered.GetValueOrDefault(resource)?.Task == "promote") return true;
+        var history = remote.Unconfirmed.GetValueOrDefault(resource) ?? node.History.GetValueOrDefault(resource);
+        if (history is null) return false;
+        var newest = history.Entries.Values.MaxBy(record => record.CallId);
+        return newest?.ExitCode == RemoteResults.FailedPromoted || ReloadResults.IsPromoted(resource, history);
+    }
+
     /// <summary>Whether a step would start or promote a resource that may be active on another node.</summary>
     public bool Forbid(Step step, uint nodeId)
     {

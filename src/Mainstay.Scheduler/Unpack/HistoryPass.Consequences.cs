@@ -12,7 +12,7 @@ internal sealed partial class HistoryPass
         MarkKnown(resource, node);
         if (isActive && !node.Online && !node.Maintenance && resource.IsManaged) FenceForActive(run);
 
-        var onFail = node.Unclean ? OnFail.Ignore : run.OnFail;
+        var onFail = node.Unclean && !MayBePrimary(run) ? OnFail.Ignore : run.OnFail;
         ApplyOnFail(run, onFail, isActive);
         if (resource is { IsRemoteConnection: true, IsFailed: true } && state.FindNode(resource.Id) is { Unclean: true } remote)
         {
@@ -28,6 +28,15 @@ internal sealed partial class HistoryPass
             resource.CurrentRole = Role.Started;
         }
     }
+
+    /// <summary>
+    /// A failed probe does not tell the role of a copy. A remote node may be connected again instead of fenced, so the plan
+    /// needs the copy's stop, which comes before any promotion.
+    /// </summary>
+    private bool MayBePrimary(ResourceRun run) =>
+        state.Deviations.CountsStuckPrimaries
+        && run is { EndsWithFailedProbe: true, OnFail: OnFail.Restart, Node.Kind: NodeKind.Remote }
+        && run.Resource.Top.IsPromotable;
 
     private static void MarkKnown(ClusterResource resource, ClusterNode node)
     {
