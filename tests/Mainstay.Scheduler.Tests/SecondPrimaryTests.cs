@@ -52,6 +52,20 @@ public sealed class SecondPrimaryTests
         Assert.Contains(actions, action => action is { NodeName: "a", Task: "monitor", Resource.Id: "renamed" });
     }
 
+    [Theory]
+    [InlineData(Online, "promote", true)]
+    [InlineData(WithoutManager, "start", true)]
+    [InlineData(WithoutManager, "promote", false)]
+    public void With_two_primaries_a_copy_gets_the_role_only_if_a_place_is_free(string stateOfA, string lastOnC, bool isPromoted)
+    {
+        var cib = Cluster(isGroup: false, stateOfA);
+        cib.Descendants("clone").Single().AddFirst(XElement.Parse(Pair("meta_attributes", "promoted-max", "2")));
+        cib.Descendants("nodes").Single().Add(XElement.Parse("<node id='c' uname='c'/>"));
+        cib.Element("status")!.Add(XElement.Parse(Node("c", Online, lastOnC, "10")));
+
+        Assert.Equal(isPromoted ? ["db_promote_0", "ip_start_0"] : [], ChangesOnB(cib));
+    }
+
     private static List<string> ChangesOnB(XElement cib)
     {
         var plan = Planner.Plan(CibDocument.FromRoot(cib), new PlannerOptions { Now = 1_700_000_000 }.AsManager());

@@ -51,9 +51,13 @@ internal sealed class DemotionGuardPass(ClusterState state)
                 .Skip(promotedMax - kept - demotions.Count)
                 .SelectMany(copy => ActionStore.All(copy, TaskKind.Promote, node: null))
                 .ToList();
-            foreach (var demotion in demotions)
+
+            // Each promotion needs only one place. Primaries beyond the limit must be demoted before any place is free.
+            int surplus = Math.Max(0, kept + demotions.Count - promotedMax);
+            foreach (var (index, promotion) in promotions.Index())
             {
-                foreach (var promotion in promotions)
+                var needed = demotions.Where((_, place) => place < surplus || place == surplus + index);
+                foreach (var demotion in needed)
                 {
                     if (RelationStore.Relate(demotion, promotion, Blocks)) _added.Add((demotion, promotion));
                 }

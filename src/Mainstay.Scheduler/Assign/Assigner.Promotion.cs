@@ -135,17 +135,25 @@ internal sealed partial class Assigner
 
         int promoted = 0;
         int stranded = clone.ChildList.Count(IsStrandedPrimary);
-        foreach (var instance in clone.ChildList)
+        foreach (var (index, instance) in clone.ChildList.Index())
         {
             DumpPromotion(instance);
 
             // The record of a stranded primary may be out of date, so it prevents a promotion but causes no demotion.
-            int taken = instance.State(true) == Role.Promoted ? promoted : promoted + stranded;
+            int taken = promoted;
+            if (stranded > 0 && instance.State(true) != Role.Promoted)
+            {
+                taken += stranded + clone.ChildList.Skip(index).Count(later => MayStayPrimary(clone, later));
+            }
+
             if (TryPromote(clone, instance, taken)) promoted++;
         }
 
         clone.Clone.PromotedCount = promoted;
     }
+
+    private static bool MayStayPrimary(ClusterResource clone, ClusterResource instance) =>
+        instance.State(true) == Role.Promoted && instance.Placement.PromotionPriority >= 0 && CanBePromoted(clone, instance);
 
     /// <summary>Whether an instance is promoted on a node that has no manager, and that nobody is going to fence.</summary>
     private bool IsStrandedPrimary(ClusterResource instance) =>
