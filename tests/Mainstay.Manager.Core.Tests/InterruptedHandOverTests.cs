@@ -8,6 +8,7 @@ namespace Mainstay.Manager.Core.Tests;
 public sealed class InterruptedHandOverTests
 {
     private const int LatestMs = 4;
+    private const int Seeds = 25;
 
     public static MatrixTheoryData<string, bool, string> Faults { get; } = new(
         ["execution of migrate_to", "execution of migrate_from", "Result of migrate_from"],
@@ -18,9 +19,10 @@ public sealed class InterruptedHandOverTests
     [MemberData(nameof(Faults))]
     public void The_remote_node_and_its_service_run_on(string step, bool hitsTarget, string fault)
     {
-        for (var afterMs = 0; afterMs <= LatestMs; afterMs++)
+        for (var seed = 0; seed < Seeds; seed++)
         {
-            var cluster = Start();
+            var afterMs = seed % (LatestMs + 1);
+            var cluster = Start(seed);
             var host = cluster.Remotes[0];
             var source = Assert.Single(host.Owners);
             var standby = new AttributeChange { Name = "standby", Node = source.Name, Value = "true" };
@@ -32,19 +34,23 @@ public sealed class InterruptedHandOverTests
             Strike(cluster, hitsTarget ? target : source, fault);
             cluster.RunFor(60_000);
 
-            Assert.True(host.Boot == 1 && host.Owners.Count == 1, $"after {afterMs} ms:\n{cluster.Tail()}");
+            Assert.True(host.Boot == 1 && host.Owners.Count == 1, $"seed {seed}:\n{cluster.Tail()}");
             Assert.DoesNotContain(host.Agents.History, action => action.Contains("stop", StringComparison.Ordinal));
+            var hasScore = host.Owners[0].Core.GetAttributes().Any(attribute => attribute.Name == "score");
+            Assert.True(hasScore, $"seed {seed} loses an attribute:\n{cluster.Tail()}");
             Assert.Empty(cluster.Violations);
         }
     }
 
-    private static SimCluster Start()
+    private static SimCluster Start(int seed)
     {
         var setup = new RemoteSetup { Remotes = 1, Singles = 1 };
-        var cluster = new SimCluster(3, setup.Compose(3).ToXml(3));
+        var cluster = new SimCluster(3, setup.Compose(3).ToXml(3), seed);
         setup.Equip(cluster);
         cluster.StartAll();
         cluster.RunUntil(() => cluster.Remotes[0].Agents.IsActive("svc1") && cluster.IsIdle(), "the service runs");
+        var score = new AttributeChange { Name = "score", Node = "remote1", Value = "5" };
+        cluster[1].Request(id => new SetAttribute(id, score, DampeningMs: null));
         cluster.RunFor(5000);
         return cluster;
     }

@@ -208,6 +208,7 @@ internal sealed partial class ReplicatedState
         if (remote.FormerOwner == member && command.Change != ConnectionChange.HandedOver) ComeUp(node, effects);
         if (remote.FormerOwner == member) remote.FormerOwner = 0;
         if (remote.Owner != member && remote.Owner != 0) return;
+        if (HasNoEarlierRelease && EndsHandOverToLostOwner(remote, command)) return;
         if (node.IsShuttingDown) remote.Leave = new RemoteLeave(Data.Position, command.Seconds);
         if (command.Change == ConnectionChange.Released && remote.Facts is { } facts)
         {
@@ -221,6 +222,18 @@ internal sealed partial class ReplicatedState
         // A plan made before the connection has started again would take the guest with its active resources for failed.
         if (followsMachine) SetAllAside(node);
         ForgetRemovedRemotes([node]);
+    }
+
+    /// <summary>
+    /// Whether a member only stops its own end of a connection that a lost successor had taken over. The node must then keep its
+    /// attributes, such as promotion scores. The stop after a failed start does show that the node is down.
+    /// </summary>
+    private bool EndsHandOverToLostOwner(RemoteRecord remote, ConnectionResultCommand command)
+    {
+        var result = command.Result;
+        if (remote.OwnerLostAt is null || remote.LastOwner == result.NodeId || result.Record.Operation != "stop") return false;
+        var failure = EntryOf(Data.Nodes[result.NodeId], result.ResourceId, "last_failure");
+        return command.Change != ConnectionChange.Released && failure?.Operation != "start";
     }
 
     /// <summary>Whether the machine of a guest has migrated live from a member, and runs on the target.</summary>
