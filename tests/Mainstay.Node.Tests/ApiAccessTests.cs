@@ -15,6 +15,7 @@ public sealed class ApiAccessTests : IAsyncLifetime, IAccounts
     private readonly Dictionary<string, string[]> _groups = new() { ["hacluster"] = ["haclient"], ["ann"] = ["haclient", "ops"], ["bob"] = ["users"] };
     private readonly TestNode _a;
     private readonly TestNode _b;
+    private bool _isDirectoryDown;
 
     public ApiAccessTests() => (_a, _b) = (new TestNode(_folder.FullName, "a", this, _clock), new TestNode(_folder.FullName, "b", this, _clock));
 
@@ -38,7 +39,8 @@ public sealed class ApiAccessTests : IAsyncLifetime, IAccounts
 
     AccountVerdict IAccounts.CheckAccount(string user, string source) => AccountVerdict.Good;
 
-    IReadOnlyCollection<string> IAccounts.GroupsOf(string user) => _groups.GetValueOrDefault(user.ToLowerInvariant(), []);
+    IReadOnlyCollection<string> IAccounts.GroupsOf(string user) =>
+        _isDirectoryDown ? throw new TimeoutException() : _groups.GetValueOrDefault(user.ToLowerInvariant(), []);
 
     string? IAccounts.NameOf(string user) => user.ToLowerInvariant();
 
@@ -62,6 +64,16 @@ public sealed class ApiAccessTests : IAsyncLifetime, IAccounts
         }
 
         Assert.Equal("""{"notauthorized":"true"}""", (await _a.SendAsync("POST", "/api/v1/resource-create/v1", "{}")).Body);
+    }
+
+    [Fact]
+    public async Task A_token_of_hacluster_needs_no_look_up_of_groups()
+    {
+        var token = await TokenAsync(_a, await SignInAsync("hacluster"), """{"name":"ci","role":"viewer"}""");
+
+        _isDirectoryDown = true;
+
+        Assert.Equal(["read"], await ScopesAsync(token));
     }
 
     [Fact]

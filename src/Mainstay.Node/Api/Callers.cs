@@ -210,9 +210,12 @@ internal sealed class Callers(
     /// Limits a session or token to the current rights of its user. Returns null if the user has none.
     /// </summary>
     private SessionView? WithCurrentRights(TokenView grant) =>
-        _credentials.RightsOf(grant.User, accounts.GroupsOf(grant.User)) is var (role, scopes)
+        _credentials.RightsOf(grant.User, RelevantGroups(grant.User)) is var (role, scopes)
         ? new SessionView(
             grant.Name, grant.User, ApiScopes.Roles.First(one => one == role || one == grant.Role),
             [.. grant.Scopes.Intersect(scopes, StringComparer.Ordinal)], grant.Expires)
         : null;
+
+    /// <summary>The superuser's rights depend on no group, so its tokens also work while a directory server hangs.</summary>
+    private IReadOnlyCollection<string> RelevantGroups(string user) => user == HostPermissions.Superuser ? [] : accounts.GroupsOf(user);
 }
