@@ -81,7 +81,7 @@ class Cleanup(Job):
     """The job `forget-failure` checks the effect of these commands."""
 
     kind = "cleanup"
-    claimed = ("scratch",)
+    claimed = ("scratch", "failures")
     steps = [Step(pcs("resource cleanup"), "crm resource cleanup", "crm_resource --cleanup", pcs("stonith cleanup"))]
 
 

@@ -139,6 +139,10 @@ class Restart(Leave):
     kind = "restart"
     command = "systemctl restart pacemaker"
 
+    def claims(self, world: World) -> set[str]:
+        # The start would undo another event's stop of this node.
+        return {f"node:{self.host}"}
+
 
 class StopRemote(OfRemote, Leave):
     kind = "stop-remote"

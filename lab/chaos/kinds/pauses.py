@@ -46,6 +46,8 @@ class CarrierLoss(Pause):
 class AddressLoss(Pause):
     kind = "address-loss"
     weight = 1.5
+    # The route vanishes with the address, so IPaddr2 would rightly fail a start that another event has caused.
+    alone = True
 
     def play(self, world: World, shell: Shell) -> None:
         shell.lab("blink", ",".join(self.hosts), "address", self.seconds)

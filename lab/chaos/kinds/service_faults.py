@@ -185,6 +185,10 @@ class BreakService(_Damage):
     def fits(cls, service: Service) -> bool:
         return isinstance(service, Daemon) and service.configuration is not None
 
+    def claims(self, world: World) -> set[str]:
+        # A cleanup would end the alarm that this event demands.
+        return super().claims(world) | {"failures"}
+
     def _impact_on(self, world: World, host: str) -> Impact:
         return replace(self._impact_of_failed_start(world, host), alarms=True)
 
