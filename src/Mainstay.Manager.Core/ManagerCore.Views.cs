@@ -100,13 +100,15 @@ public sealed partial class ManagerCore
         get
         {
             if (Mode != ReplicaMode.Member || _state is not { } state) return false;
-            if (state.Data.Quorum is not { IsCurrent: true, IsQuorate: true } quorum) return false;
-            if (_isQuorumOld || _ringQuorum is not { IsQuorate: true }) return false;
+            if (state.Data.Quorum is not { IsQuorate: true } quorum) return false;
+            if (_isQuorumOld || _ringQuorum is not { IsQuorate: true } ring) return false;
+            if (!quorum.IsCurrent && !HasKeptQuorum(state, ring)) return false;
             var self = _identity.NodeName;
             if (state.FindNode(self) is not { IsMember: true, IsFenced: false } || state.IsBeingFenced(self)) return false;
 
             // If a partition can continue without a majority, any absent node may be fencing this node.
-            return SelfFencing.NeedsMajority(quorum, state.TimelessOptions) || _directory.Keys.All(quorum.RingMembers.Contains);
+            var isWhole = _directory.Keys.All(id => quorum.RingMembers.Contains(id) && ring.Members.Contains(id));
+            return isWhole || SelfFencing.NeedsMajority(quorum, state.TimelessOptions);
         }
     }
 
@@ -311,5 +313,17 @@ public sealed partial class ManagerCore
             IsMaintenance: CibBoolean.IsTrue(Attribute("maintenance")),
             IsShuttingDown: node.IsShuttingDown,
             IsCoordinator: state.Coordinator == node.Id);
+    }
+
+    /// <summary>
+    /// Stands in for the quorum report that a hanging coordinator owes. Nodes that have entered the ring since the last report
+    /// may bring a fencing along, unless those that stayed have had the majority all the time.
+    /// </summary>
+    private bool HasKeptQuorum(ReplicatedState state, RingQuorum ring)
+    {
+        var stayed = ring.Members.Where(id => state.Data.Nodes.GetValueOrDefault(id) is { RingSince: > 0 }).ToList();
+        if (stayed.Count == ring.Members.Count) return true;
+        var votes = _directory.Where(pair => stayed.Contains(pair.Key)).Sum(pair => (long)pair.Value.Votes);
+        return votes >= ring.Quorum && SelfFencing.NeedsMajority(state.Data.Quorum, state.TimelessOptions);
     }
 }

@@ -35,6 +35,39 @@ public sealed class SbdDiskTests
         Assert.Equal(places, cluster.Where("db"));
     }
 
+    [Fact]
+    public void A_node_that_returns_from_a_minority_with_a_hanging_coordinator_is_not_vouched_for()
+    {
+        var (cluster, _) = Start(nodes: 5);
+        cluster[1].HangManager();
+        cluster.Devices.Sbd!.WithoutDisks.Add(cluster[2]);
+        cluster.Ring.Reconfigure(node => node.Id <= 2 ? 1 : 0);
+        cluster.RunFor(100);
+
+        cluster.Ring.Reconfigure(_ => 0);
+        cluster.RunFor(100);
+
+        Assert.False(cluster[2].Core.IsUndisputedMember);
+    }
+
+    [Theory]
+    [InlineData("power loss")]
+    [InlineData("reboot")]
+    [InlineData("crash")]
+    public void Healthy_nodes_without_disks_outlive_the_loss_of_a_node_while_the_coordinator_hangs(string loss)
+    {
+        var (cluster, sbd) = Start(nodes: 5);
+        sbd.WithoutDisks.UnionWith(cluster.Nodes.Skip(2));
+
+        cluster[1].HangManager();
+        if (loss == "crash") cluster[2].KillManager();
+        else cluster[2].PowerOff();
+        if (loss == "reboot") cluster.At(1000, () => cluster[2].PowerOn());
+        cluster.RunFor(60_000);
+
+        Assert.All(sbd.WithoutDisks, node => Assert.Equal((true, 1), (node.IsPowered, node.Boot)));
+    }
+
     [Theory]
     [MemberData(nameof(Faults))]
     public void A_node_that_cannot_read_its_pill_is_reset_before_its_service_moves(int nodes, Fault fault)
