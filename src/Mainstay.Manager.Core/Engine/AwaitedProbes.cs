@@ -22,6 +22,13 @@ internal static class AwaitedProbes
         if (step.Action.Attribute("CRM_meta_notify") is "true") return false;
         if (step.Inputs.Any(input => run.Find(input)?.Action.Task is "migrate_from")) return false;
         step.AwaitedProbe = FindProbe(run, run.Beginnings(resource));
+
+        // Without quorum, all starts are blocked whatever the probes find.
+        if (state.Data.Quorum.IsQuorate && !run.Beginnings(resource).Any())
+        {
+            step.AwaitedProbe = run.BlockedStarts.ProbesThatMaySpare(resource).FirstOrDefault(IsOpen);
+        }
+
         return step.AwaitedProbe is not null;
     }
 

@@ -115,6 +115,8 @@ internal sealed class GraphRun
     /// <summary>Whether any action of the plan is running.</summary>
     public bool IsBusy => _fired > 0;
 
+    public BlockedStarts BlockedStarts => field ??= new BlockedStarts(Graph.Changes, _steps.Values);
+
     /// <summary>Whether any probe has not finished yet.</summary>
     public bool HasOpenProbes => _openProbes > 0;
 
