@@ -31,6 +31,40 @@ public sealed class AwaitedProbesTests
         Assert.Empty(cluster.Violations);
     }
 
+    [Fact]
+    public void The_address_stays_up_although_a_node_without_a_manager_cannot_be_probed()
+    {
+        var (cluster, node) = Start();
+        var absent = StopAnotherManager(cluster, node);
+        cluster[1].Request(id => new CleanUp(id, "db", absent.Name, Operation: null, IntervalMs: null, IsRefresh: true));
+        Refresh(cluster);
+        cluster.RunFor(10_000);
+
+        Assert.Contains("monitor db", node.Agents.History);
+        Assert.DoesNotContain("stop ip", node.Agents.History);
+    }
+
+    [Fact]
+    public void A_refresh_finds_and_recovers_a_dead_database_while_a_manager_is_stopped()
+    {
+        var (cluster, node) = Start();
+        StopAnotherManager(cluster, node);
+        cluster.Nodes.ForEach(other => other.Agents.Crash("db"));
+        Refresh(cluster);
+        cluster.RunFor(10_000);
+
+        Assert.Single(cluster.Nodes, other => other.Agents.IsPromoted("db"));
+        Assert.Empty(cluster.Violations);
+    }
+
+    private static SimNode StopAnotherManager(SimCluster cluster, SimNode primary)
+    {
+        var other = cluster.Nodes.Last(node => node != primary);
+        other.Request(id => new ShutDown(id));
+        cluster.RunUntil(() => !other.IsRunning && cluster.IsIdle(), "the manager has stopped");
+        return other;
+    }
+
     private static (SimCluster Cluster, SimNode Node) Start()
     {
         var plans = new ServicePlans();

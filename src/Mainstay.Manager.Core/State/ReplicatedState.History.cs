@@ -293,7 +293,7 @@ internal sealed partial class ReplicatedState
                 if (!command.IsRefresh && !hadFailure) continue;
                 if (command.KeepsLeftRunning && IsLeftRunning(node, node.History[resource])) continue;
                 if (node.IsMember && !command.IsHistoryOnly) SetAside(node, resource);
-                else node.History.Remove(resource);
+                else if (!TryKeepStop(node, resource, command)) node.History.Remove(resource);
                 cleaned.Add((resource, node.Name));
                 effects.Add(new HistoryErased(node.Id, resource));
             }
@@ -321,6 +321,22 @@ internal sealed partial class ReplicatedState
         node is { IsMember: false } and ({ IsExpectedDown: true } or { Remote: not null })
         && history.Class != "stonith"
         && !LocalRest.IsStopped(history);
+
+    /// <summary>
+    /// Reduces a history to the record that shows the resource as stopped, if its node is on the ring without a manager. Without
+    /// that record, a start on any node would wait for a probe that cannot run. A refresh that names the node erases it too.
+    /// </summary>
+    private bool TryKeepStop(NodeRecord node, string resource, CleanupCommand command)
+    {
+        if (!HasNoEarlierRelease || command is { IsHistoryOnly: true } or { IsRefresh: true, Node: not null }) return false;
+        if (node is not { Remote: null, RingSince: > 0, IsExpectedDown: true }) return false;
+        var history = node.History[resource];
+        if (history.ShutdownLock is not null || !LocalRest.IsStopped(history)) return false;
+        var last = EntryOf(node, resource, "last");
+        if (last is not ({ Operation: "stop" } or { ExitCode: 7 }) || IsFailed(last)) return false;
+        foreach (var id in history.Entries.Keys.Where(id => id != last.Id).ToList()) history.Entries.Remove(id);
+        return true;
+    }
 
     /// <summary>A remote node keeps its fail counts when its history is set aside, which this very cleanup may have done.</summary>
     private static List<string> FailedWithoutHistory(NodeRecord node, HashSet<string>? names) =>
