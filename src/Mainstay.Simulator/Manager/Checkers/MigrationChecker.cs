@@ -8,6 +8,13 @@ internal sealed class MigrationChecker : ManagerChecker
 {
     private readonly Dictionary<string, (long Since, string Source, string? Target)> _begun = new(StringComparer.Ordinal);
 
+    /// <summary>A ring that stands still can deliver a node's request to shut down after a migration to it has begun.</summary>
+    private readonly HashSet<string?> _leaving = new(StringComparer.Ordinal);
+
+    public override void ShutdownOrdered(SimHost node) => _leaving.Add(node.Name);
+
+    public override void Recovered() => _leaving.Clear();
+
     public override void Begun(AgentRun run)
     {
         var resource = run.Action.ResourceId;
@@ -19,7 +26,7 @@ internal sealed class MigrationChecker : ManagerChecker
         if (run.Action.Name != "stop" || !_begun.TryGetValue(resource, out var migration)) return;
         if (run.Node.Agents.IsActive(resource))
         {
-            if (Cluster.LastDisturbance < migration.Since)
+            if (Cluster.LastDisturbance < migration.Since && !_leaving.Contains(migration.Target))
             {
                 Report("MIG-1", $"{resource} is stopped on {run.Node.Name} while it is on its way");
             }
