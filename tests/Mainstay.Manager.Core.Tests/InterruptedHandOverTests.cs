@@ -10,19 +10,21 @@ public sealed class InterruptedHandOverTests
     private const int LatestMs = 4;
     private const int Seeds = 25;
 
-    public static MatrixTheoryData<string, bool, string> Faults { get; } = new(
+    public static MatrixTheoryData<string, string, string> Faults { get; } = new(
         ["execution of migrate_to", "execution of migrate_from", "Result of migrate_from"],
-        [true, false],
+        ["source", "target", "both"],
         ["restart", "crash", "power"]);
 
     [Theory]
     [MemberData(nameof(Faults))]
-    public void The_remote_node_and_its_service_run_on(string step, bool hitsTarget, string fault)
+    public void The_remote_node_and_its_service_run_on(string step, string end, string fault)
     {
         for (var seed = 0; seed < Seeds; seed++)
         {
             var afterMs = seed % (LatestMs + 1);
-            var cluster = Start(seed);
+
+            // The cluster must keep its quorum while it fences the failed members.
+            var cluster = Start(members: end == "both" ? 5 : 3, seed);
             var host = cluster.Remotes[0];
             var source = Assert.Single(host.Owners);
             var standby = new AttributeChange { Name = "standby", Node = source.Name, Value = "true" };
@@ -31,7 +33,9 @@ public sealed class InterruptedHandOverTests
             cluster.RunFor(afterMs);
 
             var target = cluster.Nodes.Single(node => IsLogged(cluster, $"Migrate {host.Name} ({source.Name} -> {node.Name})"));
-            Strike(cluster, hitsTarget ? target : source, fault);
+            if (end == "source") Strike(cluster, source, fault);
+            else Strike(cluster, target, fault);
+            if (end == "both") Strike(cluster, source, "crash");
             cluster.RunFor(60_000);
 
             Assert.True(host.Boot == 1 && host.Owners.Count == 1, $"seed {seed}:\n{cluster.Tail()}");
@@ -42,10 +46,10 @@ public sealed class InterruptedHandOverTests
         }
     }
 
-    private static SimCluster Start(int seed)
+    private static SimCluster Start(int members, int seed)
     {
         var setup = new RemoteSetup { Remotes = 1, Singles = 1 };
-        var cluster = new SimCluster(3, setup.Compose(3).ToXml(3), seed);
+        var cluster = new SimCluster(members, setup.Compose(members).ToXml(members), seed);
         setup.Equip(cluster);
         cluster.StartAll();
         cluster.RunUntil(() => cluster.Remotes[0].Agents.IsActive("svc1") && cluster.IsIdle(), "the service runs");

@@ -45,9 +45,12 @@ internal static class ConnectionHistory
         return source.History[connection].Entries.Values.Any(record => record.IntervalMs > 0 && record.CallId > handOver.CallId);
     }
 
-    /// <summary>Whether the target has connected, tries to, or has failed to.</summary>
+    /// <summary>
+    /// Whether the target has connected, tries to, or has failed to. A lost target counts only while its record of the takeover
+    /// lasts, because the first half alone would look like a failure.
+    /// </summary>
     private static bool IsTakenUp(ReplicatedState state, NodeRecord? target, string connection) =>
-        state.FindRemote(connection)?.Remote?.LastOwner == target?.Id
+        (state.FindRemote(connection)?.Remote is { OwnerLostAt: null } remote && remote.LastOwner == target?.Id)
         || ReplicatedState.EntryOf(target, connection, "migrate_from") is not null
         || state.Data.InFlight.Values.Any(action => action.Task == "migrate_from" && action.ResourceId == connection);
 
