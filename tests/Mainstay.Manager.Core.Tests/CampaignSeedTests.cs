@@ -30,6 +30,7 @@ public sealed class CampaignSeedTests
     [InlineData(1706491736980113UL, "--profile=combined")] // A cleanup while a manager is stopped blocks the start of a running clone.
     [InlineData(2448891399559150UL, "--profile=combined")] // The ring delivers the shutdown of a migration's target late.
     [InlineData(930549885288773UL, "--profile=remote --time=2m")] // Both ends of a connection's migration are lost.
+    [InlineData(4061896263976770UL, "--profile=combined")] // A container dies before its connection is up, and a cleanup follows.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -15,7 +15,7 @@ internal static class AwaitedProbes
     {
         if (!run.HasOpenProbes || step.Action.Task is not ("stop" or "demote") || step.Resource is not { } resource) return false;
         if (step.AwaitedProbe is { } awaited && IsOpen(awaited)) return true;
-        if (!HasNoFailure(state, nodeId, resource)) return false;
+        if (!HasNoFailure(state, nodeId, resource) || FollowsFailedConnection(run, step, state)) return false;
 
         // A delay gains nothing here. The clients of a clone with notifications have been sent away, and those of a
         // migrated service are elsewhere.
@@ -40,6 +40,15 @@ internal static class AwaitedProbes
         state.Data.Nodes.TryGetValue(nodeId, out var node)
         && node.History.TryGetValue(resource, out var history)
         && !history.Entries.Values.Any(entry => entry is not { Operation: "monitor", IntervalMs: 0 } && ReplicatedState.IsFailed(entry));
+
+    /// <summary>
+    /// Whether a container is restarted because the start of its connection has failed. The connection's stop ends that
+    /// failure, so the plan after the probe would leave the broken container alone.
+    /// </summary>
+    private static bool FollowsFailedConnection(GraphRun run, Step step, ReplicatedState state) => step.Inputs.Any(input =>
+        run.Find(input) is { Action: { Task: "stop", NodeName: { } member } stop, Resource: { } connection }
+        && stop.Attribute("CRM_meta_container") == step.Resource
+        && ReplicatedState.EntryOf(state.FindNode(member), connection, "last_failure")?.Operation == "start");
 
     /// <summary>
     /// Whether a probe is running or ready. It then depends on no step, so waiting for it cannot deadlock.
