@@ -31,6 +31,7 @@ public sealed class CampaignSeedTests
     [InlineData(2448891399559150UL, "--profile=combined")] // The ring delivers the shutdown of a migration's target late.
     [InlineData(930549885288773UL, "--profile=remote --time=2m")] // Both ends of a connection's migration are lost.
     [InlineData(4061896263976770UL, "--profile=combined")] // A container dies before its connection is up, and a cleanup follows.
+    [InlineData(4061896263976785UL, "--profile=combined")] // sbd loses its disks while a hanging manager holds up a merge.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -76,6 +76,8 @@ internal sealed class SimSbd(SimCluster cluster)
             daemon = daemon with { VouchedUntilMs = Verdict(node.Core) ? now + WatchdogMs : 0 };
         }
 
+        // Whether a host may run on without the disks also depends on its manager's progress, which no fault announces.
+        if (!hasDisks) cluster.Notify(static checker => checker.ConditionChanged());
         var hasPill = hasDisks && _pills.Contains(node);
         if (hasPill || now - daemon.FedAtMs >= WatchdogMs)
         {

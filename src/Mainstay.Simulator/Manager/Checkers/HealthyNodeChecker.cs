@@ -67,6 +67,10 @@ internal sealed class HealthyNodeChecker : ManagerChecker
         if (lacksDisks && node is { IsRunning: true, Core.State: null }) return false;
         var silent = cluster.Nodes.Count(other =>
             other is { IsInGroup: true } and ({ IsHung: true } or { IsPaused: true }) && other.Component == node.Component);
+
+        // A hanging manager holds up a merge. Until then, one half of the members cannot know whether the other has written a pill.
+        var isHalf = node.IsRunning && node.Core.State?.Data.MemberOrder.Count * 2 <= cluster.Nodes.Count;
+        if (lacksDisks && silent > 0 && isHalf) return false;
         return cluster.Ring.VotesOf(node) - silent >= cluster.Ring.Quorum;
     }
 
