@@ -197,7 +197,7 @@ run_part() {
     vm-*) build_package && vm_fixture "$1" ;;
     nemesis-life) build_package && build_earlier_package 8adc3c2 && nemesis_life ;;
     nemesis-scripts) build_package && nemesis_scripts ;;
-    sim-cluster) build_programs && "$root/eng/sim-campaign.sh" "$programs/mainstay-sim" "${SIM_ROUNDS:-100}" ;;
+    sim-cluster) build_programs && "$root/eng/sim-campaign.sh" "$programs/mainstay-sim" "${SIM_ROUNDS:-20}" ;;
     sim-ring) build_programs && simulate_rings ;;
     sim-quorum) build_programs && simulate quorum --count=20000 ;;
     sim-predictions) build_programs && simulate predictions --count=8500 '--profile=utilization --count=1000' ;;

@@ -3,12 +3,12 @@
 #
 # Usage: eng/sim-campaign.sh PROGRAM [ROUNDS]
 #
-# PROGRAM is a mainstay-sim that was built from this checkout. A round has 200 runs, and the default is 100 rounds.
+# PROGRAM is a mainstay-sim that was built from this checkout. A round has 1,000 runs, and the default is 20 rounds.
 # The campaign ends with the first violation, because the count starts again after a fix.
 set -u -o pipefail
 root=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
 program=${1:-}
-rounds=${2:-100}
+rounds=${2:-20}
 if [[ ! -x $program || ! $rounds =~ ^[1-9][0-9]*$ ]]; then
     sed -n '2,/^set /s/^# \?//p' "$0" >&2
     exit 64
@@ -16,14 +16,18 @@ fi
 
 # Each line has a profile, its runs in a round, and further options. Short runs try more clusters in the same time.
 # However short a run is, it has a whole episode of faults, the recovery and a calm period.
-batches=(
-    'combined 30'
-    'remote 30 --time=2m'
-    'self-fencing 30 --time=4m'
-    'storm 80'
-    'failover 28 --time=3m'
-    'endurance 2 --time=12h'
+# Most violations come from the first two profiles. All their rounds come first, so that a campaign fails early.
+first_batches=(
+    'combined 150'
+    'remote 150 --time=2m'
 )
+later_batches=(
+    'self-fencing 150 --time=4m'
+    'storm 400'
+    'failover 140 --time=3m'
+    'endurance 10 --time=12h'
+)
+batches=("${first_batches[@]}" "${later_batches[@]}")
 columns=(runs runsOnRealRing failovers violations)
 declare -A totals=()
 
@@ -53,10 +57,11 @@ play() {
     [[ $status = 0 && $(count runs "$report") = "$runs" ]]
 }
 
+# Usage: play_rounds BATCH...
 play_rounds() {
     local round batch words
     for ((round = 1; round <= rounds; round++)); do
-        for batch in "${batches[@]}"; do
+        for batch in "$@"; do
             read -r -a words <<<"$batch"
             play "${words[@]}" || return 1
             [ "$interrupted" = no ] || return 1
@@ -80,7 +85,7 @@ echo "commit $commit"
 interrupted=no
 trap 'interrupted=yes' INT TERM
 verdict=passed
-play_rounds || verdict='NOT passed'
+{ play_rounds "${first_batches[@]}" && play_rounds "${later_batches[@]}"; } || verdict='NOT passed'
 print_totals
 echo "commit $commit: $verdict after $SECONDS s on $(nproc) processors"
 [ "$verdict" = passed ]
