@@ -12,7 +12,7 @@
 #   NEMESIS_MINUTES    how long each of them lives (30)
 #   NEMESIS_IDLE       how many seconds each of them is left alone before a round (0)
 #   NEMESIS_SEED       the seed of the first of them (a random one)
-#   SIM_ROUNDS         how many rounds of 200 runs "sim-cluster" plays (100)
+#   SIM_ROUNDS         how many rounds of 1,000 runs "sim-cluster" plays (20)
 set -u -o pipefail
 root=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
 export PYTHONDONTWRITEBYTECODE=1
