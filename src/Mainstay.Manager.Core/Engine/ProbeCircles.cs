@@ -16,7 +16,8 @@ internal static class ProbeCircles
         DropCircularInputs(steps, (input, _) => input is { IsProbe: true, Action.RouterNode: not null });
 
         // A service that moves to a guest stops only when that guest is connected. The guest's machine can wait for a
-        // probe on the service's present node, whose connection migrates only after that stop.
+        // probe on the service's present node, whose connection migrates only after that stop. Or the guest restarts, and a
+        // clone that the service needs can stop there only after the service has stopped everywhere.
         DropCircularInputs(steps, ConnectsAnotherNode);
     }
 
@@ -32,8 +33,7 @@ internal static class ProbeCircles
     }
 
     private static bool ConnectsAnotherNode(Step input, Step stop) =>
-        stop.Action.RouterNode is not null
-        && input.Action is { Task: "start", Resource: { } agent }
+        input.Action is { Task: "start", Resource: { } agent }
         && RemoteNodeList.IsConnectionAgent(agent.Class, agent.Provider, agent.Type)
         && agent.Id != stop.Action.NodeName;
 }
