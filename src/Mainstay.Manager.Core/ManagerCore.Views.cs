@@ -316,12 +316,12 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>
-    /// Stands in for the quorum report that a hanging coordinator owes. Nodes that have entered the ring since the last report
-    /// may bring a fencing along, unless those that stayed have had the majority all the time.
+    /// Stands in for the quorum report that a hanging coordinator owes. A node outside this state may have been in another
+    /// partition, and may bring a fencing along. That is impossible if the members of this state are a majority.
     /// </summary>
     private bool HasKeptQuorum(ReplicatedState state, RingQuorum ring)
     {
-        var stayed = ring.Members.Where(id => state.Data.Nodes.GetValueOrDefault(id) is { RingSince: > 0 }).ToList();
+        var stayed = ring.Members.Where(state.IsMember).ToList();
         if (stayed.Count == ring.Members.Count) return true;
         var votes = _directory.Where(pair => stayed.Contains(pair.Key)).Sum(pair => (long)pair.Value.Votes);
         return votes >= ring.Quorum && SelfFencing.NeedsMajority(state.Data.Quorum, state.TimelessOptions);

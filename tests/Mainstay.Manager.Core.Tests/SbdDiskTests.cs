@@ -39,6 +39,10 @@ public sealed class SbdDiskTests
     public void A_node_that_returns_from_a_minority_with_a_hanging_coordinator_is_not_vouched_for()
     {
         var (cluster, _) = Start(nodes: 5);
+
+        // The managers do not notice when a node without a manager leaves the ring.
+        cluster[3].Request(id => new ShutDown(id));
+        cluster.RunUntil(() => !cluster[3].IsRunning && cluster.IsIdle(), "the manager has stopped");
         cluster[1].HangManager();
         cluster.Devices.Sbd!.WithoutDisks.Add(cluster[2]);
         cluster.Ring.Reconfigure(node => node.Id <= 2 ? 1 : 0);

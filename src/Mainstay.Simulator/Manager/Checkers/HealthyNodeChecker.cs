@@ -68,7 +68,7 @@ internal sealed class HealthyNodeChecker : ManagerChecker
         var silent = cluster.Nodes.Count(other =>
             other is { IsInGroup: true } and ({ IsHung: true } or { IsPaused: true }) && other.Component == node.Component);
 
-        // A hanging manager holds up a merge. Until then, one half of the members cannot know whether the other has written a pill.
+        // A hanging manager holds up merges and quorum reports. Half of the nodes cannot know then whether the rest wrote a pill.
         var isHalf = node.IsRunning && node.Core.State?.Data.MemberOrder.Count * 2 <= cluster.Nodes.Count;
         if (lacksDisks && silent > 0 && isHalf) return false;
         return cluster.Ring.VotesOf(node) - silent >= cluster.Ring.Quorum;
