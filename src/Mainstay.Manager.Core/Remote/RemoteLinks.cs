@@ -265,6 +265,16 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
     private void Stop(RunAction stop, RemoteLink? link, CoreOutbox outbox)
     {
         if (link is not null) Drop(link, outbox);
+
+        // The connection belongs to a lost successor. Reporting its end would erase the node's attributes, such as promotion scores.
+        // The state ignores such a report too, but not during an exchange or beside an earlier release.
+        var remote = context.State?.FindRemote(stop.ResourceId)?.Remote;
+        if (link is { IsConnected: true } && remote is { OwnerLostAt: not null } && remote.LastOwner != context.Identity.NodeId)
+        {
+            context.Finish(Outcome(stop.TransitionKey, RemoteResults.Success), outbox);
+            return;
+        }
+
         var change = link switch
         {
             { Shutdown: ShutdownAnswer.Declined } => ConnectionChange.Released,
