@@ -13,6 +13,8 @@ internal sealed class MigrationChecker : ManagerChecker
 
     public override void ShutdownOrdered(SimHost node) => _leaving.Add(node.Name);
 
+    public override void ManagerGone(SimHost node) => _leaving.Remove(node.Name);
+
     public override void Recovered() => _leaving.Clear();
 
     public override void Begun(AgentRun run)
