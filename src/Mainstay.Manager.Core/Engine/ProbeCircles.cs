@@ -19,6 +19,14 @@ internal static class ProbeCircles
         // probe on the service's present node, whose connection migrates only after that stop. Or the guest restarts, and a
         // clone that the service needs can stop there only after the service has stopped everywhere.
         DropCircularInputs(steps, ConnectsAnotherNode);
+
+        // The start of a migrating connection is a pseudo action, which names its resource only in its key.
+        var handOvers = steps.Values
+            .Where(step => step.Action.Task == "migrate_from" && IsOfConnection(step))
+            .Select(step => StartKey(step.Resource))
+            .ToHashSet(StringComparer.Ordinal);
+        DropCircularInputs(
+            steps, (input, stop) => handOvers.Contains(input.Action.Key) && input.Action.Key != StartKey(stop.Action.NodeName));
     }
 
     private static void DropCircularInputs(IReadOnlyDictionary<int, Step> steps, Func<Step, Step, bool> isDispensable)
@@ -33,7 +41,10 @@ internal static class ProbeCircles
     }
 
     private static bool ConnectsAnotherNode(Step input, Step stop) =>
-        input.Action is { Task: "start", Resource: { } agent }
-        && RemoteNodeList.IsConnectionAgent(agent.Class, agent.Provider, agent.Type)
-        && agent.Id != stop.Action.NodeName;
+        input.Action.Task == "start" && IsOfConnection(input) && input.Resource != stop.Action.NodeName;
+
+    private static bool IsOfConnection(Step step) =>
+        step.Action.Resource is { } agent && RemoteNodeList.IsConnectionAgent(agent.Class, agent.Provider, agent.Type);
+
+    private static string StartKey(string? resource) => $"{resource}_start_0";
 }
