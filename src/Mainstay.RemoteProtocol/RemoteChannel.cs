@@ -28,6 +28,7 @@ public sealed class RemoteChannel : IDisposable
     private ulong _counter;
     private bool _isDisposed;
     private bool _hasEnded;
+    private bool _dropsLateData;
     private string? _problem;
 
     private RemoteChannel(Socket socket, TlsSession tls)
@@ -127,13 +128,29 @@ public sealed class RemoteChannel : IDisposable
         }
     }
 
-    /// <summary>Closes the connection. Queued data gets up to one second to be sent.</summary>
+    /// <summary>
+    /// Sets whether data that the peer has not acknowledged is dropped when the channel or this process ends. Otherwise the kernel
+    /// repeats that data for minutes, and delivers it when the network returns.
+    /// </summary>
+    public void DropLateData(bool isDropped)
+    {
+        lock (_gate)
+        {
+            _dropsLateData = isDropped;
+            TcpClosing.SetAbortive(_socket, isDropped);
+        }
+    }
+
+    /// <summary>Closes the connection. Queued data gets up to one second to be sent, unless late data is to be dropped.</summary>
     public void Dispose()
     {
         lock (_gate)
         {
             if (_isDisposed) return;
             _isDisposed = true;
+            var isAborted = _dropsLateData && (Interlocked.Read(ref _backlog) > 0 || TcpClosing.HasUndeliveredData(_socket));
+            TcpClosing.SetAbortive(_socket, isAborted);
+            if (isAborted) Abort("the connection was closed");
             if (_counter > 0) _tls.SendGoodbye();
             Flush();
             _tls.Dispose();

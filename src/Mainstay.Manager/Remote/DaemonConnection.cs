@@ -91,8 +91,12 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
         if (_isMainstay) Send(ExecutorMessages.ExtendPromise(watchdogMs));
     }
 
-    public void AnswerShutdown(bool isAccepted) =>
+    public void AnswerShutdown(bool isAccepted)
+    {
+        // The daemon waits for this answer, and the core may close the connection right after it.
+        _channel?.DropLateData(isDropped: false);
         Forward(new ProxyMessage(isAccepted ? ProxyOperation.ShutdownAccepted : ProxyOperation.ShutdownDeclined, Session: null));
+    }
 
     public void Order(CoreOutput output) => _actions?.Order(output);
 
@@ -122,6 +126,9 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
         try
         {
             _channel = await RemoteChannel.OpenAsync(socket, services.Settings, isServer: false, limit.Token).ConfigureAwait(false);
+
+            // An order that arrives after this connection's end would act behind the back of the node's next owner.
+            _channel.DropLateData(isDropped: true);
             var welcome = await RegisterAsync(limit.Token).ConfigureAwait(false);
             _isMainstay = welcome.Text(ExecutorMessages.MainstayVersionName) is not null;
             var tools = new ToolGeneration(_isMainstay, IsOld: welcome.Text("lrmd_protocol_version") is "1.0" or "1.1");

@@ -19,6 +19,8 @@ internal sealed class SimConnection(SimCluster cluster, SimNode member, SimRemot
     private int _hostBoot;
     private bool _isEstablished;
     private bool _isMoving;
+    private bool _hasAnsweredShutdown;
+    private bool _isAborted;
 
     public SimNode Member => member;
 
@@ -56,7 +58,11 @@ internal sealed class SimConnection(SimCluster cluster, SimNode member, SimRemot
         if (!_isEstablished) return;
         cluster.Notify(checker => checker.ManagerGone(host));
         host.ReviewContact();
-        Request(() => host.Drop(this));
+
+        // The shell resets a connection with undelivered orders. A cut swallows that reset too.
+        _isAborted = _toDaemon.Count > 0 && host.IsCutFrom(member) && !_hasAnsweredShutdown;
+        if (_isAborted) _toDaemon.Clear();
+        else Request(() => host.Drop(this));
     }
 
     public void CloseFromDaemon() => Answer(() => End("the daemon has closed the connection"));
@@ -65,7 +71,11 @@ internal sealed class SimConnection(SimCluster cluster, SimNode member, SimRemot
 
     public void ExtendPromise(int watchdogMs) => Request(() => host.ExtendPromise(this, watchdogMs));
 
-    public void AnswerShutdown(bool isAccepted) => Request(() => host.TakeShutdownAnswer(isAccepted));
+    public void AnswerShutdown(bool isAccepted)
+    {
+        _hasAnsweredShutdown = true;
+        Request(() => host.TakeShutdownAnswer(isAccepted));
+    }
 
     public void Signal(RemoteSignal signal) => Answer(() => Tell(new RemoteSignalInput(session, signal)));
 
@@ -176,10 +186,10 @@ internal sealed class SimConnection(SimCluster cluster, SimNode member, SimRemot
         for (var left = _toDaemon.Count; left > 0; left--) ReachDaemon(_toDaemon.Dequeue());
     }
 
-    /// <summary>A host that has booted since answers a packet of an old connection with a reset.</summary>
+    /// <summary>A host that has booted since, or has aborted the connection, answers a packet with a reset.</summary>
     private void ReachMember(Action arrival)
     {
-        if (IsMemberAlive) arrival();
+        if (IsMemberAlive && !_isAborted) arrival();
         else if (member.IsPowered) host.Drop(this);
     }
 
