@@ -289,6 +289,7 @@ public sealed partial class ManagerCore
 
         // A member that has just returned may be the only one that can take a connection, and the remote node would be fenced.
         if (_returned.IsWaiting && state.RemoteNodes.Any(node => node.Remote is { IsUp: true })) _returned.Admit();
+        _returned.AdmitMigrationTargets(state);
         _returned.MarkWaitingNodesDown(document.PackedRoot.Element("status"));
         Scheduler.TransitionGraph graph;
         try

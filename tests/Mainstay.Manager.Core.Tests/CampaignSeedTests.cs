@@ -34,6 +34,7 @@ public sealed class CampaignSeedTests
     [InlineData(4061896263976785UL, "--profile=combined")] // sbd loses its disks while a hanging manager holds up a merge.
     [InlineData(932455903091590UL, "--profile=combined --ring=model")] // A clone's instance moves from a member to a guest that restarts.
     [InlineData(2165230785241750UL, "--profile=remote --time=2m")] // A former owner's order arrives after a cut.
+    [InlineData(2420121488863467UL, "--profile=storm")] // A migration reaches a target that was fenced and has just returned.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -56,6 +56,19 @@ internal sealed class ReturnedNodes
     /// </summary>
     public void Admit() => _waiting.Clear();
 
+    /// <summary>
+    /// Admits the targets of open migrations. A slow agent may have put its service on such a node after the fencing, so the plan
+    /// must probe that node before it starts the service anywhere.
+    /// </summary>
+    public void AdmitMigrationTargets(ReplicatedState state)
+    {
+        if (!IsWaiting) return;
+        foreach (var (_, migration) in state.Data.Nodes.Values.SelectMany(source => source.OpenMigrations ?? []))
+        {
+            if (state.TargetOf(migration) is { } target) _waiting.Remove(target.Id);
+        }
+    }
+
     /// <summary>Marks the waiting nodes as down in the scheduler's input.</summary>
     public void MarkWaitingNodesDown(XElement? status)
     {

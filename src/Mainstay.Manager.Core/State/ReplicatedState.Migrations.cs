@@ -43,7 +43,7 @@ internal sealed partial class ReplicatedState
         if (source.OpenMigrations is { Count: 0 }) source.OpenMigrations = null;
     }
 
-    private NodeRecord? TargetOf(InFlightAction migration) => FindNode(migration.Attribute("CRM_meta_migrate_target") ?? "");
+    public NodeRecord? TargetOf(InFlightAction migration) => FindNode(migration.Attribute("CRM_meta_migrate_target") ?? "");
 
     public static OperationRecord? EntryOf(NodeRecord? node, string resource, string name) =>
         node?.History.GetValueOrDefault(resource)?.Entries.GetValueOrDefault($"{resource}_{name}_0");
