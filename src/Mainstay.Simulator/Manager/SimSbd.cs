@@ -13,6 +13,9 @@ internal sealed class SimSbd(SimCluster cluster)
     /// <summary>A pill counts as delivered after this time.</summary>
     public const int MessageWaitMs = 2 * WatchdogMs;
 
+    /// <summary>The manual demands that the watchdog outlasts the wait for an arbiter's vote.</summary>
+    public const int DeviceSyncTimeoutMs = WatchdogMs * 3 / 4;
+
     private const int LoopMs = 500;
 
     private readonly HashSet<SimNode> _pills = [];

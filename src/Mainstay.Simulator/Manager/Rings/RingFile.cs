@@ -19,7 +19,7 @@ internal sealed class RingFile
         // The manual demands that sbd's watchdog outlasts the wait for the arbiter's vote.
         if (cluster.Devices.Sbd is not null)
         {
-            wanted = wanted with { DeviceTimeoutMs = SimSbd.WatchdogMs / 4, DeviceSyncTimeoutMs = SimSbd.WatchdogMs * 3 / 4 };
+            wanted = wanted with { DeviceTimeoutMs = SimSbd.WatchdogMs / 4, DeviceSyncTimeoutMs = SimSbd.DeviceSyncTimeoutMs };
         }
 
         var text = Encoding.ASCII.GetBytes(Print(cluster, wanted));

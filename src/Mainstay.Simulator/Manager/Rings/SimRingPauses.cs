@@ -43,6 +43,7 @@ internal sealed class SimRingPauses(SimCluster cluster)
         var sinceMs = running.Select(silence => silence.SinceMs).Append(cluster.Now).Min();
         var untilMs = running.Select(silence => silence.UntilMs).DefaultIfEmpty().Max();
         var deviceMs = cluster.Random.Between(0, timings.DeviceSyncTimeoutMs);
+        if (cluster.Devices.Sbd is not null) deviceMs = Math.Min(deviceMs, SimSbd.DeviceSyncTimeoutMs);
         if (hasLoss) untilMs = Math.Max(untilMs, cluster.Now + timings.TokenMs + timings.ConsensusMs + deviceMs);
         untilMs = Math.Min(untilMs, sinceMs + LongestMs(timings));
         foreach (var id in ids) _silences[id] = new Silence(sinceMs, untilMs);
