@@ -1,5 +1,7 @@
 using System.Xml.Linq;
+using Mainstay.Agents.Fencing;
 using Mainstay.Api;
+using Mainstay.Operations.Ring;
 
 namespace Mainstay.Cli.Tests.Health;
 
@@ -19,6 +21,30 @@ public sealed class SharedStorageRulesTests
         _cluster.Change("n2", host => host with { Sbd = new(IsRunning: true, AsksManager: true, names, names[..lost]) });
 
         Assert.Equal(severity, SeverityOf("sbd-disk-unreadable"));
+    }
+
+    [Theory]
+    [InlineData(30_000, 5, HealthSeverity.Critical)]
+    [InlineData(30_000, 35, null)]
+    [InlineData(30_000, null, null)]
+    [InlineData(0, 5, null)]
+    public void The_watchdog_of_sbd_must_outlast_the_wait_for_an_arbiter(int voteMs, int? watchdogSeconds, HealthSeverity? severity)
+    {
+        var timers = FailoverTimers.ForPause(1000, nodes: 3, hasDevice: voteMs > 0, twoNodeDelayMs: 0);
+        _cluster.Change("n2", host => host with
+        {
+            Sbd = new(IsRunning: true, AsksManager: true, ["/dev/d"], []) { WatchdogSeconds = watchdogSeconds },
+            Timing = new()
+            {
+                Timers = timers with { DeviceSyncTimeoutMs = voteMs },
+                IsUniform = true,
+                StallMs = 0,
+                RotationMs = 1,
+                FenceRuns = new Dictionary<string, FenceRun>(),
+            },
+        });
+
+        Assert.Equal(severity, SeverityOf("sbd-timeout-too-short"));
     }
 
     [Theory]

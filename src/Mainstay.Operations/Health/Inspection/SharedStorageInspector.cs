@@ -1,3 +1,4 @@
+using System.Globalization;
 using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Hosts;
 
@@ -9,7 +10,11 @@ namespace Mainstay.Operations.Health.Inspection;
 /// <param name="Disks">The disks that its settings name.</param>
 /// <param name="Unreadable">Those of them whose header cannot be read.</param>
 public sealed record SbdInspectionResult(
-    bool IsRunning, bool AsksManager, IReadOnlyList<string> Disks, IReadOnlyList<string> Unreadable);
+    bool IsRunning, bool AsksManager, IReadOnlyList<string> Disks, IReadOnlyList<string> Unreadable)
+{
+    /// <summary>The shortest watchdog timeout in the headers of the disks; null if it is unknown.</summary>
+    public int? WatchdogSeconds { get; init; }
+}
 
 /// <summary>Inspects what sbd and DLM need on this host.</summary>
 internal static class SharedStorageInspector
@@ -27,8 +32,18 @@ internal static class SharedStorageInspector
         var asksManager = Setting("SBD_PACEMAKER").ToLowerInvariant() is not ("no" or "n" or "false" or "off" or "0");
 
         // A dead disk takes its time, so all disks are read at once.
-        var readable = Peers.All(disks, IsReadable);
-        return new SbdInspectionResult(host.Sbd.IsRunning, asksManager, disks, [.. disks.Where((_, index) => !readable[index])]);
+        var headers = Peers.All(disks, ReadHeader);
+        return new SbdInspectionResult(host.Sbd.IsRunning, asksManager, disks, [.. disks.Where((_, index) => headers[index] is null)])
+        {
+            WatchdogSeconds = headers.Min(WatchdogSecondsIn),
+        };
+    }
+
+    /// <summary>Reads the watchdog's timeout from the output of <c>sbd dump</c>.</summary>
+    private static int? WatchdogSecondsIn(string? header)
+    {
+        var line = header?.Split('\n').FirstOrDefault(text => text.StartsWith("Timeout (watchdog)", StringComparison.Ordinal));
+        return int.TryParse(line?.Split(':')[^1], CultureInfo.InvariantCulture, out var seconds) ? seconds : null;
     }
 
     /// <summary>Whether DLM will call <c>dlm_stonith</c>, and this host lacks the library that the program loads.</summary>
@@ -41,15 +56,16 @@ internal static class SharedStorageInspector
         return !HostProgram.Require("ldconfig", "--print-cache").Contains("libstonithd.so.", StringComparison.Ordinal);
     }
 
-    private static bool IsReadable(string disk)
+    private static string? ReadHeader(string disk)
     {
         try
         {
-            return HostProgram.Run("sbd", ["-d", disk, "dump"], limit: TimeSpan.FromSeconds(DiskLimitSeconds)).Code == 0;
+            var dump = HostProgram.Run("sbd", ["-d", disk, "dump"], limit: TimeSpan.FromSeconds(DiskLimitSeconds));
+            return dump.Code == 0 ? dump.Output : null;
         }
         catch (HostException)
         {
-            return false;
+            return null;
         }
     }
 }

@@ -76,6 +76,15 @@ internal static class SharedStorageRules
                 "health-sbd-needs-disks", $"{node:node} would reset if it lost its sbd disks: set SBD_PACEMAKER=yes in sbd's settings."));
         }
 
+        // The manager vouches for a node without disks until the ring has formed, and the ring waits for the arbiter's vote.
+        var voteMs = host.Inspection.Timing?.Timers.DeviceSyncTimeoutMs;
+        if (sbd.AsksManager && voteMs > 0 && voteMs >= sbd.WatchdogSeconds * 1000L)
+        {
+            yield return Finding("sbd-timeout-too-short", Critical, "mainstay stonith sbd status --full", Message.Of(
+                "health-sbd-timeout-too-short",
+                $"The services of {node:node} could run twice: make sbd's watchdog timeout longer than quorum.device.sync_timeout."));
+        }
+
         HealthFinding Finding(string code, HealthSeverity severity, string command, Message summary) =>
             new(code, severity, HealthArea.Fencing, summary) { Node = node, Command = command };
     }
