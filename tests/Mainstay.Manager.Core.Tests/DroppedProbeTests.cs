@@ -111,7 +111,9 @@ public sealed class DroppedProbeTests
         host.Agents.DurationMs = 2000;
         cluster[1].Request(id => new CleanUp(id, resource, node, Operation: null, IntervalMs: null, IsRefresh: true));
         cluster.RunFor(500);
-        Assert.Contains(cluster[1].Core.State!.Data.InFlight.Values, action => action.ResourceId == resource && action.Task == "monitor");
+        Assert.Contains(
+            cluster[1].Core.State!.Data.InFlight.Values,
+            action => action.ResourceId == resource && action is { Task: "monitor", IntervalMs: 0 });
         return host;
     }
 }
