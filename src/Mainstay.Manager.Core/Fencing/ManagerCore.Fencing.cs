@@ -28,6 +28,9 @@ public sealed partial class ManagerCore
     /// <summary>Nodes that had joined again when a device reported their fencing, and that have sent nothing since.</summary>
     private readonly SortedSet<uint> _silentSinceHit = [];
 
+    /// <summary>Whether this coordinator pauses between two attempts to fence. It counts as idle meanwhile.</summary>
+    internal bool AwaitsFencingRetry => _fencePauses.Values.Any(pause => !pause.IsOver);
+
     /// <summary>The coordinator's next fencing deadline.</summary>
     private long NextFencingDeadlineMs
     {

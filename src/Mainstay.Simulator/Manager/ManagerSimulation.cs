@@ -375,6 +375,7 @@ public sealed class ManagerSimulation
         if (_cluster.Hosts.Any(node => node.Agents.IsBusy)) return "agents are at work";
         if (_cluster.Ring.IsSilent) return "the ring is forming";
         if (_cluster.Devices.Running > 0) return "a fence device is at work";
+        if (_cluster.Nodes.Exists(node => node.Core.AwaitsFencingRetry)) return "a fencing will be tried again";
         var coordinators = _cluster.Nodes.Select(node => node.Core.GetStatus().Coordinator).Distinct(StringComparer.Ordinal).Count();
         if (coordinators != 1) return "the members name different coordinators";
         return _cluster.IsIdle() ? null : "the cluster is not idle";
