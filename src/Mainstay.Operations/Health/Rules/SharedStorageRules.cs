@@ -82,7 +82,7 @@ internal static class SharedStorageRules
         {
             yield return Finding("sbd-timeout-too-short", Critical, "mainstay stonith sbd status --full", Message.Of(
                 "health-sbd-timeout-too-short",
-                $"The services of {node:node} could run twice: make sbd's watchdog timeout longer than quorum.device.sync_timeout."));
+                $"{node:node} is not safe without its sbd disks: make sbd's watchdog timeout longer than quorum.device.sync_timeout."));
         }
 
         HealthFinding Finding(string code, HealthSeverity severity, string command, Message summary) =>
