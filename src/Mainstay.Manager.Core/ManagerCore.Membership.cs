@@ -319,7 +319,9 @@ public sealed partial class ManagerCore
         if (_state is null || !choice.Donor.IsLive) Replace(FreshState());
         foreach (var hello in round.Hellos.Values)
         {
-            if (!_state.IsMember(hello.NodeId)) _returned.Join(hello, _now.MonotonicMs);
+            if (_state.IsMember(hello.NodeId)) continue;
+            if (_state.FindNode(hello.NodeName) is { IsExpectedDown: false }) _returned.ForgetFencing(hello.NodeName);
+            _returned.Join(hello, _now.MonotonicMs);
         }
 
         var keptDigest = choice.Donor.IsLive ? choice.Donor.Digest : "";

@@ -117,6 +117,26 @@ public sealed class InterruptedMigrationTests
         Assert.Equal(1, _cluster.Nodes.SelectMany(each => each.Agents.History).Count(call => call == "start vm"));
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(15_000)]
+    public void A_target_is_fenced_again_if_the_service_arrives_between_its_boot_and_its_manager(int fencingReplyMs)
+    {
+        _cluster.Nodes.ForEach(node => node.FencingReplyMs = fencingReplyMs);
+        _cluster.Devices.ManagerStartMs = 600_000;
+        _cluster[3].Agents.DurationMs = 12_000;
+        Standby("node3");
+        _cluster.RunFor(500);
+        _cluster[3].Agents.DurationMs = 100;
+        _cluster[2].PowerOff();
+        _cluster.RunUntil(() => _cluster[2].Agents.IsActive("vm"), "the arrival", 20_000);
+        _cluster.RunFor(90_000);
+
+        Assert.Equal(["node1"], _cluster.Where("vm"));
+        Assert.Empty(_cluster.Violations);
+        Assert.Equal(2, _cluster[1].Core.GetFencingHistory().Count);
+    }
+
     private void Lose(string loss, SimNode node)
     {
         if (loss == "power") node.PowerOff();

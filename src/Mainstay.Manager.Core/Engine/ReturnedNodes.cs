@@ -25,6 +25,9 @@ internal sealed class ReturnedNodes
     /// <summary>Records that a node was fenced and its resources need recovery.</summary>
     public void RecordFencing(string node) => _fenced.Add(node);
 
+    /// <summary>Forgets a fencing that no longer proves that the node runs nothing.</summary>
+    public void ForgetFencing(string node) => _fenced.Remove(node);
+
     /// <summary>Forgets the fenced nodes once the recovery is complete.</summary>
     public void ClearAfterRecovery() => _fenced.Clear();
 

@@ -54,6 +54,9 @@ internal sealed class FencingOperation
     /// <summary>Whether the query has timed out, so that only the offers received so far are used.</summary>
     public bool IsQueryOver { get; set; }
 
+    /// <summary>True if a live migration has reached the target after an attempt had begun; otherwise null.</summary>
+    public bool? HasLateArrival { get; set; }
+
     /// <summary>Attempts in order; the last one may be running.</summary>
     public List<FenceAttempt> Attempts { get; set; } = [];
 

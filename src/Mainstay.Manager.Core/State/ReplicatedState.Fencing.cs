@@ -211,6 +211,7 @@ internal sealed partial class ReplicatedState
         if (!IsCurrent(operation.Target, operation.Incarnation)) return;
         if (operation.Action != "on") MarkFenced(operation.Target, command.Seconds, effects);
         else if (FindNode(operation.Target) is { IsMember: true } node) Admit(node, operation, command, effects);
+        if (operation.HasLateArrival == true && FindNode(operation.Target) is { } target) FenceAgain(target, effects);
     }
 
     /// <summary>The scheduler starts nothing that needs unfencing on a node without these attributes (spec/fencing.md section 9).</summary>

@@ -63,6 +63,7 @@ internal sealed partial class ReplicatedState
         NoteMigration(command.ResourceId, record);
         Record(node, _names.Share(command with { Record = InOrderWithMigrations(node, command) }), isFailed);
         FollowMigrations(node, command);
+        if (!isFailed && action is { Task: "migrate_to", IsConnection: false }) DoubtFencingOfTarget(action, effects);
         Confirm(node, command);
         StatusChanged();
 

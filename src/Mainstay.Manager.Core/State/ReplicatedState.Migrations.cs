@@ -147,6 +147,35 @@ internal sealed partial class ReplicatedState
         }
     }
 
+    /// <summary>
+    /// Fencing does not wait for a migration, so a slow agent can deliver its service to a target that has booted
+    /// again. Only a fencing that begins after the migration's success proves that the service is down.
+    /// </summary>
+    private void DoubtFencingOfTarget(InFlightAction migration, List<Effect> effects)
+    {
+        // Until the first quorum report after an exchange, only the ancestry shows that all members know this rule.
+        if (!HasNoEarlierRelease && Data.Durability.Ancestry is null) return;
+        if (TargetOf(migration) is not { IsMember: false, Remote: null } target) return;
+        foreach (var operation in Data.Fencing.Values)
+        {
+            if (operation.Target != target.Name || operation.Action == "on") continue;
+            if (operation.Attempts.Count > 0) operation.HasLateArrival = true;
+        }
+
+        // A fencing erases the history. A node that has left in order keeps it, and may run unmanaged services.
+        if (target is { IsExpectedDown: true, History.Count: 0 }) FenceAgain(target, effects);
+    }
+
+    private void FenceAgain(NodeRecord target, List<Effect> effects)
+    {
+        target.IsExpectedDown = false;
+        Trigger();
+        var text = Message.Of(
+            "event-late-migration",
+            $"Node {target.Name:node} must be fenced again: a live migration may have reached it after its reset");
+        effects.Add(new Noted(TraceTopic.Fencing, text, target.Name) { Level = TraceLevel.Warning });
+    }
+
     private void DoubtMigrationsFrom(NodeRecord source)
     {
         if (source.OpenMigrations is null) return;

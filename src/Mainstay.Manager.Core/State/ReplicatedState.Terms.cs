@@ -165,6 +165,7 @@ internal sealed partial class ReplicatedState
         {
             durability.Ancestry = null;
             durability.Prepared?.Ancestry = null;
+            foreach (var operation in Data.Fencing.Values) operation.HasLateArrival = null;
             return;
         }
 
