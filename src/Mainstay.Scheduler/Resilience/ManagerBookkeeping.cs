@@ -50,6 +50,7 @@ internal sealed class ManagerBookkeeping(SimulatedStatus status)
 
     private void Apply(GraphAction action, XElement node)
     {
+        if (action.RouterNode is not null) ForgetFormerOwners(action, node);
         switch (action.Task)
         {
             case "do_shutdown":
@@ -86,6 +87,15 @@ internal sealed class ManagerBookkeeping(SimulatedStatus status)
                 break;
         }
     }
+
+    /// <summary>
+    /// An overwritten entry of a remote node still names the member that recorded its predecessor. Entries of different
+    /// members are ordered by their times, and all simulated results have the same time.
+    /// </summary>
+    private void ForgetFormerOwners(GraphAction action, XElement node) => Entries(action, node)
+        .Where(entry => entry.Value("crm-debug-origin") == SimulatedStatus.Origin)
+        .Attributes("on_node")
+        .Remove();
 
     /// <summary>The manager records the reload of a promoted instance as a promotion.</summary>
     private void KeepRole(GraphAction action, XElement node)

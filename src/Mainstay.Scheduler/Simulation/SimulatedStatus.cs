@@ -41,7 +41,7 @@ internal sealed record SimulatedResult
 internal sealed class SimulatedStatus(CibDocument cib, long now, WorkCounter work)
 {
     private const string Uuid = "xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx";
-    private const string Origin = "crm_simulate";
+    public const string Origin = "crm_simulate";
 
     /// <summary>The reason recorded for a result other than the expected one.</summary>
     private const string FailureReason = "Simulated action result";
