@@ -12,11 +12,11 @@ from . import facts
 DEVICES = ("power", "backup-power")
 DEFAULT_TOKEN = 3000
 
-# These are the settings of the tutorial for a remote node.
-REMOTE_OPTIONS = "reconnect_interval=20s op monitor interval=5s timeout=10s"
+# The intervals are those of the tutorial. The timeout is the default, and outlasts every pause that the ring tolerates.
+REMOTE_OPTIONS = "reconnect_interval=20s op monitor interval=5s timeout=30s"
 
 # That monitor has noticed a failure after its interval and its timeout, with a margin.
-REMOTE_DETECTION_SECONDS = 17
+REMOTE_DETECTION_SECONDS = 37
 
 
 def quoted(path: Path) -> str:
