@@ -13,7 +13,7 @@ from .growth import Growth
 from .resets import Verdict, judge_resets, parse_reset
 from .rounds import WORD_SECONDS, Round
 from .script import END_OF_ROUND, FAILED, Step, cluster_line
-from .service_rules import doubles, needless_interruptions
+from .service_rules import PastRound, doubles, needless_interruptions
 from .shell import clock
 from .situation import Situation
 from .starvation import StrainMeter
@@ -36,6 +36,7 @@ class Campaign:
         # This also keeps the services that have been deleted.
         self._services = dict(world.services)
         self._judged: set[Instance | Gap] = set()
+        self._last_round = PastRound(Situation(layout), instances=(), end=0)
         self._lab_events_judged = 0
         self._false_alarms: set[Violation] = set()
 
@@ -114,7 +115,9 @@ class Campaign:
         instances, gaps = self._take_timelines()
         self._counts.add("judged/ends of instances", sum(instance.end is not None for instance in instances))
         self._counts.add("judged/gaps of clients", len(gaps))
-        needless = needless_interruptions(situation, self._services, instances, gaps)
+        new_gaps = [gap for gap in gaps if not self._last_round.explains(gap, self._services)]
+        needless = needless_interruptions(situation, self._services, instances, new_gaps)
+        self._last_round = PastRound(situation, instances, time.time())
         return [*doubles(self._services, instances), *needless]
 
     def _take_timelines(self) -> tuple[list[Instance], list[Gap]]:

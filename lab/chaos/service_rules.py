@@ -2,6 +2,7 @@
 import itertools
 import math
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
 
 from .event import Change, Licence, Verb
 from .findings import Rule, Violation
@@ -11,6 +12,19 @@ from .timeline import Gap, Instance, Role, Service
 from .world import World
 
 Services = Mapping[str, Service]
+
+
+@dataclass(frozen=True)
+class PastRound:
+    """A client reports a gap only when its request has timed out, which can be after the end of the round."""
+
+    situation: Situation
+    instances: Sequence[Instance]
+    end: float
+
+    def explains(self, gap: Gap, services: Services) -> bool:
+        """Whether the gap began in this round, and had a licence there."""
+        return gap.begin < self.end and not needless_interruptions(self.situation, services, self.instances, [gap])
 
 
 def doubles(services: Services, instances: Sequence[Instance]) -> Iterator[Violation]:

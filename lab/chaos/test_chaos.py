@@ -15,7 +15,7 @@ from .findings import Rule, Violation
 from .layout import Fencing, Layout
 from .reports import Health, Status, false_alarms, false_comfort, false_status
 from .resets import Reset, Verdict, judge_resets, parse_reset
-from .service_rules import doubles, false_preview, missing_services, needless_interruptions
+from .service_rules import PastRound, doubles, false_preview, missing_services, needless_interruptions
 from .situation import Situation
 from .timeline import Gap, Instance, Recording, Role, Service
 from .world import World
@@ -164,6 +164,13 @@ class InterruptionTests(unittest.TestCase):
         self.assertEqual([], needless(situation(Impact(unreachable=("n1",))), runs("web", "n1"), gaps=gaps))
         self.assertEqual(["the client of web got no answer for 3.1 s"],
                          needless(situation(fails("n2")), runs("web", "n1"), gaps=gaps))
+
+    def test_a_past_round_explains_only_the_licensed_gaps_that_began_in_it(self) -> None:
+        past = PastRound(situation(fails("n1")), [runs("web", "n1")], end=20)
+        self.assertTrue(past.explains(Gap("web", 19, 23), SERVICES))
+        self.assertFalse(past.explains(Gap("web", 21, 23), SERVICES))
+        unrelated = PastRound(situation(fails("n2")), [runs("web", "n1")], end=20)
+        self.assertFalse(unrelated.explains(Gap("web", 19, 23), SERVICES))
 
 
 class StuckTests(unittest.TestCase):
