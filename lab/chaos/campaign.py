@@ -21,6 +21,8 @@ from .timeline import Gap, Instance
 from .world import World
 from .writer import Writer
 
+SLOW_REPAIR_SECONDS = 150
+
 
 class Campaign:
     def __init__(self, world: World, counts: Counts, seed: int, settle_seconds: float) -> None:
@@ -76,7 +78,9 @@ class Campaign:
         if current.violations:
             self._keep_evidence(f"round{number}-before-repair")
         self._write(END_OF_ROUND)
+        repair_begin = time.monotonic()
         is_whole = current.repair()
+        repair_seconds = time.monotonic() - repair_begin
 
         violations = list(current.violations)
         if is_whole:
@@ -87,6 +91,8 @@ class Campaign:
             self._comment(f"refused: {' '.join(refusal.split())[:300]}")
         self._sum_up(FAILED if violations else "ok", time.time() - begin)
         self._report(violations, f"round{number}")
+        if not violations and repair_seconds > SLOW_REPAIR_SECONDS:
+            self._keep_evidence(f"round{number}-slow")
         return is_whole
 
     def _judge_whole_cluster(self) -> list[Violation]:
