@@ -55,6 +55,10 @@ class Cluster:
         powerless = self.powerless
         for host in sorted(powerless):
             self.world.lab.try_command("poweron", host)
+        # Of two nodes, the one without power may have newer changes. The manual says to start that one first.
+        nodes = self.world.layout.nodes
+        if len(nodes) == 2 and powerless.intersection(nodes):
+            return
         for host in sorted(set(victims) - powerless):
             states = self._unit_states(host)
             stopped = " ".join(unit for unit, state in states.items() if state in ("inactive", "failed"))
