@@ -37,6 +37,7 @@ public sealed class CampaignSeedTests
     [InlineData(2420121488863467UL, "--profile=storm")] // A migration reaches a target that was fenced and has just returned.
     [InlineData(3967735730375192UL, "--profile=combined")] // The model's arbiter took longer than the manual allows with sbd.
     [InlineData(83198223460147UL, "--profile=storm")] // All services run during a long pause between two attempts to fence.
+    [InlineData(4176174914540271UL, "--profile=remote --time=2m")] // A guest's owner is lost during a refresh, and the machine enters maintenance.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

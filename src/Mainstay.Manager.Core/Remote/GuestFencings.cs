@@ -14,13 +14,21 @@ internal static class GuestFencings
     public static void AwaitProof(IReadOnlyDictionary<int, Step> steps, ReplicatedState state)
     {
         ILookup<string, Step>? byKey = null;
+        ILookup<string?, Step>? nodeFencings = null;
         foreach (var fencing in steps.Values)
         {
             if (fencing.Action is not { Kind: GraphActionKind.PseudoEvent, Task: "stonith", NodeName: { } guest }) continue;
-            if (state.FindRemote(guest)?.Remote?.Facts?.Container is not { } machine) continue;
+            if (state.FindRemote(guest)?.Remote is not { Facts.Container: { } machine } remote) continue;
             byKey ??= steps.Values.ToLookup(step => step.Action.Key, StringComparer.Ordinal);
             var stops = byKey[$"{machine}_stop_0"].ToList();
             foreach (var stop in stops) Order(stop, fencing, steps);
+
+            // A plan has no stop on an owner that was lost between a cleanup and its probe, but the machine may run there.
+            if (state.Data.Nodes.GetValueOrDefault(remote.LastOwner) is { } owner && !owner.History.ContainsKey(machine))
+            {
+                nodeFencings ??= steps.Values.Where(IsNodeFencing).ToLookup(step => step.Action.NodeName, StringComparer.Ordinal);
+                foreach (var ownersFencing in nodeFencings[owner.Name]) Order(ownersFencing, fencing, steps);
+            }
 
             // After a cleanup, a healthy guest looks failed until its machine and its connection have been found again.
             var probes = byKey[$"{machine}_monitor_0"].Concat(byKey[$"{guest}_monitor_0"]);
@@ -31,6 +39,10 @@ internal static class GuestFencings
             }
         }
     }
+
+    private static bool IsNodeFencing(Step step) =>
+        step.Action is { Kind: GraphActionKind.CrmEvent, Task: "stonith" }
+        && step.Action.Attribute("CRM_meta_stonith_action") != "on";
 
     /// <summary>A remote node that has not run the machine must not hold the recovery up, because it may be out of reach.</summary>
     private static bool MayFind(Step probe, string machine, ReplicatedState state) =>
