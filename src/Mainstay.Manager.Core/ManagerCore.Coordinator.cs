@@ -393,6 +393,12 @@ public sealed partial class ManagerCore
     private ResultCommand LostResult(ReplicatedState state, InFlightAction action)
     {
         var node = state.NodeName(action.RouterId ?? action.NodeId);
+        var result = RemoteResults.Silent;
+        if (state.Data.Nodes.GetValueOrDefault(action.NodeId) is { Remote: not null } remote)
+        {
+            result = UnconfirmedCopies.Unanswered(remote, action, result);
+        }
+
         return new ResultCommand
         {
             Time = _now.WallMs,
@@ -411,8 +417,8 @@ public sealed partial class ManagerCore
                 IntervalMs = action.IntervalMs,
                 TransitionKey = action.TransitionKey,
                 CallId = NextCallId(state, action),
-                ExitCode = 1,
-                Status = 2,
+                ExitCode = result.ExitCode,
+                Status = result.Status,
                 ExitReason = OperationResultText.Lost(node).Text,
                 Node = node,
                 LastChange = action.Since,

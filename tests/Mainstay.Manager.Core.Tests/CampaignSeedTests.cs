@@ -38,6 +38,7 @@ public sealed class CampaignSeedTests
     [InlineData(3967735730375192UL, "--profile=combined")] // The model's arbiter took longer than the manual allows with sbd.
     [InlineData(83198223460147UL, "--profile=storm")] // All services run during a long pause between two attempts to fence.
     [InlineData(4176174914540271UL, "--profile=remote --time=2m")] // A guest's owner is lost during a refresh, and the machine enters maintenance.
+    [InlineData(1918463737688614UL, "--profile=combined")] // Probes wait on a dead guest when a cleanup ends the monitor of its connection.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -60,22 +60,10 @@ internal sealed partial class RemoteLinks
         ? context.State?.FindRemote(link.Session.Node)?.Remote?.Owner == context.Identity.NodeId
         : link.IsConnected;
 
-    /// <summary>
-    /// Fails an action for lack of a connection. Plans ignore such a probe if its resource is healthy elsewhere. The probe of a
-    /// known copy replaces that copy's history, so it is recorded as an error, which plans take for a failed copy.
-    /// </summary>
+    /// <summary>Fails an action for lack of a connection.</summary>
     private void FailUnanswered(LocalExecutor executor, InFlightAction action, RemoteResult result, CoreOutbox outbox)
     {
-        if (action is { Task: "monitor", IntervalMs: 0 }
-            && context.State?.FindRemote(action.RemoteName) is { } node
-            && UnconfirmedCopies.WasActive(node, action.ResourceId))
-        {
-            result = RemoteResults.AsError(result);
-
-            // With any other exit code, plans would take the copy for unpromoted, and would promote a second one.
-            if (UnconfirmedCopies.WasPromoted(node, action.ResourceId)) result = result with { ExitCode = RemoteResults.FailedPromoted };
-        }
-
+        if (context.State?.FindRemote(action.RemoteName) is { } node) result = UnconfirmedCopies.Unanswered(node, action, result);
         context.Finish(executor, Outcome(action.TransitionKey, result) with { RestartParameters = null }, outbox);
     }
 

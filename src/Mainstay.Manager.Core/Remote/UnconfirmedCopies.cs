@@ -18,6 +18,21 @@ internal sealed class UnconfirmedCopies(ReplicatedState state)
         && !owner.History.ContainsKey(node.Name)
         && !owner.History.Keys.Contains(node.Name, StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>
+    /// Returns the result to record for an action that a remote node has not answered. Plans ignore such a probe if its
+    /// resource is healthy elsewhere. The probe of a known copy replaces that copy's history, so it is recorded as an
+    /// error, which plans take for a failed copy.
+    /// </summary>
+    public static RemoteResult Unanswered(NodeRecord node, InFlightAction action, RemoteResult result)
+    {
+        if (action is not { Task: "monitor", IntervalMs: 0 }) return result;
+        if (!WasActive(node, action.ResourceId)) return result with { Status = RemoteResults.Dropped.Status };
+        var error = RemoteResults.AsError(result);
+
+        // With any other exit code, plans would take the copy for unpromoted, and would promote a second one.
+        return WasPromoted(node, action.ResourceId) ? error with { ExitCode = RemoteResults.FailedPromoted } : error;
+    }
+
     /// <summary>Whether a resource was last known to be active on a remote node. An earlier dropped probe does not show that.</summary>
     public static bool WasActive(NodeRecord node, string resource)
     {
