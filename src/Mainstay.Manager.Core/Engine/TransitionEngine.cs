@@ -348,7 +348,9 @@ internal sealed class TransitionEngine
         var action = step.Action;
         if (action.Kind == GraphActionKind.PseudoEvent)
         {
-            if (firing.Policy.RunsRemotes && ClusterActions.ForRemoteNodes(action, run.Base) is { } notice)
+            if (firing.Policy.RunsRemotes
+                && ClusterActions.ForRemoteNodes(action, run.Base) is { } notice
+                && !GuestFencings.IsUnproven(notice, firing.State))
             {
                 firing.Commands.Add(notice with { Time = firing.WallMs, Lineage = firing.State.Data.Lineage });
             }

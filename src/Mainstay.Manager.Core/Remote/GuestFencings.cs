@@ -18,16 +18,15 @@ internal static class GuestFencings
         foreach (var fencing in steps.Values)
         {
             if (fencing.Action is not { Kind: GraphActionKind.PseudoEvent, Task: "stonith", NodeName: { } guest }) continue;
-            if (state.FindRemote(guest)?.Remote is not { Facts.Container: { } machine } remote) continue;
+            if (state.FindRemote(guest)?.Remote?.Facts?.Container is not { } machine) continue;
             byKey ??= steps.Values.ToLookup(step => step.Action.Key, StringComparer.Ordinal);
             var stops = byKey[$"{machine}_stop_0"].ToList();
             foreach (var stop in stops) Order(stop, fencing, steps);
 
-            // A plan has no stop on an owner that was lost between a cleanup and its probe, but the machine may run there.
-            if (state.Data.Nodes.GetValueOrDefault(remote.LastOwner) is { } owner && !owner.History.ContainsKey(machine))
+            foreach (var host in UnprobedHosts(machine, state))
             {
                 nodeFencings ??= steps.Values.Where(IsNodeFencing).ToLookup(step => step.Action.NodeName, StringComparer.Ordinal);
-                foreach (var ownersFencing in nodeFencings[owner.Name]) Order(ownersFencing, fencing, steps);
+                foreach (var hostFencing in nodeFencings[host.Name]) Order(hostFencing, fencing, steps);
             }
 
             // After a cleanup, a healthy guest looks failed until its machine and its connection have been found again.
@@ -39,6 +38,21 @@ internal static class GuestFencings
             }
         }
     }
+
+    /// <summary>
+    /// Whether a command would declare a guest down that may run on a lost node. A plan without quorum cannot fence that
+    /// node first.
+    /// </summary>
+    public static bool IsUnproven(Command command, ReplicatedState state) =>
+        command is GuestFencedCommand fenced
+        && !state.Data.Quorum.IsQuorate
+        && state.TimelessOptions.Boolean("fencing-enabled")
+        && state.FindRemote(fenced.Node)?.Remote?.Facts?.Container is { } machine
+        && UnprobedHosts(machine, state).Any(host => !host.IsMember);
+
+    /// <summary>A plan has no stop on a node that was lost between a cleanup and its probe, but the machine may run there.</summary>
+    private static IEnumerable<NodeRecord> UnprobedHosts(string machine, ReplicatedState state) =>
+        state.RingNodes.Where(node => !node.IsExpectedDown && !node.History.ContainsKey(machine));
 
     private static bool IsNodeFencing(Step step) =>
         step.Action is { Kind: GraphActionKind.CrmEvent, Task: "stonith" }

@@ -34,7 +34,7 @@ internal sealed class UnconfirmedCopies(ReplicatedState state)
     }
 
     /// <summary>Whether a resource was last known to be active on a remote node. An earlier dropped probe does not show that.</summary>
-    public static bool WasActive(NodeRecord node, string resource)
+    private static bool WasActive(NodeRecord node, string resource)
     {
         var remote = node.Remote!;
         if (remote.Unanswered.ContainsKey(resource)) return true;
@@ -46,7 +46,7 @@ internal sealed class UnconfirmedCopies(ReplicatedState state)
     }
 
     /// <summary>Whether a resource was last known to be promoted on a remote node, or was being promoted there.</summary>
-    public static bool WasPromoted(NodeRecord node, string resource)
+    private static bool WasPromoted(NodeRecord node, string resource)
     {
         var remote = node.Remote!;
         if (remote.Unanswered.GetValueOrDefault(resource)?.Task == "promote") return true;
@@ -83,6 +83,7 @@ internal sealed class UnconfirmedCopies(ReplicatedState state)
     private bool IsMachineDown(RemoteRecord remote)
     {
         if (remote is not { Owner: 0, Facts.Container: { } machine }) return false;
+        if (state.Data.InFlight.Values.Any(action => action.ResourceId == machine && action.Task == "monitor")) return false;
         return state.Data.Nodes.Values.All(node => node.History.TryGetValue(machine, out var history)
             ? LocalRest.IsStopped(history)
             : node.Id != remote.LastOwner || node is { IsMember: false, IsExpectedDown: true });
