@@ -10,6 +10,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
         """
         usage: mainstay sim [--profile storm|endurance|failover|self-fencing|remote|combined] [--nodes N] [--time T] [--seed N]
                             [--count N] [--jobs N] [--coverage] [--json] [--progress] [--trace] [--record DIR] [--ring model|real]
+                            [--bursts PERCENT]
 
         Runs whole clusters in one process under virtual time: the managers as they are, with simulated ring, agents, fence devices,
         disks and people, under faults. Checks that no service ever runs twice, that everything runs again, and what else is promised.
@@ -25,6 +26,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
           --ring R           model: a model of the ring's order and membership
                              real: the ring's real core, with short losses of carrier
                              (default: real for a tenth of the seeds from 2^32 on, except in endurance)
+          --bursts PERCENT   the share of faults that another follows within 50 ms, 0 to 90 (default 0)
           --seed N           first seed (default 1)
           --seed random      draw a new first seed, and print it on standard error
           --count N          number of seeds (default 1 with --seed N, else 100)
@@ -38,6 +40,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
         """;
 
     private const int NodesMax = 32;
+    private const int BurstPercentMax = 90;
     private const int RealRingEvery = 10;
 
     public ManagerProfile Profile { get; init; } = ManagerProfile.Storm;
@@ -51,6 +54,8 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
     /// <summary>Null: the seed decides.</summary>
     public bool? HasRealRing { get; init; }
 
+    public int BurstPercent { get; init; }
+
     /// <summary>Where recordings go; empty: there are none.</summary>
     public string Record { get; init; } = "";
 
@@ -61,7 +66,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
 
     protected override ulong DefaultCount => 100;
 
-    protected override IReadOnlyList<string> OwnOptions => ["record", "profile", "nodes", "time", "ring"];
+    protected override IReadOnlyList<string> OwnOptions => ["record", "profile", "nodes", "time", "ring", "bursts"];
 
     protected override CampaignOptions? Take(string name, string value) => name switch
     {
@@ -69,6 +74,7 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
         "profile" when ParseProfile(value) is { } profile => this with { Profile = profile },
         "nodes" when ParseNumber(value) is >= 1 and <= NodesMax and var nodes => this with { Nodes = (int)nodes },
         "ring" when value is "model" or "real" => this with { HasRealRing = value == "real" },
+        "bursts" when ParseNumber(value) is <= BurstPercentMax and var share => this with { BurstPercent = (int)share },
         "time" when ParseTime(value) is { } time => this with { Time = time },
         _ => null,
     };
@@ -79,7 +85,8 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
         // Published seeds keep their histories. A week of circulating tokens would take as long as a hundred other runs.
         var isRealBySeed = seed >= RandomSeeds.Least && new Prng(seed, stream: 22).Below(RealRingEvery) == 0;
         var hasRealRing = HasRealRing ?? (isRealBySeed && Profile != ManagerProfile.Endurance);
-        return ManagerScenario.Draw(seed, Profile, Nodes, Time) with { HasRealRing = hasRealRing };
+        var scenario = ManagerScenario.Draw(seed, Profile, Nodes, Time);
+        return scenario with { HasRealRing = hasRealRing, BurstPercent = BurstPercent };
     }
 
     /// <summary>The command that repeats one run, readably.</summary>
@@ -88,8 +95,10 @@ internal sealed record ManagerSimulationOptions : CampaignOptions
         var nodes = Nodes > 0 ? string.Create(CultureInfo.InvariantCulture, $" --nodes {Nodes}") : "";
         var time = Time > TimeSpan.Zero ? string.Create(CultureInfo.InvariantCulture, $" --time {(long)Time.TotalSeconds}s") : "";
         var ring = HasRealRing switch { true => " --ring real", false => " --ring model", null => "" };
+        var bursts = BurstPercent > 0 ? string.Create(CultureInfo.InvariantCulture, $" --bursts {BurstPercent}") : "";
         return string.Create(
-            CultureInfo.InvariantCulture, $"mainstay sim --profile {Name(Profile)}{nodes}{time}{ring} --seed {seed} --trace");
+            CultureInfo.InvariantCulture,
+            $"mainstay sim --profile {Name(Profile)}{nodes}{time}{ring}{bursts} --seed {seed} --trace");
     }
 
     public static string Name(ManagerProfile profile) => profile switch

@@ -176,6 +176,9 @@ public sealed record ManagerScenario
     /// <summary>Mean time between two faults of an episode.</summary>
     internal int FaultPeriodMs { get; init; } = 1000;
 
+    /// <summary>The share of faults that another one follows at once.</summary>
+    internal int BurstPercent { get; init; }
+
     /// <summary>Length of an episode of trouble.</summary>
     internal int EpisodeMs { get; init; } = 1000;
 

@@ -209,10 +209,18 @@ public sealed class ManagerSimulation
         do
         {
             _faults.Make();
-            _cluster.RunFor(Math.Min(1 + _random.Exponential(_scenario.FaultPeriodMs), Math.Max(1, end - _cluster.Now)));
+            _cluster.RunFor(Math.Min(DrawPauseMs(), Math.Max(1, end - _cluster.Now)));
             _cluster.CheckReplicas();
         }
         while (_cluster.Now < end && _cluster.Violations.Count == 0);
+    }
+
+    /// <summary>Many races last only while the first actions after a fault are running. Bursts aim at that time.</summary>
+    private long DrawPauseMs()
+    {
+        const int BurstMs = 50;
+        var isBurst = _scenario.BurstPercent > 0 && _random.Below(100) < _scenario.BurstPercent;
+        return isBurst ? _random.Between(1, BurstMs) : 1 + _random.Exponential(_scenario.FaultPeriodMs);
     }
 
     /// <summary>LIVE-1: when all trouble is over, everything runs again within the bound and the cluster comes to rest.</summary>
