@@ -190,8 +190,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     {
         ObserveResult(outcome, outbox);
         if (executor == _executor && _unprobed.TryDiscardFailure(outcome, outbox)) return;
+        var ownAction = executor == _executor ? executor.Find(outcome.TransitionKey) : null;
         var result = executor.Finish(outcome, _now.WallMs);
-        if (result is not null && executor == _executor) _unprobed.NoteResult(result);
+        if (result is not null && ownAction is not null) _unprobed.NoteResult(ownAction, result);
         if (result is null || Mode == ReplicaMode.Disconnected) return;
 
         // A cancellation causes no event, so the history shows it only if it has a message of its own.

@@ -39,6 +39,7 @@ public sealed class CampaignSeedTests
     [InlineData(83198223460147UL, "--profile=storm")] // All services run during a long pause between two attempts to fence.
     [InlineData(4176174914540271UL, "--profile=remote --time=2m")] // A guest's owner is lost during a refresh, and the machine enters maintenance.
     [InlineData(1918463737688614UL, "--profile=combined")] // Probes wait on a dead guest when a cleanup ends the monitor of its connection.
+    [InlineData(1498858630538930UL, "--profile=combined --ring=model --bursts=50")] // A cleanup erases the probe of a deleted resource.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

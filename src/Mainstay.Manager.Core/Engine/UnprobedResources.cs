@@ -24,6 +24,9 @@ internal sealed class UnprobedResources(ManagerIdentity identity, LocalExecutor 
     /// <summary>The resources that the last configuration did not let the cluster stop. They run on if they are deleted.</summary>
     private readonly SortedSet<string> _unmanaged = new(StringComparer.Ordinal);
 
+    /// <summary>The last action of each running resource whose monitor has not reported since.</summary>
+    private readonly OrdinalMap<InFlightAction> _unmonitored = [];
+
     private bool _isReviewDue;
     private int _probeCount;
     private CibVersion _seenVersion;
@@ -54,23 +57,30 @@ internal sealed class UnprobedResources(ManagerIdentity identity, LocalExecutor 
         }
     }
 
-    /// <summary>Notes a monitored resource whose history is about to be erased.</summary>
+    /// <summary>Notes a running resource whose history is about to be erased.</summary>
     public void BeforeCleanup(string resource)
     {
-        if (executor.FindRecurring(resource) is not { IsConnection: false, Class: { } standard, Type: { } type } monitor) return;
+        _unmonitored.Remove(resource, out var last);
+        var action = executor.FindRecurring(resource) ?? last;
+        if (action is not { IsConnection: false, Class: { } standard, Type: { } type }) return;
         var parameters = new SmallMap<string>();
-        foreach (var (name, value) in monitor.Attributes)
+        foreach (var (name, value) in action.Attributes)
         {
             if (!name.StartsWith("CRM_meta_", StringComparison.Ordinal)) parameters[name] = value;
         }
 
-        Add(new RunningResource(resource, standard, monitor.Provider, type, parameters));
+        Add(new RunningResource(resource, standard, action.Provider, type, parameters));
     }
 
     /// <summary>Drops a resource that has a history again.</summary>
-    public void NoteResult(ResultCommand result)
+    public void NoteResult(InFlightAction action, ResultCommand result)
     {
-        if (result is { IsCancelled: false, Record: { IntervalMs: 0, Operation: not "notify" } }) Remove(result.ResourceId);
+        if (result.IsCancelled || action.Task == "notify") return;
+        _unmonitored.Remove(action.ResourceId);
+        if (action.IntervalMs > 0) return;
+        Remove(action.ResourceId);
+        var isSuccess = result.Record is { Status: 0, ExitCode: Running or Promoted or Degraded or DegradedPromoted };
+        if (isSuccess && action.Task is not ("stop" or "migrate_to")) _unmonitored[action.ResourceId] = action;
     }
 
     /// <summary>
@@ -129,6 +139,7 @@ internal sealed class UnprobedResources(ManagerIdentity identity, LocalExecutor 
     {
         checkpoint.Keep(_resources);
         checkpoint.Keep(_unmanaged);
+        checkpoint.Keep(_unmonitored);
         checkpoint.Keep(ref _isReviewDue);
         checkpoint.Keep(ref _probeCount);
         checkpoint.Keep(ref _seenVersion);
