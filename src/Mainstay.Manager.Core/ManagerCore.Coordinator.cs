@@ -290,7 +290,7 @@ public sealed partial class ManagerCore
         // A member that has just returned may be the only one that can take a connection, and the remote node would be fenced.
         if (_returned.IsWaiting && state.RemoteNodes.Any(node => node.Remote is { IsUp: true })) _returned.Admit();
         _returned.AdmitMigrationTargets(state);
-        _returned.MarkWaitingNodesDown(document.PackedRoot.Element("status"));
+        _returned.MarkDown(document.PackedRoot.Element("status"), state);
         Scheduler.TransitionGraph graph;
         try
         {

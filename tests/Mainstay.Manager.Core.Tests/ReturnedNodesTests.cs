@@ -38,6 +38,33 @@ public sealed class ReturnedNodesTests
         Assert.Empty(cluster.Violations);
     }
 
+    [Fact]
+    public void No_start_waits_for_a_fenced_node_whose_manager_does_not_return()
+    {
+        var plans = new ServicePlans();
+        plans.AddDevice(3, isUnfencing: false);
+        plans.AddGroup("site", "ip", "web");
+        var cluster = new SimCluster(3, plans.ToXml(3));
+        cluster.StartAll();
+        cluster.RunFor(30_000);
+        cluster.Devices.ManagerStartMs = 3_600_000;
+        foreach (var node in cluster.Nodes) node.Agents.DurationMs = 3000;
+        var lost = cluster.Nodes.Single(node => node.Agents.IsActive("web"));
+
+        lost.PowerOff();
+        cluster.RunFor(60_000);
+
+        var heir = Assert.Single(cluster.Nodes, node => node.Agents.IsActive("web"));
+        Assert.True(heir.Core.GetStatus().Nodes.Single(node => node.Name == lost.Name).IsPending);
+
+        lost.StartManager();
+        cluster.RunFor(60_000);
+
+        Assert.NotEmpty(heir.Core.State!.FindNode(lost.Name)!.History);
+        Assert.Single(cluster.Where("web"));
+        Assert.Empty(cluster.Violations);
+    }
+
     private static SimCluster Start()
     {
         var plans = new ServicePlans();

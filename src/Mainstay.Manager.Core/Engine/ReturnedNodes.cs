@@ -7,7 +7,8 @@ namespace Mainstay.Manager.Core;
 /// <summary>
 /// Tracks fenced nodes that rejoin before the cluster has recovered their resources. If admitted at once, such a node
 /// would delay the recovery with its own probes and starts, or get back the resources that it has just lost. It waits
-/// until the recovery ends or a timeout expires.
+/// until the recovery ends or a timeout expires. A fenced node that returns to the ring without its manager is left out
+/// of plans too, because every start would wait for a probe that cannot run there.
 /// </summary>
 internal sealed class ReturnedNodes
 {
@@ -16,6 +17,9 @@ internal sealed class ReturnedNodes
     private readonly SortedSet<string> _fenced = new(StringComparer.Ordinal);
     private readonly SortedDictionary<uint, long> _waiting = [];
 
+    /// <summary>The fenced nodes whose managers have not joined since. They outlast the recovery.</summary>
+    private readonly SortedSet<string> _unjoined = new(StringComparer.Ordinal);
+
     /// <summary>Whether any member is waiting and so left out of plans.</summary>
     public bool IsWaiting => _waiting.Count > 0;
 
@@ -23,7 +27,11 @@ internal sealed class ReturnedNodes
     public long DeadlineMs => _waiting.Count > 0 ? _waiting.Values.Min() : long.MaxValue;
 
     /// <summary>Records that a node was fenced and its resources need recovery.</summary>
-    public void RecordFencing(string node) => _fenced.Add(node);
+    public void RecordFencing(string node)
+    {
+        _fenced.Add(node);
+        _unjoined.Add(node);
+    }
 
     /// <summary>Forgets a fencing that no longer proves that the node runs nothing.</summary>
     public void ForgetFencing(string node) => _fenced.Remove(node);
@@ -38,6 +46,7 @@ internal sealed class ReturnedNodes
     public void Forget()
     {
         _fenced.Clear();
+        _unjoined.Clear();
         _waiting.Clear();
     }
 
@@ -46,6 +55,7 @@ internal sealed class ReturnedNodes
     /// </summary>
     public void Join(HelloCommand hello, long nowMs)
     {
+        _unjoined.Remove(hello.NodeName);
         if (_fenced.Remove(hello.NodeName) && hello is { History.Count: 0, Pending.Count: 0 })
         {
             _waiting[hello.NodeId] = nowMs + TimeoutMs;
@@ -66,20 +76,18 @@ internal sealed class ReturnedNodes
     public void AdmitMigrationTargets(ReplicatedState state)
     {
         if (!IsWaiting) return;
-        foreach (var (_, migration) in state.Data.Nodes.Values.SelectMany(source => source.OpenMigrations ?? []))
-        {
-            if (state.TargetOf(migration) is { } target) _waiting.Remove(target.Id);
-        }
+        foreach (var id in MigrationTargets(state)) _waiting.Remove(id);
     }
 
-    /// <summary>Marks the waiting nodes as down in the scheduler's input.</summary>
-    public void MarkWaitingNodesDown(XElement? status)
+    /// <summary>Marks the nodes that are left out of plans as down in the scheduler's input.</summary>
+    public void MarkDown(XElement? status, ReplicatedState state)
     {
-        if (_waiting.Count == 0) return;
+        var down = WithoutManager(state).Concat(_waiting.Keys).ToHashSet();
+        if (down.Count == 0) return;
         foreach (var node in status?.Elements("node_state") ?? [])
         {
             var isKnown = uint.TryParse(node.Id(), NumberStyles.None, CultureInfo.InvariantCulture, out var id);
-            if (!isKnown || !_waiting.ContainsKey(id)) continue;
+            if (!isKnown || !down.Contains(id)) continue;
             foreach (var (name, value) in ((string, string)[])[("in_ccm", "0"), ("crmd", "0"), ("join", "down"), ("expected", "down")])
             {
                 node.SetAttributeValue(name, value);
@@ -94,5 +102,22 @@ internal sealed class ReturnedNodes
     {
         checkpoint.Keep(_fenced);
         checkpoint.Keep(_waiting);
+        checkpoint.Keep(_unjoined);
+    }
+
+    private static IEnumerable<uint> MigrationTargets(ReplicatedState state) => state.Data.Nodes.Values
+        .SelectMany(source => source.OpenMigrations ?? [])
+        .Select(migration => state.TargetOf(migration.Value)?.Id)
+        .OfType<uint>();
+
+    private IEnumerable<uint> WithoutManager(ReplicatedState state)
+    {
+        // With this timeout, the administrator wants such a node to be fenced again, so plans must see it.
+        if (_unjoined.Count == 0 || state.TimelessOptions.Milliseconds("node-pending-timeout") > 0) return [];
+        return state.RingNodes
+            .Where(node => node is { IsMember: false, IsExpectedDown: true, RingSince: > 0, History.Count: 0 })
+            .Where(node => _unjoined.Contains(node.Name))
+            .Select(node => node.Id)
+            .Except(MigrationTargets(state));
     }
 }
