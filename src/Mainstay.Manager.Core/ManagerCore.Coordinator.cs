@@ -104,6 +104,7 @@ public sealed partial class ManagerCore
         {
             NoticeCoordinator(state, outbox);
             if (state.IsIdle) _returned.ClearAfterRecovery();
+            if (state.Data.Quorum is { IsCurrent: true, IsQuorate: false }) _returned.NoteLostQuorum();
             if (state.IsIdle) _failureAges.Rest(state);
             WriteDampened(state, outbox);
             AbandonWithheld(state, outbox);

@@ -36,6 +36,9 @@ internal sealed class ReturnedNodes
     /// <summary>Forgets a fencing that no longer proves that the node runs nothing.</summary>
     public void ForgetFencing(string node) => _fenced.Remove(node);
 
+    /// <summary>While this node has no quorum, a fenced node may join another partition and get resources there.</summary>
+    public void NoteLostQuorum() => _unjoined.Clear();
+
     /// <summary>Forgets the fenced nodes once the recovery is complete.</summary>
     public void ClearAfterRecovery() => _fenced.Clear();
 
@@ -76,7 +79,10 @@ internal sealed class ReturnedNodes
     public void AdmitMigrationTargets(ReplicatedState state)
     {
         if (!IsWaiting) return;
-        foreach (var id in MigrationTargets(state)) _waiting.Remove(id);
+        foreach (var (_, migration) in state.Data.Nodes.Values.SelectMany(source => source.OpenMigrations ?? []))
+        {
+            if (state.TargetOf(migration) is { } target) _waiting.Remove(target.Id);
+        }
     }
 
     /// <summary>Marks the nodes that are left out of plans as down in the scheduler's input.</summary>
@@ -105,19 +111,13 @@ internal sealed class ReturnedNodes
         checkpoint.Keep(_unjoined);
     }
 
-    private static IEnumerable<uint> MigrationTargets(ReplicatedState state) => state.Data.Nodes.Values
-        .SelectMany(source => source.OpenMigrations ?? [])
-        .Select(migration => state.TargetOf(migration.Value)?.Id)
-        .OfType<uint>();
-
     private IEnumerable<uint> WithoutManager(ReplicatedState state)
     {
         // With this timeout, the administrator wants such a node to be fenced again, so plans must see it.
         if (_unjoined.Count == 0 || state.TimelessOptions.Milliseconds("node-pending-timeout") > 0) return [];
         return state.RingNodes
             .Where(node => node is { IsMember: false, IsExpectedDown: true, RingSince: > 0, History.Count: 0 })
-            .Where(node => _unjoined.Contains(node.Name))
-            .Select(node => node.Id)
-            .Except(MigrationTargets(state));
+            .Where(node => _unjoined.Contains(node.Name) && !state.HasOrphanedMigrationTo(node))
+            .Select(node => node.Id);
     }
 }
