@@ -149,9 +149,10 @@ internal sealed class UnprobedResources(ManagerIdentity identity, LocalExecutor 
     private ManagedResources UpdateUnmanaged(ReplicatedState state, CoreTime now)
     {
         var managed = new ManagedResources(state.Configuration, identity.NodeName, now.Local);
+        var maintenance = state.FindNode(identity.NodeName)?.Attributes.GetValueOrDefault("maintenance")?.Value;
         foreach (var id in _resources.Keys)
         {
-            if (!managed.MayStop(id)) _unmanaged.Add(id);
+            if (CibBoolean.IsTrue(maintenance) || !managed.MayStop(id)) _unmanaged.Add(id);
             else if (managed.Contains(id)) _unmanaged.Remove(id);
         }
 
