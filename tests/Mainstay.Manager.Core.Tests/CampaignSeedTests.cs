@@ -40,6 +40,7 @@ public sealed class CampaignSeedTests
     [InlineData(4176174914540271UL, "--profile=remote --time=2m")] // A guest's owner is lost during a refresh, and the machine enters maintenance.
     [InlineData(1918463737688614UL, "--profile=combined")] // Probes wait on a dead guest when a cleanup ends the monitor of its connection.
     [InlineData(1498858630538930UL, "--profile=combined --ring=model --bursts=50")] // A cleanup erases the probe of a deleted resource.
+    [InlineData(3197393056532271UL, "--profile=combined")] // A cleanup erases the failed connection of a node that was shutting down.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

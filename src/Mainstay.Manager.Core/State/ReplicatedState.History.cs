@@ -95,6 +95,7 @@ internal sealed partial class ReplicatedState
         var level = isFailed && !isFound ? TraceLevel.Warning : TraceLevel.Information;
         var text = OperationResultText.Of(command, node.Name);
         var hasFoundNothing = !isFailed && record is { Operation: "monitor", IntervalMs: 0, ExitCode: 7 };
+        if (hasFoundNothing && action is { IsConnection: true }) DropOrphanedShutdown(FindRemote(command.ResourceId), node.Id);
         effects.Add(new Noted(TraceTopic.Resource, text, node.Name, command.ResourceId) { Level = level, IsRoutine = hasFoundNothing });
     }
 

@@ -300,6 +300,7 @@ internal sealed partial class ReplicatedState
         {
             var remote = node.Remote!;
             if (remote.FormerOwner == member) ComeUp(node, effects);
+            DropOrphanedShutdown(node, member);
             if (remote.Owner != member) continue;
             remote.OwnerLostAt = LossTimeUnknown;
             if (remote.FormerOwner != 0) effects.Add(new SuccessorLost(node.Name, remote.FormerOwner));
@@ -308,6 +309,16 @@ internal sealed partial class ReplicatedState
             node.Attributes.Remove("shutdown");
             Disconnect(node);
         }
+    }
+
+    /// <summary>
+    /// Ends the shutdown of a node whose connection is lost, when its last owner will not stop that connection any more.
+    /// The request would otherwise keep the node offline for ever.
+    /// </summary>
+    private void DropOrphanedShutdown(NodeRecord? node, uint member)
+    {
+        if (!HasNoEarlierRelease || node?.Remote is not { Owner: 0 } remote || remote.LastOwner != member) return;
+        if (node.Attributes.Remove("shutdown")) Trigger();
     }
 
     private void DateOwnerLosses(long seconds)
