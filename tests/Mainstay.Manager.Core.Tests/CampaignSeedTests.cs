@@ -41,7 +41,8 @@ public sealed class CampaignSeedTests
     [InlineData(1918463737688614UL, "--profile=combined")] // Probes wait on a dead guest when a cleanup ends the monitor of its connection.
     [InlineData(1498858630538930UL, "--profile=combined --ring=model --bursts=50")] // A cleanup erases the probe of a deleted resource.
     [InlineData(3197393056532271UL, "--profile=combined")] // A cleanup erases the failed connection of a node that was shutting down.
-    [InlineData(3197393056532396UL, "--profile=combined")] // The last owner of a node that was shutting down never stops its connection.
+    [InlineData(3197393056532396UL, "--profile=combined")] // The same happens in a merge.
+    [InlineData(2101004428745349UL, "--profile=remote --time=2m")] // A lost member's attempt to connect arrives after another member has taken over.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {
