@@ -43,6 +43,7 @@ public sealed class CampaignSeedTests
     [InlineData(3197393056532271UL, "--profile=combined")] // A cleanup erases the failed connection of a node that was shutting down.
     [InlineData(3197393056532396UL, "--profile=combined")] // The same happens in a merge.
     [InlineData(2101004428745349UL, "--profile=remote --time=2m")] // A lost member's attempt to connect arrives after another member has taken over.
+    [InlineData(1698704343392221UL, "--profile=combined")] // A cleanup overtakes the failure of a monitor and its next success.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

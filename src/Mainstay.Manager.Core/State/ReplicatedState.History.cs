@@ -48,7 +48,7 @@ internal sealed partial class ReplicatedState
         if (command.IsLost && action is null) return;
         var isCredible = node.Remote is null ? node.IsMember : action is not null || IsRemoteNews(node, command);
         if (!isCredible) return;
-        var isForgotten = IsForgottenMonitor(node, command);
+        var isForgotten = IsForgottenMonitor(node, command, isAwaited: action is not null);
         if (isForgotten) Trigger();
         if (command.IsCancelled || isForgotten)
         {
@@ -111,10 +111,15 @@ internal sealed partial class ReplicatedState
     /// cancelled the monitor. If recorded, the result would count as a probe and as an active monitor, and the service
     /// would run unmonitored.
     /// </summary>
-    private static bool IsForgottenMonitor(NodeRecord node, ResultCommand command) =>
-        command is { IsCancelled: false, Record: { IntervalMs: > 0, ExitCode: not 7 } record }
-        && !node.History.ContainsKey(command.ResourceId)
-        && !IsFailed(record);
+    private bool IsForgottenMonitor(NodeRecord node, ResultCommand command, bool isAwaited)
+    {
+        if (command is not { IsCancelled: false, Record: { IntervalMs: > 0, ExitCode: not 7 } record }) return false;
+        if (IsFailed(record)) return false;
+        if (!node.History.TryGetValue(command.ResourceId, out var history)) return true;
+
+        // The cleanup may have overtaken a failure of the same monitor too, which has then begun a new history.
+        return !isAwaited && AllKnowNewRules && history.Entries.Values.All(entry => entry.IntervalMs > 0 && IsFailed(entry));
+    }
 
     private static bool IsIgnored(ResultCommand command) => string.Equals(command.OnFail, "ignore", StringComparison.OrdinalIgnoreCase);
 

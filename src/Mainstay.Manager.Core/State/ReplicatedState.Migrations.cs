@@ -157,9 +157,7 @@ internal sealed partial class ReplicatedState
     /// </summary>
     private void DoubtFencingOfTarget(InFlightAction migration, List<Effect> effects)
     {
-        // Until the first quorum report after an exchange, only the ancestry shows that all members know this rule.
-        if (!HasNoEarlierRelease && Data.Durability.Ancestry is null) return;
-        if (TargetOf(migration) is not { IsMember: false, Remote: null } target) return;
+        if (!AllKnowNewRules || TargetOf(migration) is not { IsMember: false, Remote: null } target) return;
         foreach (var operation in Data.Fencing.Values)
         {
             if (operation.Target != target.Name || operation.Action == "on") continue;

@@ -23,6 +23,12 @@ internal sealed partial class ReplicatedState
     /// <summary>Whether the quorum report shows that all members of this state apply the rules of release 0.4.0.</summary>
     public bool HasNoEarlierRelease => Data.Quorum.AwaitsManagers is not null;
 
+    /// <summary>
+    /// Like <see cref="HasNoEarlierRelease"/>, but also between an exchange and its quorum report. An exchange with an
+    /// earlier release erases the ancestry.
+    /// </summary>
+    private bool AllKnowNewRules => HasNoEarlierRelease || Data.Durability.Ancestry is not null;
+
     /// <summary>Whether these are the first nodes of a <see cref="NewCluster"/>, which store their changes in term 0.</summary>
     public bool IsProvisional => AllowsFewManagers && IsNew && (IsMinority || !Data.Quorum.IsQuorate);
 
