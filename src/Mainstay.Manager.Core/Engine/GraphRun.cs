@@ -55,6 +55,12 @@ internal sealed class Step(GraphAction action, Synapse synapse, long transition,
     /// </summary>
     public bool CompletesWork { get; } = synapse.Priority >= Score.InfinityValue;
 
+    /// <summary>
+    /// If the step continues a recovery that no later plan would know of, the configuration that it was planned under.
+    /// An aborted plan still runs such a step while that configuration is in force.
+    /// </summary>
+    public CibDocument? RecoversUnder { get; set; }
+
     /// <summary>The resource's id in the history; null if the action has no resource.</summary>
     public string? Resource => Action.Resource?.Id ?? Action.Task switch
     {
@@ -94,6 +100,7 @@ internal sealed class GraphRun
         if (runsRemotes) ProbeCircles.Break(_steps);
         ProbeDependencies.Add(_steps);
         if (runsRemotes) GuestFencings.AwaitProof(_steps, state);
+        if (runsRemotes) ConnectionOrders.MarkMachineRecoveries(_steps, state);
         foreach (var synapse in graph.Synapses)
         {
             foreach (var action in synapse.Actions) Connect(_steps[action.Id]);

@@ -318,7 +318,10 @@ internal sealed class TransitionEngine
         step => step.Action.Kind switch
         {
             GraphActionKind.PseudoEvent => true,
-            GraphActionKind.ResourceOperation => step.CompletesWork && step.Resource is { } resource && isOwn(resource),
+            GraphActionKind.ResourceOperation =>
+                (step.CompletesWork || ReferenceEquals(step.RecoversUnder, firing.State.Configuration))
+                && step.Resource is { } resource
+                && isOwn(resource),
             _ => false,
         },
         firing);

@@ -22,6 +22,20 @@ internal static class ConnectionOrders
     }
 
     /// <summary>
+    /// A plan restarts a machine whose connection has failed to start. The connection's stop ends that failure, so a new
+    /// plan would leave the dead machine alone, and would try the connection until every member has banned it.
+    /// </summary>
+    public static void MarkMachineRecoveries(IReadOnlyDictionary<int, Step> steps, ReplicatedState state)
+    {
+        foreach (var stop in steps.Values)
+        {
+            if (stop is not { Action.Task: "stop", Resource: { } machine }) continue;
+            var followsFailure = stop.Inputs.Any(input => EndsFailedStart(steps.GetValueOrDefault(input), machine, state));
+            if (followsFailure) stop.RecoversUnder = state.Configuration;
+        }
+    }
+
+    /// <summary>
     /// Whether an action must wait because its node has no connection, and the cluster is about to deal with that. A probe that failed
     /// there would count as a second copy, so the resource would be restarted wherever it runs well.
     /// </summary>
@@ -45,6 +59,15 @@ internal static class ConnectionOrders
     {
         var last = node.History.GetValueOrDefault(step.Resource ?? "")?.Entries.GetValueOrDefault($"{step.Resource}_last_0");
         return last?.Operation == step.Action.Task && last.Status == RemoteResults.NotConnected.Status;
+    }
+
+    private static bool EndsFailedStart(Step? step, string machine, ReplicatedState state)
+    {
+        if (step?.Action is not { Task: "stop", Resource: { } agent, NodeName: { } member } action) return false;
+        if (!RemoteNodeList.IsConnectionAgent(agent.Class, agent.Provider, agent.Type)) return false;
+        if (action.Attribute("CRM_meta_container") != machine) return false;
+        var last = ReplicatedState.EntryOf(state.FindNode(member), agent.Id, "last");
+        return last is { Operation: "start" } && ReplicatedState.IsFailed(last);
     }
 
     private static bool FencesOtherRemote(GraphAction? action, string node) =>
