@@ -40,6 +40,9 @@ internal sealed class PromotionScores(SimCluster cluster, Prng random)
         // The attributes of a remote node can be erased while its daemon runs on.
         var mayBeLost = !score.IsKnown || score.Run != node.Run || node is SimRemoteHost;
         if (score.Value is not null && mayBeLost) SetScore(node, action.ResourceId, score.Value);
+
+        // A stop has deleted the score and has then failed, so the instance still runs.
+        if (score.Value is null && node.Agents.IsActive(action.ResourceId)) SetScore(node, action.ResourceId, "5");
     }
 
     private void SetScore(SimHost node, string resource, string? value)
