@@ -385,6 +385,7 @@ internal sealed class TransitionEngine
 
         var nodeId = route.NodeId;
         if (AwaitsOwnersFencing(run, action, firing.State)) return false;
+        if (ConnectionOrders.AwaitsLostMembers(run, action, firing.State)) return false;
         if (firing.Unconfirmed.Forbid(step, nodeId) || ConnectionOrders.AwaitsConnection(run, step, firing.State))
         {
             // While anything is under way, a probe may still answer, or the connection may come about.

@@ -36,6 +36,15 @@ internal static class ConnectionOrders
     }
 
     /// <summary>
+    /// Whether the migration of a connection must wait for a fencing. The lost member may be the target of an earlier
+    /// migration, and may still connect. The new owner would take that for a failure of the healthy remote node.
+    /// </summary>
+    public static bool AwaitsLostMembers(GraphRun run, GraphAction action, ReplicatedState state) =>
+        action is { Task: "migrate_to", Resource: { } agent }
+        && RemoteNodeList.IsConnectionAgent(agent.Class, agent.Provider, agent.Type)
+        && state.RingNodes.Any(node => node is { IsMember: false, RingSince: 0 } && run.IsFencing(node.Name));
+
+    /// <summary>
     /// Whether an action must wait because its node has no connection, and the cluster is about to deal with that. A probe that failed
     /// there would count as a second copy, so the resource would be restarted wherever it runs well.
     /// </summary>

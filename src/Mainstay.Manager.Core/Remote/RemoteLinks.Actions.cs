@@ -60,18 +60,6 @@ internal sealed partial class RemoteLinks
         ? context.State?.FindRemote(link.Session.Node)?.Remote?.Owner == context.Identity.NodeId
         : link.IsConnected;
 
-    /// <summary>
-    /// Whether another client of the daemon is no sign of a failure. A lost member may still try to connect until it is
-    /// fenced. That attempt began before this member's, so it ends within the timeout of this member's start.
-    /// </summary>
-    private bool ExpectsClient(RemoteLink link)
-    {
-        if (NowMs < link.TakeoverUntilMs) return true;
-        if (NowMs >= link.LimitMs || context.Mode != ReplicaMode.Member) return false;
-        return context.State is { Data.Quorum.IsQuorate: true } state
-            && state.RingNodes.Any(node => node is { IsMember: false, IsExpectedDown: false });
-    }
-
     /// <summary>Fails an action for lack of a connection.</summary>
     private void FailUnanswered(LocalExecutor executor, InFlightAction action, RemoteResult result, CoreOutbox outbox)
     {

@@ -357,7 +357,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
             case RemoteSignal.Alive:
                 TakeAnswer(link, outbox);
                 break;
-            case RemoteSignal.NewClient when link.Phase == LinkPhase.Open && ExpectsClient(link):
+            case RemoteSignal.NewClient when link.Phase == LinkPhase.Open && NowMs < link.TakeoverUntilMs:
                 break;
             case RemoteSignal.NewClient when link.Phase == LinkPhase.Open:
                 Fail(link, RemoteResults.Lost("another client has connected to its daemon"), outbox);
