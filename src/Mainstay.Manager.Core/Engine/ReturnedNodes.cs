@@ -117,7 +117,7 @@ internal sealed class ReturnedNodes
         if (_unjoined.Count == 0 || state.TimelessOptions.Milliseconds("node-pending-timeout") > 0) return [];
         return state.RingNodes
             .Where(node => node is { IsMember: false, IsExpectedDown: true, RingSince: > 0, History.Count: 0 })
-            .Where(node => _unjoined.Contains(node.Name) && !state.HasOrphanedMigrationTo(node))
+            .Where(node => _unjoined.Contains(node.Name) && !state.MayReceiveUnnoticed(node))
             .Select(node => node.Id);
     }
 }

@@ -112,9 +112,10 @@ internal sealed partial class ReplicatedState
     private static bool HasEnded(NodeRecord source, InFlightAction migration) =>
         EntryOf(source, migration.ResourceId, "migrate_to")?.TransitionKey == migration.TransitionKey;
 
-    /// <summary>Whether a service may reach a node without any result that would show it.</summary>
-    public bool HasOrphanedMigrationTo(NodeRecord target) => Data.Nodes.Values.Any(source =>
-        source.OpenMigrations?.Values.Any(migration => TargetOf(migration) == target && IsOrphaned(source, migration)) == true);
+    /// <summary>Whether a service may reach a node without a result that would get it fenced again.</summary>
+    public bool MayReceiveUnnoticed(NodeRecord target) => Data.Nodes.Values.Any(source =>
+        source.OpenMigrations?.Values.Any(migration =>
+            TargetOf(migration) == target && (!AllKnowNewRules || IsOrphaned(source, migration))) == true);
 
     /// <summary>Whether the migration's result is neither recorded nor awaited.</summary>
     private bool IsOrphaned(NodeRecord source, InFlightAction migration) =>
