@@ -299,6 +299,7 @@ internal sealed partial class ReplicatedState
                 hadFailure |= HasFailure(node.History[resource], command.Operation, command.IntervalMs);
                 if (!command.IsRefresh && !hadFailure) continue;
                 if (command.KeepsLeftRunning && IsLeftRunning(node, node.History[resource])) continue;
+                if (command is { IsRefresh: true, IsHistoryOnly: false, Node: null }) LeaveMigrationToProbes(node, resource);
                 if (node.IsMember && !command.IsHistoryOnly) SetAside(node, resource);
                 else if (!TryKeepStop(node, resource, command)) node.History.Remove(resource);
                 cleaned.Add((resource, node.Name));

@@ -179,6 +179,17 @@ internal sealed partial class ReplicatedState
         effects.Add(new Noted(TraceTopic.Fencing, text, target.Name) { Level = TraceLevel.Warning });
     }
 
+    /// <summary>
+    /// Closes a successful migration before a refresh erases both histories. It would look orphaned afterwards, and the
+    /// service would be restarted although the target's probe finds it running.
+    /// </summary>
+    private void LeaveMigrationToProbes(NodeRecord source, string resource)
+    {
+        if (!AllKnowNewRules || source.OpenMigrations?.GetValueOrDefault(resource) is not { } migration) return;
+        if (!HasEnded(source, migration) || IsFailed(EntryOf(source, resource, "migrate_to")!)) return;
+        if (TargetOf(migration) is { IsMember: true, IsShuttingDown: false, Remote: null }) CloseMigration(source, resource);
+    }
+
     private void DoubtMigrationsFrom(NodeRecord source)
     {
         if (source.OpenMigrations is null) return;
