@@ -15,9 +15,7 @@ from .terminal import COMMAND_SECONDS, PATIENCE_SECONDS, Command, Terminal, Tool
 
 # The lock of a killed command lasts for 30 s, and a start or stop that it has begun goes on.
 RETRY_SECONDS = 120
-
-# The slowest effect is a cold start of all services.
-EFFECT_SECONDS = 300
+EFFECT_SECONDS = 120
 
 
 @dataclass
