@@ -319,7 +319,7 @@ internal sealed class TransitionEngine
         {
             GraphActionKind.PseudoEvent => true,
             GraphActionKind.ResourceOperation =>
-                (step.CompletesWork || ReferenceEquals(step.RecoversUnder, firing.State.Configuration))
+                (step.CompletesWork || ConnectionOrders.ContinuesRecovery(step, firing.State))
                 && step.Resource is { } resource
                 && isOwn(resource),
             _ => false,

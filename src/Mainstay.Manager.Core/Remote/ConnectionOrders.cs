@@ -35,6 +35,16 @@ internal static class ConnectionOrders
         }
     }
 
+    /// <summary>Whether an aborted plan may still run a step that <see cref="MarkMachineRecoveries"/> marked.</summary>
+    public static bool ContinuesRecovery(Step step, ReplicatedState state)
+    {
+        if (!ReferenceEquals(step.RecoversUnder, state.Configuration)) return false;
+
+        // A transient attribute puts the host into maintenance without a change of the configuration.
+        var host = state.FindNode(step.Action.NodeName ?? "");
+        return !CibBoolean.IsTrue(host?.Attributes.GetValueOrDefault("maintenance")?.Value);
+    }
+
     /// <summary>
     /// Whether the migration of a connection must wait for a fencing. The lost member may be the target of an earlier
     /// migration, and may still connect. The new owner would take that for a failure of the healthy remote node.
