@@ -9,7 +9,7 @@ internal enum FencingVerdict
     /// <summary>Fencing may begin.</summary>
     Go,
 
-    /// <summary>Fencing must wait until a grace period, or an earlier fencing of the node, is over.</summary>
+    /// <summary>Fencing must wait for a grace period, an earlier fencing of the node, or a migration to it.</summary>
     Hold,
 
     /// <summary>
@@ -168,6 +168,7 @@ internal sealed class FiringPolicy
         // The manager that is about to return may be the only one that can connect to this remote node again.
         if (node?.Remote is { Owner: 0 } remote && _recentlyLostManagers.Contains(remote.LastOwner)) return FencingVerdict.Hold;
         if (node is null) return _isStartGrace ? FencingVerdict.Hold : FencingVerdict.Go;
+        if (state.MustAwaitMigrationTo(node)) return FencingVerdict.Hold;
         return node is { IsManagerLost: true, RingSince: > 0 } && _recentlyLostManagers.Contains(node.Id)
             ? FencingVerdict.Hold
             : FencingVerdict.Go;

@@ -117,6 +117,17 @@ internal sealed partial class ReplicatedState
         source.OpenMigrations?.Values.Any(migration =>
             TargetOf(migration) == target && (!AllKnowNewRules || IsOrphaned(source, migration))) == true);
 
+    /// <summary>
+    /// Whether the fencing of a node must wait for a migration to it, because no second fencing would follow a late
+    /// arrival (<see cref="DoubtFencingOfTarget"/>).
+    /// </summary>
+    public bool MustAwaitMigrationTo(NodeRecord target) =>
+        !CanFenceAgain(target)
+        && Data.InFlight.Values.Any(action =>
+            action is { Task: "migrate_to", IsConnection: false } && TargetOf(action) == target);
+
+    private bool CanFenceAgain(NodeRecord target) => AllKnowNewRules && target.Remote is null;
+
     /// <summary>Whether the migration's result is neither recorded nor awaited.</summary>
     private bool IsOrphaned(NodeRecord source, InFlightAction migration) =>
         !Data.InFlight.ContainsKey(migration.TransitionKey) && !HasEnded(source, migration);
@@ -158,7 +169,7 @@ internal sealed partial class ReplicatedState
     /// </summary>
     private void DoubtFencingOfTarget(InFlightAction migration, List<Effect> effects)
     {
-        if (!AllKnowNewRules || TargetOf(migration) is not { IsMember: false, Remote: null } target) return;
+        if (TargetOf(migration) is not { IsMember: false } target || !CanFenceAgain(target)) return;
         foreach (var operation in Data.Fencing.Values)
         {
             if (operation.Target != target.Name || operation.Action == "on") continue;
