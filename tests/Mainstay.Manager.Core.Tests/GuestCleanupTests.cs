@@ -31,6 +31,34 @@ public sealed class GuestCleanupTests
         Assert.Empty(cluster.Violations);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void A_refresh_during_the_migration_of_a_machine_starts_no_second_copy(int batchLimit)
+    {
+        for (var afterMs = 0; afterMs < 2500; afterMs += 50)
+        {
+            var setup = new RemoteSetup { Remotes = 0, Guests = 1, Singles = 1, GuestsMigrate = true };
+            var plans = setup.Compose(3);
+            plans.Options["batch-limit"] = $"{batchLimit}";
+            var cluster = new SimCluster(3, plans.ToXml(3), seed: afterMs);
+            setup.Equip(cluster);
+            cluster.StartAll();
+            cluster.RunFor(30_000);
+            cluster.Nodes.ForEach(node => node.Agents.DurationMs = 400);
+            var guest = cluster.Remotes[0];
+            var standby = new AttributeChange { Name = "standby", Node = guest.Carrier!.Name, Value = "true" };
+            cluster[1].Request(id => new SetAttribute(id, standby, DampeningMs: null));
+            cluster.RunFor(afterMs);
+
+            Refresh(cluster, resource: null);
+            cluster.RunFor(60_000);
+
+            Assert.True(cluster.Violations.Count == 0, $"after {afterMs} ms:\n{cluster.Tail()}");
+            Assert.Single(cluster.Where("svc1"));
+        }
+    }
+
     private static SimCluster Start(bool isBundle)
     {
         var guests = isBundle ? 0 : 1;
