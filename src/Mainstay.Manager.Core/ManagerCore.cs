@@ -375,6 +375,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
             case ActionEnded ended:
                 _deadlines.Remove(ended.Action.TransitionKey, _now.MonotonicMs);
                 _engine.OnActionEnded(ended.Action.TransitionKey, ended.IsSuccess);
+                _engine.Connecting.NoteResult(ended.Action);
                 if (ended is { IsSuccess: true, IsUnexpectedProbe: true }) _engine.RequestPlan();
                 break;
             case ActionDropped dropped:
@@ -433,13 +434,11 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     private void OnDispatched(InFlightAction action, CoreOutbox outbox)
     {
         ArmDeadline(action);
+        _engine.Connecting.NoteDispatch(action);
 
         // A plan may resume an interrupted migration without another migrate_to. It may also start the connection of a member that
         // is still to be fenced.
-        if (action is { Task: "migrate_from" or "start", IsConnection: true })
-        {
-            _remotes.ExpectTakeover(action.ResourceId, action.TimeoutMs);
-        }
+        if (action.OpensConnection) _remotes.ExpectTakeover(action.ResourceId, action.TimeoutMs);
 
         if ((action.RouterId ?? action.NodeId) != _identity.NodeId || HoldsBack(action)) return;
         if (action.RouterId is not null)

@@ -37,6 +37,9 @@ internal sealed class TransitionEngine
     /// </summary>
     public SortedSet<uint> Returning { get; set; } = [];
 
+    /// <summary>Every member keeps this record up to date, because it may become the coordinator.</summary>
+    public ConnectingMembers Connecting { get; } = new();
+
     /// <summary>When a plan is due although nothing happens (monotonic milliseconds).</summary>
     public long NextPlanMs { get; private set; } = long.MaxValue;
 
@@ -195,6 +198,7 @@ internal sealed class TransitionEngine
         NextPlanMs = checkpoint.Pass(NextPlanMs);
         RecheckBy = checkpoint.Pass(RecheckBy);
         checkpoint.Keep(Returning);
+        Connecting.Keep(checkpoint.Of(nameof(Connecting)));
     }
 
     /// <summary>
@@ -386,6 +390,7 @@ internal sealed class TransitionEngine
         var nodeId = route.NodeId;
         if (AwaitsOwnersFencing(run, action, firing.State)) return false;
         if (ConnectionOrders.AwaitsLostMembers(run, action, firing.State)) return false;
+        if (Connecting.Delay(run, step, firing.State)) return false;
         if (firing.Unconfirmed.Forbid(step, nodeId) || ConnectionOrders.AwaitsConnection(run, step, firing.State))
         {
             // While anything is under way, a probe may still answer, or the connection may come about.

@@ -57,7 +57,7 @@ internal sealed class RemoteResets
     {
         var neededMs = AutomaticMsFor(takeoverMs);
         if (neededMs <= AutomaticMs) return;
-        foreach (var action in dispatch.Actions.Where(AsksForPromise))
+        foreach (var action in dispatch.Actions.Where(action => action.OpensConnection))
         {
             action.Attributes[AutomaticAttribute] = neededMs.ToString(CultureInfo.InvariantCulture);
         }
@@ -70,9 +70,6 @@ internal sealed class RemoteResets
         return ConfiguredMs(state) ?? AutomaticMsFor(takeoverMs);
     }
 
-    /// <summary>Whether an action opens a connection, which tells the daemon its reset time.</summary>
-    public static bool AsksForPromise(InFlightAction action) => action is { Task: "start" or "migrate_from", IsConnection: true };
-
     /// <summary>Marks a dispatch that would otherwise renew the promise of a node which is no longer listed.</summary>
     public static DispatchCommand MarkUnlisted(ReplicatedState state, DispatchCommand dispatch)
     {
@@ -80,7 +77,7 @@ internal sealed class RemoteResets
         return dispatch with { FollowsReferences = true };
 
         bool RenewsWrongly(InFlightAction action) =>
-            AsksForPromise(action)
+            action.OpensConnection
             && PromiseMs(state, action.ResourceId, action.Attributes) > 0
             && !SelfFencing.IsListed(state.Configuration, action.ResourceId);
     }

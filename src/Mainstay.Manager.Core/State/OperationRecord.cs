@@ -110,6 +110,10 @@ internal sealed record InFlightAction
     [JsonIgnore]
     public bool IsConnection => RemoteNodeList.IsConnectionAgent(Class, Provider, Type);
 
+    /// <summary>Whether the action connects to a remote node, which also tells its daemon the reset time.</summary>
+    [JsonIgnore]
+    public bool OpensConnection => Task is "start" or "migrate_from" && IsConnection;
+
     /// <summary>The name of the remote node that a routed action is for.</summary>
     [JsonIgnore]
     public string RemoteName => Attribute("CRM_meta_on_node") ?? "";

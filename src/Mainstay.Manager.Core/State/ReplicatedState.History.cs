@@ -31,7 +31,7 @@ internal sealed partial class ReplicatedState
 
             // The migrate_to of a connection moves nothing to the target, so it needs no tracking.
             if (action is { Task: "migrate_to", IsConnection: false }) OpenMigration(started);
-            if (RemoteResets.AsksForPromise(action)) ExpectNewPromise(action, command.FollowsReferences == true);
+            if (action.OpensConnection) ExpectNewPromise(action, command.FollowsReferences == true);
             effects.Add(new ActionDispatched(started));
             StatusChanged();
         }
