@@ -40,6 +40,11 @@ internal sealed class Step(GraphAction action, Synapse synapse, long transition,
     /// </summary>
     public bool IsProbe => Action.Task == "monitor" && Action.Key.EndsWith("_0", StringComparison.Ordinal);
 
+    /// <summary>Whether the action fences a node. Unfencing and the pseudo fencing of a guest do not count.</summary>
+    public bool TakesNodeDown =>
+        Action is { Kind: GraphActionKind.CrmEvent, Task: "stonith" }
+        && Action.Attribute("CRM_meta_stonith_action") != "on";
+
     /// <summary>The probe it was last held back for (<see cref="AwaitedProbes"/>).</summary>
     public Step? AwaitedProbe { get; set; }
 
@@ -181,11 +186,10 @@ internal sealed class GraphRun
     /// <summary>Whether a fencing that takes a node down is under way, or waits for no other step.</summary>
     public bool IsFencing(string node)
     {
-        _fencings ??= [.. _steps.Values.Where(step => step.Action is { Kind: GraphActionKind.CrmEvent, Task: "stonith" })];
+        _fencings ??= [.. _steps.Values.Where(step => step.TakesNodeDown)];
         return _fencings.Exists(step =>
             step is { State: StepState.Fired } or { State: StepState.Waiting, Missing: 0 }
-            && step.Action.NodeName == node
-            && step.Action.Attribute("CRM_meta_stonith_action") != "on");
+            && step.Action.NodeName == node);
     }
 
     public int Count(StepState state) => _steps.Values.Count(step => step.State == state);

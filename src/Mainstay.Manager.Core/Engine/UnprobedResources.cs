@@ -149,10 +149,10 @@ internal sealed class UnprobedResources(ManagerIdentity identity, LocalExecutor 
     private ManagedResources UpdateUnmanaged(ReplicatedState state, CoreTime now)
     {
         var managed = new ManagedResources(state.Configuration, identity.NodeName, now.Local);
-        var maintenance = state.FindNode(identity.NodeName)?.Attributes.GetValueOrDefault("maintenance")?.Value;
+        var isInMaintenance = state.FindNode(identity.NodeName) is { HasTransientMaintenance: true };
         foreach (var id in _resources.Keys)
         {
-            if (CibBoolean.IsTrue(maintenance) || !managed.MayStop(id)) _unmanaged.Add(id);
+            if (isInMaintenance || !managed.MayStop(id)) _unmanaged.Add(id);
             else if (managed.Contains(id)) _unmanaged.Remove(id);
         }
 

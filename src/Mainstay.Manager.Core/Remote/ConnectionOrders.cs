@@ -36,14 +36,9 @@ internal static class ConnectionOrders
     }
 
     /// <summary>Whether an aborted plan may still run a step that <see cref="MarkMachineRecoveries"/> marked.</summary>
-    public static bool ContinuesRecovery(Step step, ReplicatedState state)
-    {
-        if (!ReferenceEquals(step.RecoversUnder, state.Configuration)) return false;
-
-        // A transient attribute puts the host into maintenance without a change of the configuration.
-        var host = state.FindNode(step.Action.NodeName ?? "");
-        return !CibBoolean.IsTrue(host?.Attributes.GetValueOrDefault("maintenance")?.Value);
-    }
+    public static bool ContinuesRecovery(Step step, ReplicatedState state) =>
+        ReferenceEquals(step.RecoversUnder, state.Configuration)
+        && state.FindNode(step.Action.NodeName ?? "") is not { HasTransientMaintenance: true };
 
     /// <summary>
     /// Whether the migration of a connection must wait for a fencing. The lost member may be the target of an earlier

@@ -25,7 +25,9 @@ internal static class GuestFencings
 
             foreach (var host in UnprobedHosts(machine, state))
             {
-                nodeFencings ??= steps.Values.Where(IsNodeFencing).ToLookup(step => step.Action.NodeName, StringComparer.Ordinal);
+                nodeFencings ??= steps.Values
+                    .Where(step => step.TakesNodeDown)
+                    .ToLookup(step => step.Action.NodeName, StringComparer.Ordinal);
                 foreach (var hostFencing in nodeFencings[host.Name]) Order(hostFencing, fencing, steps);
             }
 
@@ -53,10 +55,6 @@ internal static class GuestFencings
     /// <summary>A plan has no stop on a node that was lost between a cleanup and its probe, but the machine may run there.</summary>
     private static IEnumerable<NodeRecord> UnprobedHosts(string machine, ReplicatedState state) =>
         state.RingNodes.Where(node => !node.IsExpectedDown && !node.History.ContainsKey(machine));
-
-    private static bool IsNodeFencing(Step step) =>
-        step.Action is { Kind: GraphActionKind.CrmEvent, Task: "stonith" }
-        && step.Action.Attribute("CRM_meta_stonith_action") != "on";
 
     /// <summary>A remote node that has not run the machine must not hold the recovery up, because it may be out of reach.</summary>
     private static bool MayFind(Step probe, string machine, ReplicatedState state) =>

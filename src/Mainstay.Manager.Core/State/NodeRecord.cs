@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
+using Mainstay.Cib;
 
 namespace Mainstay.Manager.Core;
 
@@ -46,6 +47,10 @@ internal sealed class NodeRecord
     [JsonIgnore]
     public bool IsShuttingDown =>
         IsMember && Attributes.TryGetValue("shutdown", out var since) && since.Value is { Length: > 0 } and not "0";
+
+    /// <summary>Whether a transient attribute puts the node into maintenance, which the configuration does not show.</summary>
+    [JsonIgnore]
+    public bool HasTransientMaintenance => CibBoolean.IsTrue(Attributes.GetValueOrDefault("maintenance")?.Value);
 
     /// <summary>
     /// The live migrations from this node that the target's history does not show yet, by resource id; null for none.
