@@ -33,6 +33,6 @@ public sealed class LateMigrationTests
         cluster.RunFor(190_000);
 
         Assert.True(cluster.Where("vm").Count == 1, cluster.Tail());
-        Assert.Empty(cluster.Violations);
+        Assert.True(cluster.Violations.Count == 0, cluster.Tail());
     }
 }

@@ -212,15 +212,6 @@ internal sealed class TransitionEngine
 
     private static string FenceAction(GraphAction action) => action.Attribute("CRM_meta_stonith_action") ?? "reboot";
 
-    /// <summary>
-    /// A plan starts a connection without waiting for the fencing of its owner. An owner that still lives would see its connection
-    /// fail, and the healthy remote node would be fenced too. If the fencing fails, the start goes ahead as planned.
-    /// </summary>
-    private static bool AwaitsOwnersFencing(GraphRun run, GraphAction action, ReplicatedState state) =>
-        action.Task == "start"
-        && state.FindRemote(action.Resource?.Id)?.Remote is { IsUp: true } remote
-        && run.IsFencing(state.NodeName(remote.LastOwner));
-
     private bool IsHeld(string resource) => _held.Count > 0 && _held.Contains(_families.Find(resource));
 
     /// <summary>
@@ -388,7 +379,8 @@ internal sealed class TransitionEngine
         }
 
         var nodeId = route.NodeId;
-        if (AwaitsOwnersFencing(run, action, firing.State)) return false;
+        if (ConnectionOrders.AwaitsOwnersFencing(run, action, firing.State)) return false;
+        if (ConnectionOrders.KeepsReasonToFence(run, step, firing.State)) return false;
         if (ConnectionOrders.AwaitsLostMembers(run, action, firing.State)) return false;
         if (Connecting.Delay(run, step, firing.State)) return false;
         if (firing.Unconfirmed.Forbid(step, nodeId) || ConnectionOrders.AwaitsConnection(run, step, firing.State))

@@ -119,12 +119,15 @@ internal sealed partial class ReplicatedState
 
     /// <summary>
     /// Whether the fencing of a node must wait for a migration to it, because no second fencing would follow a late
-    /// arrival (<see cref="DoubtFencingOfTarget"/>).
+    /// arrival (<see cref="DoubtFencingOfTarget"/>). The fencing of an owner cannot wait if its healthy remote nodes
+    /// would reset themselves meanwhile.
     /// </summary>
     public bool MustAwaitMigrationTo(NodeRecord target) =>
         !CanFenceAgain(target)
         && Data.InFlight.Values.Any(action =>
-            action is { Task: "migrate_to", IsConnection: false } && TargetOf(action) == target);
+            action is { Task: "migrate_to", IsConnection: false } && TargetOf(action) == target)
+        && !RemoteNodes.Any(node =>
+            node.Remote is { IsUp: true, Facts.SelfResetMs: > 0 } remote && remote.LastOwner == target.Id);
 
     private bool CanFenceAgain(NodeRecord target) => AllKnowNewRules && target.Remote is null;
 
