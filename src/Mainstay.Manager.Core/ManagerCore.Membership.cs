@@ -362,6 +362,7 @@ public sealed partial class ManagerCore
         }
 
         Replace(restored);
+        AwaitLostManagers(restored);
         var backlog = _exchange.FinishAsReceiver();
         Mode = ReplicaMode.Member;
         var text = Message.Of(
@@ -378,6 +379,18 @@ public sealed partial class ManagerCore
 
         _fencedMembers.Clear();
         DropOrphanedRequests(outbox);
+    }
+
+    /// <summary>
+    /// Gives time to the managers that ended before this node joined. This node may become the coordinator, and would
+    /// otherwise fence their hosts at once.
+    /// </summary>
+    private void AwaitLostManagers(ReplicatedState state)
+    {
+        foreach (var node in state.RingNodes.Where(node => node is { IsManagerLost: true, RingSince: > 0 }))
+        {
+            _lostManagers[node.Id] = Math.Max(_lostManagers.GetValueOrDefault(node.Id), _now.MonotonicMs);
+        }
     }
 
     /// <summary>

@@ -47,6 +47,7 @@ public sealed class CampaignSeedTests
     [InlineData(1426120433126863UL, "--profile=combined")] // A new plan comes between the stops of a failed connection and its container.
     [InlineData(1426120433126889UL, "--profile=combined")] // An instance outlives the stop that has deleted its promotion score.
     [InlineData(4500149604940064UL, "--profile=combined")] // A refresh comes between the two halves of a guest's migration.
+    [InlineData(424691467033308UL, "--profile=combined")] // A coordinator had joined after the end of a manager.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {
