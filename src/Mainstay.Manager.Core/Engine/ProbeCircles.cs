@@ -15,6 +15,10 @@ internal static class ProbeCircles
     {
         DropCircularInputs(steps, (input, _) => input is { IsProbe: true, Action.RouterNode: not null });
 
+        // A deleted resource stops after its fail count is cleared, which waits for the restart of a failed connection.
+        // On a guest, that restart waits for the stop.
+        DropCircularInputs(steps, (input, _) => input.Action.Task == "clear_failcount");
+
         // A service that moves to a guest stops only when that guest is connected. The guest's machine can wait for a
         // probe on the service's present node, whose connection migrates only after that stop. Or the guest restarts, and a
         // clone that the service needs can stop there only after the service has stopped everywhere.
