@@ -49,6 +49,7 @@ public sealed class CampaignSeedTests
     [InlineData(4500149604940064UL, "--profile=combined")] // A refresh comes between the two halves of a guest's migration.
     [InlineData(424691467033308UL, "--profile=combined")] // A coordinator had joined after the end of a manager.
     [InlineData(3291304529952702UL, "--profile=combined")] // A deleted resource with a fail count blocked its guest.
+    [InlineData(2565048715492999UL, "--profile=combined")] // A service started before its guest was found again.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

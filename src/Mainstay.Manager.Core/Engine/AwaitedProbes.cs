@@ -14,7 +14,7 @@ internal static class AwaitedProbes
     public static bool Delay(GraphRun run, Step step, uint nodeId, ReplicatedState state)
     {
         if (!run.HasOpenProbes || step.Action.Task is not ("stop" or "demote") || step.Resource is not { } resource) return false;
-        if (step.AwaitedProbe is { } awaited && IsOpen(awaited)) return true;
+        if (step.AwaitedProbe is { IsOpen: true }) return true;
         if (!HasNoFailure(state, nodeId, resource) || FollowsFailedConnection(run, step, state)) return false;
 
         // A delay gains nothing here. The clients of a clone with notifications have been sent away, and those of a
@@ -26,7 +26,7 @@ internal static class AwaitedProbes
         // Without quorum, all starts are blocked whatever the probes find.
         if (state.Data.Quorum.IsQuorate && !run.Beginnings(resource).Any())
         {
-            step.AwaitedProbe = run.BlockedStarts.ProbesThatMaySpare(resource).FirstOrDefault(IsOpen);
+            step.AwaitedProbe = run.BlockedStarts.ProbesThatMaySpare(resource).FirstOrDefault(probe => probe.IsOpen);
         }
 
         return step.AwaitedProbe is not null;
@@ -50,18 +50,13 @@ internal static class AwaitedProbes
         && stop.Attribute("CRM_meta_container") == step.Resource
         && ReplicatedState.EntryOf(state.FindNode(member), connection, "last_failure")?.Operation == "start");
 
-    /// <summary>
-    /// Whether a probe is running or ready. It then depends on no step, so waiting for it cannot deadlock.
-    /// </summary>
-    private static bool IsOpen(Step step) => step.State == StepState.Fired || step is { State: StepState.Waiting, Missing: 0 };
-
     private static Step? FindProbe(GraphRun run, IEnumerable<Step> beginnings)
     {
         var open = new Stack<Step>(beginnings);
         var seen = new HashSet<Step>(open);
         while (open.TryPop(out var step))
         {
-            if (step.IsProbe && IsOpen(step)) return step;
+            if (step.IsProbe && step.IsOpen) return step;
             foreach (var number in step.Inputs)
             {
                 if (run.Find(number) is { State: StepState.Waiting or StepState.Fired } input && seen.Add(input)) open.Push(input);

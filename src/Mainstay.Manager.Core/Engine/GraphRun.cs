@@ -40,6 +40,9 @@ internal sealed class Step(GraphAction action, Synapse synapse, long transition,
     /// </summary>
     public bool IsProbe => Action.Task == "monitor" && Action.Key.EndsWith("_0", StringComparison.Ordinal);
 
+    /// <summary>Whether the step is running or ready. It then depends on no step, so waiting for it cannot deadlock.</summary>
+    public bool IsOpen => State == StepState.Fired || (State == StepState.Waiting && Missing == 0);
+
     /// <summary>Whether the action fences a node. Unfencing and the pseudo fencing of a guest do not count.</summary>
     public bool TakesNodeDown =>
         Action is { Kind: GraphActionKind.CrmEvent, Task: "stonith" }
@@ -112,6 +115,7 @@ internal sealed class GraphRun
         }
 
         _openProbes = _steps.Values.Count(step => step.IsProbe);
+        UnseenGuests = new UnseenGuests(_steps.Values, state);
     }
 
     public TransitionGraph Graph { get; }
@@ -128,6 +132,8 @@ internal sealed class GraphRun
     public bool IsBusy => _fired > 0;
 
     public BlockedStarts BlockedStarts => field ??= new BlockedStarts(Graph.Changes, _steps.Values);
+
+    public UnseenGuests UnseenGuests { get; }
 
     /// <summary>Whether any probe has not finished yet.</summary>
     public bool HasOpenProbes => _openProbes > 0;
@@ -187,9 +193,7 @@ internal sealed class GraphRun
     public bool IsFencing(string node)
     {
         _fencings ??= [.. _steps.Values.Where(step => step.TakesNodeDown)];
-        return _fencings.Exists(step =>
-            step is { State: StepState.Fired } or { State: StepState.Waiting, Missing: 0 }
-            && step.Action.NodeName == node);
+        return _fencings.Exists(step => step.IsOpen && step.Action.NodeName == node);
     }
 
     public int Count(StepState state) => _steps.Values.Count(step => step.State == state);
