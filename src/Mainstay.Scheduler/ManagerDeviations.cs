@@ -45,6 +45,12 @@ internal readonly record struct ManagerDeviations(bool IsOn)
     /// </summary>
     public bool FinishesMigrations => IsOn;
 
+    /// <summary>
+    /// Whether <c>failure-timeout</c> spares a pending action, and the last action on an unconnected remote node.
+    /// Pacemaker ignores both once they are older than that, and may start a second copy.
+    /// </summary>
+    public bool KeepsUnsettledActions => IsOn;
+
     /// <summary>Whether a promoted copy that cannot be demoted keeps others from taking its role.</summary>
     public bool CountsStuckPrimaries => IsOn;
 }

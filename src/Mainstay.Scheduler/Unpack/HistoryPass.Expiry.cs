@@ -7,6 +7,7 @@ internal sealed partial class HistoryPass
     {
         var (resource, node) = (run.Resource, run.Node);
         if (entry.Status == RecordedStatus.NotInstalled) return false;
+        if (state.Deviations.KeepsUnsettledActions && IsUnsettled(entry, node)) return false;
         bool isExpired = false;
         if (resource.Settings.FailureTimeout > 0 && FailureTime.Of(entry, node) is { } changed)
         {
@@ -62,6 +63,14 @@ internal sealed partial class HistoryPass
         if (reason is not null) ClearFailCounts(resource, node, reason);
         if (isExpired && IsAnsweredProbe(entry)) isExpired = false;
         return isExpired;
+    }
+
+    /// <summary>Whether an entry may be the only sign of a running resource, and no probe can replace it now.</summary>
+    private static bool IsUnsettled(HistoryEntry entry, ClusterNode node)
+    {
+        if (entry.IntervalMs > 0 || entry.IsLastFailure) return false;
+        if (entry.Status == RecordedStatus.Pending) return true;
+        return node is { IsRemoteOrGuest: true, Online: false } && entry.Id.EndsWith("_last_0", StringComparison.Ordinal);
     }
 
     /// <summary>
