@@ -46,7 +46,7 @@ internal readonly record struct ManagerDeviations(bool IsOn)
     public bool FinishesMigrations => IsOn;
 
     /// <summary>
-    /// Whether <c>failure-timeout</c> spares a pending action, and the last action on an unconnected remote node.
+    /// Whether <c>failure-timeout</c> spares a pending action, and an unanswered one on an unconnected remote node.
     /// Pacemaker ignores both once they are older than that, and may start a second copy.
     /// </summary>
     public bool KeepsUnsettledActions => IsOn;

@@ -7,7 +7,7 @@ internal sealed partial class HistoryPass
     {
         var (resource, node) = (run.Resource, run.Node);
         if (entry.Status == RecordedStatus.NotInstalled) return false;
-        if (state.Deviations.KeepsUnsettledActions && IsUnsettled(entry, node)) return false;
+        if (state.Deviations.KeepsUnsettledActions && IsUnsettled(run, entry)) return false;
         bool isExpired = false;
         if (resource.Settings.FailureTimeout > 0 && FailureTime.Of(entry, node) is { } changed)
         {
@@ -66,11 +66,15 @@ internal sealed partial class HistoryPass
     }
 
     /// <summary>Whether an entry may be the only sign of a running resource, and no probe can replace it now.</summary>
-    private static bool IsUnsettled(HistoryEntry entry, ClusterNode node)
+    private static bool IsUnsettled(ResourceRun run, HistoryEntry entry)
     {
         if (entry.IntervalMs > 0 || entry.IsLastFailure) return false;
         if (entry.Status == RecordedStatus.Pending) return true;
-        return node is { IsRemoteOrGuest: true, Online: false } && entry.Id.EndsWith("_last_0", StringComparison.Ordinal);
+        if (run.Node is not { IsRemoteOrGuest: true, Online: false }) return false;
+
+        // Any other failure may have expired while the node was connected, and must not come back.
+        var isUnanswered = entry.IsProbe || entry.Status == RecordedStatus.NotConnected;
+        return isUnanswered && entry.Id.EndsWith("_last_0", StringComparison.Ordinal);
     }
 
     /// <summary>
