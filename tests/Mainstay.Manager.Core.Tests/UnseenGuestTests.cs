@@ -39,6 +39,28 @@ public sealed class UnseenGuestTests
         }
     }
 
+    [Fact]
+    public void The_slow_probe_of_a_disabled_guest_does_not_delay_a_recovery()
+    {
+        var setup = new RemoteSetup { Remotes = 0, Guests = 1, Singles = 1 };
+        var plans = setup.Compose(3);
+        plans.Locate("svc1", "node1", "1000");
+        for (var member = 1; member <= 3; member++) plans.Locate("guest1-vm", $"node{member}", "-INFINITY");
+        var cluster = new SimCluster(3, plans.ToXml(3));
+        setup.Equip(cluster);
+        cluster.StartAll();
+        cluster.RunFor(30_000);
+        cluster[3].Agents.DurationMs = 15_000;
+        cluster[1].Request(id => new CleanUp(id, "guest1-vm", "node3", null, null, IsRefresh: true));
+        cluster.RunFor(100);
+
+        Locate(cluster[1], "svc1", cluster[2], "INFINITY");
+        cluster.RunFor(1000);
+
+        Assert.Contains(cluster[1].Core.State!.Data.InFlight.Values, action => action.ResourceId == "guest1-vm");
+        Assert.Equal(["node2"], cluster.Where("svc1"));
+    }
+
     private static SimCluster Start(int seed)
     {
         var setup = new RemoteSetup { Remotes = 0, Guests = 1, Singles = 1 };

@@ -115,7 +115,7 @@ internal sealed class GraphRun
         }
 
         _openProbes = _steps.Values.Count(step => step.IsProbe);
-        UnseenGuests = new UnseenGuests(_steps.Values, state);
+        UnseenGuests = new UnseenGuests(_steps, state);
     }
 
     public TransitionGraph Graph { get; }

@@ -390,7 +390,7 @@ internal sealed class TransitionEngine
             return false;
         }
 
-        if (run.UnseenGuests.Delay(step)) return false;
+        if (run.UnseenGuests.Delay(step, nodeId, firing.State)) return false;
         if (AwaitedProbes.Delay(run, step, nodeId, firing.State)) return false;
         if (_notified.IsExhausted(step))
         {

@@ -10,43 +10,75 @@ internal sealed class UnseenGuests
 {
     private readonly HashSet<string> _machines;
     private readonly List<Step> _proofs = [];
+    private Step? _awaited;
 
-    /// <param name="steps">The steps of a plan that has not begun.</param>
+    /// <param name="steps">The steps of a plan that has not begun, by their numbers.</param>
     /// <param name="state">The state that the plan was made from.</param>
-    public UnseenGuests(IEnumerable<Step> steps, ReplicatedState state)
+    public UnseenGuests(IReadOnlyDictionary<int, Step> steps, ReplicatedState state)
     {
         _machines = state.ConfiguredRemotes.Nodes
             .Where(node => node.Kind == RemoteNodeKind.Guest && state.FindRemote(node.Name)?.Remote?.Facts is null)
             .Select(guest => guest.Definition.Id() ?? "")
-            .Where(machine => IsUntouched(machine, state))
+            .Where(machine => !state.RingNodes.Any(node => HasActedOn(machine, node)))
             .ToHashSet(StringComparer.Ordinal);
-        if (_machines.Count > 0) _proofs.AddRange(steps.Where(step => IsProof(step, state)));
+        if (_machines.Count == 0) return;
+        _proofs.AddRange(steps.Values.Where(step => IsProof(step, state)));
+        AddInputs(steps);
     }
 
     /// <summary>Whether a step must wait. It waits only for steps that wait for no other, so no cycle can arise.</summary>
-    public bool Delay(Step step)
+    public bool Delay(Step step, uint nodeId, ReplicatedState state)
     {
         if (_proofs.Count == 0 || step.Action is not { Task: "start" or "promote", Resource: { } agent }) return false;
 
         // Machines, fence devices and connections never run in a guest.
         if (_machines.Contains(agent.Id) || agent.Class == "stonith") return false;
         if (RemoteNodeList.IsConnectionAgent(agent.Class, agent.Provider, agent.Type)) return false;
-        return _proofs.Exists(proof => proof.IsOpen);
+
+        // A disabled guest stays unseen for ever, and must not delay the recovery of the services that run elsewhere.
+        var nodes = state.RingNodes.Append(state.Data.Nodes.GetValueOrDefault(nodeId));
+        if (nodes.Any(node => HasActedOn(agent.Id, node))) return false;
+
+        if (_awaited is { IsOpen: true }) return true;
+        _proofs.RemoveAll(proof => proof.State is StepState.Confirmed or StepState.Failed);
+        _awaited = _proofs.FindLast(proof => proof.IsOpen);
+        return _awaited is not null;
     }
 
-    /// <summary>Whether the cluster has neither started nor stopped a machine. Either would have emptied its guest.</summary>
-    private static bool IsUntouched(string machine, ReplicatedState state) => state.RingNodes.All(node =>
-        ReplicatedState.EntryOf(node, machine, "last") is not { Operation: "start" or "stop" } last
-        || ReplicatedState.IsFailed(last));
-
-    private bool IsProof(Step step, ReplicatedState state)
-    {
-        var node = state.FindNode(step.Action.NodeName ?? "");
-        if (step.TakesNodeDown) return node is { Remote: null } && _machines.Any(machine => MayRun(machine, node));
-        var findsOrEnds = step.IsProbe || step.Action.Task == "stop";
-        return findsOrEnds && node is { IsMember: true } && _machines.Contains(step.Resource ?? "");
-    }
+    /// <summary>Whether the cluster has done more than to probe a resource on a node.</summary>
+    private static bool HasActedOn(string resource, NodeRecord? node) =>
+        ReplicatedState.EntryOf(node, resource, "last") is { Operation: not "monitor" } last
+        && !ReplicatedState.IsFailed(last);
 
     private static bool MayRun(string machine, NodeRecord node) =>
         !node.History.TryGetValue(machine, out var history) || !LocalRest.IsStopped(history);
+
+    /// <summary>A step behind a connection may be skipped, and a start may itself be delayed.</summary>
+    private static bool MayBeAwaited(Step step) => step.Action is { RouterNode: null, Task: not ("start" or "promote") };
+
+    private bool IsProof(Step step, ReplicatedState state)
+    {
+        if (step.TakesNodeDown)
+        {
+            return state.FindNode(step.Action.NodeName ?? "") is { Remote: null } node
+                && _machines.Any(machine => MayRun(machine, node));
+        }
+
+        var findsOrEnds = step.IsProbe || step.Action.Task == "stop";
+        return findsOrEnds && MayBeAwaited(step) && _machines.Contains(step.Resource ?? "");
+    }
+
+    /// <summary>Adds the steps that the proofs wait for, such as an unfencing or the stop of a dependent.</summary>
+    private void AddInputs(IReadOnlyDictionary<int, Step> steps)
+    {
+        var seen = new HashSet<Step>(_proofs);
+        for (var index = 0; index < _proofs.Count; index++)
+        {
+            foreach (var number in _proofs[index].Inputs)
+            {
+                if (!steps.TryGetValue(number, out var input) || !MayBeAwaited(input)) continue;
+                if (seen.Add(input)) _proofs.Add(input);
+            }
+        }
+    }
 }
