@@ -90,7 +90,8 @@ class CommitConfirmByApi(HistoryJob):
         Step(post("/tasks", version="*", text=PAINTED, takeBackAfter=TRIAL_SECONDS),
              then=[NO_TRIAL], calls="restart a, restart a"),
         _BEGIN,
-        Step("POST /tasks/{task}/take-back", then=[no(BLUE), NO_TRIAL], calls="restart a"),
+        Step("POST /tasks/{task}/take-back", then=[NO_TRIAL], calls="restart a"),
+        Step("GET /tasks/{task}?wait=30", captures='"state":"taken-back"', then=[no(BLUE)]),
         _BEGIN,
         Step("POST /tasks/{task}/keep", then=[BLUE, NO_TRIAL])]
 
