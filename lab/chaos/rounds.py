@@ -10,7 +10,7 @@ from labkit import LabError
 
 from .cluster import HEALTH_PAUSE_SECONDS, Cluster, lasting
 from .counts import Counts
-from .event import Change, Event, FalseWord, Family, Harm, Impact, Mismatch
+from .event import Change, Event, FalseWord, Family, Harm, Impact, Mismatch, Verb
 from .findings import Rule, Violation
 from .hostwork.steps import REMOTE_DETECTION_SECONDS
 from .script import Play, Sleep, Step
@@ -111,8 +111,13 @@ class Round:
     def _begin(self, step: Play) -> None:
         if step.event.pauses_writer:
             self._cluster.writer.pause()
+        elif not any(act.event.pauses_writer for act in self._acts):
+            self._cluster.writer.resume()
         impact = step.event.impact(self._world)
         preview = None if self._acts else self._ask_preview(step.event)
+        if any(change.verb is Verb.START for change in preview or ()):
+            # Any change between a stop and a start causes a new plan, in which the service has no stickiness.
+            self._cluster.writer.pause()
         act = _Act(step.event, impact, time.time(), preview=preview)
         self._acts.append(act)
         self.situation = self.situation.after(impact, act.begin)
@@ -228,8 +233,9 @@ class Round:
         observed = {instance.service for instance in observer.instances()} | set(self._world.services)
         preview = {change for change in act.preview if change.service in observed}
         self._counts.add("judged/previews")
+        is_alone = len(self._acts) == 1
         self.violations += lasting(
-            lambda: false_preview(act.event.kind, preview, observer.instances(), act.begin), WORD_SECONDS)
+            lambda: false_preview(act.event.kind, preview, observer.instances(), act.begin, is_alone), WORD_SECONDS)
 
     def _known_trouble(self) -> str:
         if powerless := self._cluster.powerless & set(self._world.layout.workers):
