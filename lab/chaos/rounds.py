@@ -111,21 +111,27 @@ class Round:
     def _begin(self, step: Play) -> None:
         if step.event.pauses_writer:
             self._cluster.writer.pause()
-        elif not any(act.event.pauses_writer for act in self._acts):
-            self._cluster.writer.resume()
         impact = step.event.impact(self._world)
         preview = None if self._acts else self._ask_preview(step.event)
-        if any(change.verb is Verb.START for change in preview or ()):
-            # Any change between a stop and a start causes a new plan, in which the service has no stickiness.
-            self._cluster.writer.pause()
         act = _Act(step.event, impact, time.time(), preview=preview)
         self._acts.append(act)
+        if any(self._needs_quiet(each) for each in self._acts):
+            self._cluster.writer.pause()
+        else:
+            self._cluster.writer.resume()
         self.situation = self.situation.after(impact, act.begin)
         self._world.harmed = frozenset(self.situation.harmed)
         shell = Shell(self._world.lab, self._cluster.transcript, step.interruption)
         self._playing.append(self._pool.submit(self._play, act, shell))
         if not step.in_background:
             self._playing[-1].result()
+
+    def _needs_quiet(self, act: _Act) -> bool:
+        """A change in the middle of a previewed restart causes a new plan, in which the service has no stickiness."""
+        preview = act.preview or set()
+        stops = [change for change in preview if change.verb is Verb.STOP]
+        restarts = any(Change(Verb.START, stop.service, stop.host) in preview for stop in stops)
+        return act.event.pauses_writer or (restarts and self._is_undisturbed(act))
 
     def _ask_preview(self, event: Event) -> set[Change] | None:
         try:
@@ -233,9 +239,8 @@ class Round:
         observed = {instance.service for instance in observer.instances()} | set(self._world.services)
         preview = {change for change in act.preview if change.service in observed}
         self._counts.add("judged/previews")
-        is_alone = len(self._acts) == 1
         self.violations += lasting(
-            lambda: false_preview(act.event.kind, preview, observer.instances(), act.begin, is_alone), WORD_SECONDS)
+            lambda: false_preview(act.event.kind, preview, observer.instances(), act.begin), WORD_SECONDS)
 
     def _known_trouble(self) -> str:
         if powerless := self._cluster.powerless & set(self._world.layout.workers):

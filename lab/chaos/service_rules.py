@@ -123,9 +123,7 @@ def _may_be_down(world: World, situation: Situation, service: Service) -> bool:
     return any(hosts <= closed | gone or set(world.layout.nodes) <= closed | gone for gone in situation.outcomes)
 
 
-def false_preview(kind: str, preview: set[Change], instances: Sequence[Instance], since: float,
-                  is_alone: bool = True) -> Iterator[Violation]:
-    """Unless the event is alone, another change may cause a new plan that starts a stopped service elsewhere."""
+def false_preview(kind: str, preview: set[Change], instances: Sequence[Instance], since: float) -> Iterator[Violation]:
     observed = set()
     for instance in instances:
         promoted = instance.role is Role.PROMOTED
@@ -133,15 +131,9 @@ def false_preview(kind: str, preview: set[Change], instances: Sequence[Instance]
             observed.add(Change(Verb.PROMOTE if promoted else Verb.START, instance.service, instance.host))
         if instance.end is not None and instance.end >= since:
             observed.add(Change(Verb.DEMOTE if promoted else Verb.STOP, instance.service, instance.host))
-    is_same = observed == preview if is_alone else _without_targets(observed) == _without_targets(preview)
-    if not is_same:
+    if observed != preview:
         yield Violation(Rule.FALSE_PREVIEW, f"{kind}: only in the preview: {_print(preview - observed)}; "
                                             f"only in reality: {_print(observed - preview)}")
-
-
-def _without_targets(changes: set[Change]) -> list[tuple[str, str, str]]:
-    return sorted((change.verb.value, change.service, "" if change.verb is Verb.START else change.host)
-                  for change in changes)
 
 
 def _print(changes: set[Change]) -> str:

@@ -253,13 +253,6 @@ class WordTests(unittest.TestCase):
         self.assertEqual(["move: only in the preview: start ip on n2; only in reality: start ip on n3"],
                          details(false_preview("move", preview, [*before, runs("ip", "n3", 21)], 10)))
 
-    def test_beside_another_event_only_the_host_of_a_start_may_differ(self) -> None:
-        preview = {Change(Verb.STOP, "ip", "n1"), Change(Verb.START, "ip", "n1")}
-        for hosts, is_false in [("n2", False), ("", True), ("n2 n3", True)]:
-            instances = [ended("ip", "n1"), *(runs("ip", host, 21) for host in hosts.split())]
-            with self.subTest(hosts):
-                self.assertEqual(is_false, bool(details(false_preview("edit", preview, instances, 10, is_alone=False))))
-
 
 class CountsTests(unittest.TestCase):
     def test_the_counts_of_runs_add_up(self) -> None:
