@@ -100,6 +100,23 @@ public sealed class IneffectiveInputTests : IDisposable
     }
 
     [Fact]
+    public void The_edits_of_a_draft_are_pushed_after_many_changes_of_others()
+    {
+        var original = Path.Combine(_pcs.Folder, "original.xml");
+        var draft = Path.Combine(_pcs.Folder, "draft.xml");
+        File.Copy(_pcs.CibPath, original);
+        Assert.Equal(0, _pcs.Run("resource disable d"));
+        File.Copy(_pcs.CibPath, draft);
+        File.Copy(original, _pcs.CibPath, overwrite: true);
+        foreach (var id in new[] { "a", "b", "c" }) Assert.Equal(0, _pcs.Run($"resource create {id} ocf:heartbeat:Dummy"));
+
+        Assert.Equal(0, _pcs.Run($"cluster cib-push {draft} diff-against={original}"));
+
+        Assert.Contains("Stopped", File.ReadAllText(_pcs.CibPath));
+        Assert.Equal(0, _pcs.Run("resource config a b c"));
+    }
+
+    [Fact]
     public void A_section_is_pushed_into_the_file_that_is_worked_on()
     {
         var section = Path.Combine(_pcs.Folder, "resources.xml");

@@ -3,7 +3,6 @@ using System.Xml.Linq;
 using Mainstay.Client;
 using Mainstay.Operations.Local;
 using CibDocument = Mainstay.Cib.CibDocument;
-using CibPatchset = Mainstay.Cib.CibPatchset;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 
@@ -127,7 +126,7 @@ internal static class ClusterCib
 
     private static CibOperationRequest? Difference(PcsSession session, XDocument original, XDocument changed)
     {
-        var patch = CibPatchset.Create(CibDocument.FromRoot(original.Root!), CibDocument.FromRoot(changed.Root!), withVersion: false);
+        var patch = DraftPatch.Create(original.Root!, changed.Root!, session.Cib.Root!);
         return patch is null
             ? null
             : new CibOperationRequest
