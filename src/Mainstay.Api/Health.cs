@@ -98,6 +98,10 @@ public sealed record HealthFinding(string Code, HealthSeverity Severity, HealthA
     [Description("The command that fixes the finding, or that shows its cause. Capitals stand for your own values.")]
     public required string Command { get; init; }
 
+    /// <summary>Why and how long the finding is accepted. An accepted finding is a notice.</summary>
+    [Description("Why and how long an administrator has accepted the finding. An accepted finding is a notice.")]
+    public FindingAcceptance? Accepted { get; init; }
+
     /// <summary>The same finding has the same key in every report.</summary>
     [Description("The same finding has the same key in every report.")]
     public string Key => $"{Code}/{Node}/{Resource}/{Subject}";
@@ -124,4 +128,16 @@ public sealed record HealthReport(
     /// <summary>How long a failover would take. It is null for a file, a single node, or without an inspection.</summary>
     [Description("How long a failover would take. It is absent for a single node, and without a current inspection.")]
     public FailoverEstimate? Failover { get; init; }
+
+    /// <summary>The root cause, its consequence and the ways out. It is null unless the verdict is critical.</summary>
+    [Description("The root cause, its consequence and the ways out. It is absent unless the verdict is critical.")]
+    public Emergency? Emergency { get; init; }
+
+    /// <summary>One entry for each enabled primitive and each node that may have to run it.</summary>
+    [Description("One entry for each enabled primitive and each node that may have to run it.")]
+    public IReadOnlyList<ReadinessView> Readiness { get; set; } = [];
+
+    /// <summary>What the verdict does not cover. Each entry is a phrase for a list.</summary>
+    [Description("What the verdict does not cover. Each entry is a phrase for a list.")]
+    public IReadOnlyList<Message> NotChecked { get; set; } = [];
 }
