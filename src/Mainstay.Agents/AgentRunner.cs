@@ -145,6 +145,7 @@ internal sealed class AgentRunner(AgentRuntime runtime, LocalFencer fencer, RunJ
         if (exit.ExitStatus is { } status)
         {
             var reason = action.Agent.Standard == AgentStandard.Ocf ? ExitReason.Find(exit.StandardError) : string.Empty;
+            if (reason.Length == 0) reason = ExitReason.Guess(action, map(status), exit);
             return new RunOutcome(map(status), ExecutionStatus.Done, reason, exit.StandardOutput, exit.StandardError);
         }
 
