@@ -26,7 +26,7 @@ public sealed record FencingLoss(Report Report, bool NeedsForce)
         var nodes = Nodes(after);
         var bare = nodes.FindAll(node => !HasDevice(will, node) && !HasWatchdog(will, node));
         var hasWatchdogs = nodes.Count > 0 && bare.Count == 0;
-        var losesLastDevice = was.Devices.Count > 0 && will.Devices.Count == 0;
+        var losesLastDevice = was.Devices.Any(device => device.IsMeans) && !will.Devices.Any(device => device.IsMeans);
         if (losesLastDevice && !hasWatchdogs) return new FencingLoss(s_noMeans, NeedsForce: true);
         if (bare.FindAll(node => HasWatchdog(was, node)) is { Count: > 0 } unwatched)
         {
@@ -88,7 +88,7 @@ public sealed record FencingLoss(Report Report, bool NeedsForce)
     }
 
     private static bool HasDevice(FencingMeans means, string node) =>
-        means.Devices.Any(device => device.Covers(node) != false);
+        means.Devices.Any(device => device.IsMeans && device.Covers(node) != false);
 
     private static bool HasWatchdog(FencingMeans means, string node) =>
         means.AllowsWatchdogs && means.ResetsItself(node);
