@@ -61,6 +61,26 @@ public sealed partial class HostService(HostPaths paths, string name)
 
     private int? ProcessId => Listener() ?? (int.TryParse(HostFile.ReadText(PidFile), out var pid) && IsDaemon(pid) ? pid : null);
 
+    /// <summary>The variables of the running daemon. It is null if none runs, or if this user may not read them.</summary>
+    public IReadOnlyDictionary<string, string>? ReadEnvironment()
+    {
+        try
+        {
+            if (ProcessId is not { } pid) return null;
+            var variables = new Dictionary<string, string>(StringComparer.Ordinal);
+            foreach (var entry in File.ReadAllText($"/proc/{pid}/environ").Split('\0'))
+            {
+                if (entry.Split('=', 2) is [var variable, var value]) variables.TryAdd(variable, value);
+            }
+
+            return variables;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or HostException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Starts it unless it runs, and waits until it answers.</summary>
     public void Start()
     {
