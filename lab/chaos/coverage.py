@@ -25,6 +25,8 @@ EXCUSES = {
         "A running cluster refuses any schema but the one that it has.",
     "POST /host-checks, POST /reports":
         "They only read.",
+    "mainstay health accept, mainstay health unaccept":
+        "They would hide the findings that the nemesis judges. The host script health.txt runs them.",
     "mainstay agent-service":
         "Only a built-in agent starts it.",
     "mainstay demo, mainstay manual, fence_mainstay_process":

@@ -25,6 +25,10 @@ public static class OwnCalls
     public static OwnCall<InspectionRequest, string> Health =>
         new("mainstay_get_health", RequestFormats.Inspection, AnswerFormats.Text);
 
+    /// <summary>Checks whether the host could run services. The node agent passes the JSON on in both directions.</summary>
+    public static OwnCall<string, string> Readiness =>
+        new("mainstay_get_readiness", RequestFormats.Required("request"), AnswerFormats.Text);
+
     /// <summary>Returns the log lines that contain all the given words.</summary>
     public static OwnCall<string, IReadOnlyList<LogEntry>> Log =>
         new("mainstay_get_log", RequestFormats.Optional("search"), AnswerFormats.Contract<IReadOnlyList<LogEntry>>());

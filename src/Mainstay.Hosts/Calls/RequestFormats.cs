@@ -15,8 +15,11 @@ internal static class RequestFormats
         call => new(call.Data.TextAt("own") ?? "", call.Data.TextsAt("peers")));
 
     public static RequestFormat<InspectionRequest> Inspection => new(
-        request => [("devices", request.Devices), ("agents", string.Join('\n', request.Agents))],
-        call => new(call["devices"] ?? "none", (call["agents"] ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries)));
+        request => [("devices", request.Devices), ("agents", string.Join('\n', request.Agents)), .. IfGiven("spared", request.Spared)],
+        call => new(call["devices"] ?? "none", (call["agents"] ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries))
+        {
+            Spared = call["spared"],
+        });
 
     public static RequestFormat<HostCheckRequest> Needs => new(
         request => [("request", ContractJson.Write(request))],
@@ -57,6 +60,8 @@ internal static class RequestFormats
     public static RequestFormat<IReadOnlyList<string>> List(string name) => new(
         items => [Data(new() { [name] = items.ToJson() })],
         call => call.Data.TextsAt(name));
+
+    private static (string Name, string Value)[] IfGiven(string name, string? value) => value is null ? [] : [(name, value)];
 
     private static (string Name, string Value) Data(JsonObject data) => ("data_json", data.ToJsonString());
 

@@ -238,7 +238,10 @@ internal sealed class PlannedFuture
         {
             var cluster = ClusterFacts.ReadLive(_session.Context, isBrief: true);
             return new PreviewFacts(
-                cluster, agents => ClusterHealth.Inspect(_session.Context, cluster, DeviceCheckScope.None, agents));
+                cluster, agents => ClusterHealth.Inspect(_session.Context, cluster, DeviceCheckScope.None, agents))
+            {
+                Readiness = Health.Readiness.ReadinessSurvey.Of(_session.Context, cluster),
+            };
         }
         catch (CommandFailure failure)
         {

@@ -17,6 +17,9 @@ public sealed record Surprise(string? Key, Message Reason)
     /// <summary>Whether it is normal during an upgrade. It then only keeps unattended work from beginning.</summary>
     public bool IsOfUpgrade { get; init; }
 
+    /// <summary>The node that must not get services back while this holds, or null.</summary>
+    public string? UnfitNode { get; init; }
+
     /// <summary>The health findings that count. A finding that gets worse has a new key.</summary>
     public static IReadOnlyList<Surprise> Of(IEnumerable<HealthFinding> findings) =>
     [
@@ -25,7 +28,9 @@ public sealed record Surprise(string? Key, Message Reason)
             .Where(finding => finding.Code != UnfinishedWorkRules.RoutineStopped)
             .Select(finding => new Surprise($"{finding.Key}/{finding.Severity}", Describe(finding))
             {
-                IsMinor = finding.Severity != HealthSeverity.Critical,
+                // Only another drill can end the finding of a failed one.
+                IsMinor = finding.Severity != HealthSeverity.Critical || finding.Code == ProofRules.DrillFailed,
+                UnfitNode = finding.Code is ReadinessRules.NotReady or "agent-missing" ? finding.Node : null,
                 IsOfUpgrade = s_ofUpgrade.Contains(finding.Code, StringComparer.Ordinal) || IsOfOldAgents(finding),
             }),
     ];
