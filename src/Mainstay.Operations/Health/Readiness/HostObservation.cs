@@ -47,6 +47,9 @@ public enum ObservationKind
 
     /// <summary>A check that has failed, or has not ended in time.</summary>
     Unchecked,
+
+    /// <summary>A well-known server has no test of its configuration, or that test could not run here.</summary>
+    SkippedTest,
 }
 
 /// <summary>How sure it is that a service needs a thing. A node on which the service works settles the doubt.</summary>

@@ -37,13 +37,13 @@ internal sealed class ParameterProbe
     /// <summary>Checks the user that a parameter names. All later checks use the rights of that user.</summary>
     public void BecomeUser(string parameter)
     {
-        if (Take(parameter) is { } name) Paths = new PathProbe(_probe, _probe.CheckUser(name, Need.Required));
+        if (Take(parameter) is { } name) Paths = _probe.As(name, Need.Required);
     }
 
     /// <summary>Checks all parameters that nobody has taken.</summary>
     public void CheckRemaining()
     {
-        if (Take("user") is { } user) Paths = new PathProbe(_probe, _probe.CheckUser(user, Need.Possible));
+        if (Take("user") is { } user) Paths = _probe.As(user, Need.Possible);
         foreach (var (name, value) in _remaining) Check(name, value);
     }
 

@@ -21,6 +21,13 @@ internal sealed class PathProbe(ServiceProbe probe, ServiceUser? user)
     /// <summary>Whether no part of the start runs as root. A missing folder of root's then stays missing.</summary>
     public bool IsUnprivileged { get; init; }
 
+    /// <summary>Whether the service has a user other than root who does not exist now.</summary>
+    public bool LacksUser { get; init; }
+
+    /// <summary>Runs a program of the service with no more rights than the service would have.</summary>
+    public HostProgram Run(string[] command, params IReadOnlyList<string> assignments) =>
+        probe.Tools.RunAs(LacksUser ? ServiceUser.Nobody : user, command, assignments);
+
     /// <summary>Checks that something exists, and returns whether it can be read now.</summary>
     public bool CheckExists(string path, Need need) => Check(ObservationKind.Path, path, need, found =>
         (ReadProblem(path), Directory.Exists(found) ? DescribeFolder(found) : null));
@@ -48,6 +55,8 @@ internal sealed class PathProbe(ServiceProbe probe, ServiceUser? user)
         if (Path.GetDirectoryName(path) is not { } folder || PathResolver.IsWithin(found, "/dev", "/proc")) return;
         if (provider is not null || Path.Exists(found)) CheckWritable(path, need);
         var isCreatedThere = provider is null && !Path.Exists(found);
+        var isPublic = isCreatedThere && FileStatus.Find(folder) is { } status && status.Mode.HasFlag(UnixFileMode.OtherWrite);
+        probe.HasOutputInPublicFolder |= isPublic;
         Check(ObservationKind.Write, folder, need, _ =>
             (isCreatedThere ? WriteProblem(folder) ?? FolderProblem(folder) : null, null));
     }
@@ -110,7 +119,7 @@ internal sealed class PathProbe(ServiceProbe probe, ServiceUser? user)
 
     /// <summary>Whether the kernel refuses the user a right. The letter is that of test(1).</summary>
     public bool IsDenied(char right, string path) =>
-        user is not null && probe.Tools.RunAs(user, "test", $"-{right}", path).Code == 1;
+        user is not null && probe.Tools.RunAs(user, ["test", $"-{right}", path]).Code == 1;
 
     private static Message NotAFolder(string path) => Message.Of("ready-not-a-folder", $"{path:path} is not a folder");
 

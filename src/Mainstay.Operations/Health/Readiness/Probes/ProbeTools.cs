@@ -11,7 +11,6 @@ internal sealed class ProbeTools(
 {
     private const long DigestedBytesMax = 32 << 20;
     private const long TextBytesMax = 1 << 20;
-    private const string Nobody = "65534";
 
     private readonly ConcurrentDictionary<string, string> _digests = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, HostProgram> _runs = new(StringComparer.Ordinal);
@@ -57,31 +56,40 @@ internal sealed class ProbeTools(
     });
 
     /// <summary>Runs a tool of the system. Equal commands of several services share one result.</summary>
-    public HostProgram Run(params string[] command) => _runs.GetOrAdd(
-        string.Join('\0', command),
-        static (_, call) => HostProgram.Run(
-            call.command[0], call.command[1..], limit: HostProbe.Limit, cancellation: call.ended),
-        (command, ended));
+    public HostProgram Run(params string[] command) => RunOnce(command, input: "");
 
     /// <summary>
     /// Runs a program as the user of its service. In place of root, it runs as a user who can read all files and write
     /// none, because servers create logs and pid files even when they only test their configuration.
     /// </summary>
-    public HostProgram RunAs(ServiceUser? user, params string[] command)
+    public HostProgram RunAs(ServiceUser? user, string[] command, params IReadOnlyList<string> assignments)
     {
-        string[] clean = ["env", "-i", "LC_ALL=C", $"PATH={string.Join(':', ProgramFolders)}", .. command];
-        if (!Environment.IsPrivilegedProcess) return Run(clean);
+        // The variables arrive on the standard input, because every user of the host can read a command line.
+        var script = assignments.Count == 0
+            ? ""
+            : $"{ShellScript.Words(["export", .. assignments])}\n{ShellScript.Words(["exec", .. command])}\n";
+        string[] clean = ["env", "-i", "LC_ALL=C", $"PATH={string.Join(':', ProgramFolders)}", .. script.Length == 0 ? command : ["sh"]];
+        if (!Environment.IsPrivilegedProcess) return RunOnce(clean, script);
         string[] identity = user is null
-            ? [$"--reuid={Nobody}", $"--regid={Nobody}", "--clear-groups",
+            ? [$"--reuid={ServiceUser.Nobody.Id}", $"--regid={ServiceUser.Nobody.Id}", "--clear-groups",
                 "--inh-caps=+dac_read_search", "--ambient-caps=+dac_read_search"]
             : [$"--reuid={user.Id}", $"--regid={user.Groups[0]}", $"--groups={string.Join(',', user.Groups)}"];
         string[] prefix = ["setpriv", "--no-new-privs", .. identity];
 
         // A host that cannot change the user must not look like one with a broken service.
         Run([.. prefix, "true"]).OrFail("'setpriv'");
-        return Run([.. prefix, .. clean]);
+        return RunOnce([.. prefix, .. clean], script);
     }
+
+    private HostProgram RunOnce(string[] command, string input) => _runs.GetOrAdd(
+        string.Join('\0', command.Append(input)),
+        static (_, call) => HostProgram.Run(
+            call.command[0], call.command[1..], input: call.input, limit: HostProbe.Limit, cancellation: call.ended),
+        (command, input, ended));
 }
 
 /// <summary>The user of a service other than root. The first group is the primary one.</summary>
-internal sealed record ServiceUser(string Name, uint Id, IReadOnlyList<uint> Groups);
+internal sealed record ServiceUser(string Name, uint Id, IReadOnlyList<uint> Groups)
+{
+    public static ServiceUser Nobody { get; } = new("nobody", 65534, [65534]);
+}

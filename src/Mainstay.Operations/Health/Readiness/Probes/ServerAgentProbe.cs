@@ -127,7 +127,7 @@ internal sealed class ServerAgentProbe(ServiceProbe probe, ParameterProbe parame
         var socket = Path.Join(parameters.Take("rundir"), parameters.Take("socket_name"));
         var client = parameters.Programs.CheckProgram(parameters.Take("client_bin") ?? "redis-cli", Need.Required);
         if (client is null || !probe.Question.Works) return;
-        var answer = probe.Tools.RunAs(parameters.Paths.User, client, "-s", socket, "info", "replication");
+        var answer = parameters.Paths.Run([client, "-s", socket, "info", "replication"]);
         if (!answer.Output.Contains("master_link_status:down", StringComparison.Ordinal)) return;
         var problem = Message.Of("ready-replica-detached", "the replica has no link to its primary, so its data may be old");
         var command = HealthRules.Command("redis-cli -s", socket) + " info replication";

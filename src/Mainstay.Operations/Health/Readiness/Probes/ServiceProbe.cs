@@ -20,6 +20,9 @@ internal sealed class ServiceProbe(ProbeTools tools, ServiceQuestion question)
     /// <summary>The paths that systemd or an earlier command of the unit creates.</summary>
     public List<string> Created { get; } = [];
 
+    /// <summary>Whether the service would create a file in a folder in which everybody can.</summary>
+    public bool HasOutputInPublicFolder { get; set; }
+
     public ServiceAnswer Answer() => new([.. _observations.Values], [.. Ports.Distinct()]);
 
     /// <summary>Whether a file or a unit is met for the first time. They can include each other in a circle.</summary>
@@ -58,6 +61,13 @@ internal sealed class ServiceProbe(ProbeTools tools, ServiceQuestion question)
             Value = $"{user?.Id} {string.Join(',', groups)}",
         });
         return user is null or { Id: 0 } ? null : new ServiceUser(name, user.Id, groups);
+    }
+
+    /// <summary>Checks a user, and returns the checks of files with the rights of that user.</summary>
+    public PathProbe As(string name, Need need)
+    {
+        var user = CheckUser(name, need);
+        return new PathProbe(this, user) { LacksUser = user is null && name is not ("root" or "0") };
     }
 
     /// <summary>Checks a group, and returns its id if it exists.</summary>

@@ -25,7 +25,11 @@ internal sealed class UnitExecutionProbe(ServiceProbe probe, UnitDefinition unit
 
         var user = CheckUser();
         var preparations = unit.Raw("ExecStartPre");
-        var paths = new PathProbe(probe, user) { IsUnprivileged = user is not null && !preparations.Any(RunsAsRoot) };
+        var paths = new PathProbe(probe, user)
+        {
+            IsUnprivileged = user is not null && !preparations.Any(RunsAsRoot),
+            LacksUser = user is null && (unit.IsOn("DynamicUser") || unit.Last("User") is not (null or "root" or "0")),
+        };
         ReadVariables();
         NoteCreatedPaths(preparations);
         CheckPaths(paths);
