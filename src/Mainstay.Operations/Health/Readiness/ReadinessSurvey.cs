@@ -38,7 +38,8 @@ public sealed class ReadinessSurvey(ClusterFacts present, Func<string, Readiness
         var judge = new ReadinessJudge(questions);
         foreach (var answer in answers.Where(answer => answer.Value is not null))
         {
-            judge.Add(answer.Name, requests[answer.Name], answer.Value!);
+            var isMember = present.State.FindNode(answer.Name)?.Kind == NodeKind.Cluster;
+            judge.Add(answer.Name, requests[answer.Name], isMember ? answer.Value! : RemoteAnswers.Restrict(answer.Value!));
         }
 
         var (issues, gaps) = judge.Conclude();
