@@ -22,7 +22,9 @@ internal static class ExitReason
     {
         var hasFailed = exitCode is (>= OcfExitCode.Generic and <= OcfExitCode.NotConfigured) or OcfExitCode.FailedPromoted
             || (exitCode == OcfExitCode.NotRunning && action.Name == "start");
-        if (!hasFailed) return string.Empty;
+
+        // The caller of a validation shows the whole output.
+        if (!hasFailed || action.Name == "validate-all") return string.Empty;
 
         // An init script also complains on its standard output.
         var isOcf = action.Agent.Standard == AgentStandard.Ocf;

@@ -397,6 +397,8 @@ public sealed class LocalFencer
                 return Task.FromResult<IReadOnlyList<string>?>(entry.Targets);
             }
 
+            // A fencing must not share a run that gives up after one try.
+            if (triesOnce) return FetchTargetsAsync(entry, timeoutMs, triesOnce);
             if (entry.Listing is not { IsCompleted: false }) entry.Listing = FetchTargetsAsync(entry, timeoutMs, triesOnce);
             return entry.Listing;
         }

@@ -114,10 +114,11 @@ public static class ClusterHealth
     private static HealthSurvey? RecentSurvey(OperationContext context, ClusterFacts cluster)
     {
         if (MemoryFor(context, cluster).Survey is not { } survey) return null;
-        if (!survey.IsYoungerThan(HealthSurvey.RefreshAge, cluster.Time)) return null;
 
         // During a recovery, the processors belong to the recovery.
-        if (cluster.Status is { Transition.IsRunning: true }) return survey;
+        var isBusy = cluster.Status is { Transition.IsRunning: true };
+        if (!survey.IsYoungerThan(HealthSurvey.RefreshAge * (isBusy ? 2 : 1), cluster.Time)) return null;
+        if (isBusy) return survey;
         if (survey.Situation != cluster.Situation) return null;
 
         // The death of a routine's driver changes nothing in the cluster, so only an inspection finds it.
