@@ -47,6 +47,7 @@ internal sealed class DrillSteps(RoutineSession session)
         // A device that also hits another node has not passed.
         session.Refuse(RoutineGuards.LostMembers(session.Record, session.Cluster.View()));
         if (session.Record.Kind == RoutineKind.Drill) session.Edit(cib => FencingProof.Pass(cib, Node, Now));
+        else TryRemove(ReservedRecords.UnprovenAttribute);
     }
 
     /// <summary>Bans the service from its node until it runs elsewhere.</summary>
@@ -76,7 +77,8 @@ internal sealed class DrillSteps(RoutineSession session)
             if (fencing is not null)
             {
                 RefuseSurvivor();
-                TryRemove(ReservedRecords.UnprovenAttribute);
+                var hasHitOthers = RoutineGuards.LostMembers(session.Record, session.Cluster.View()).Any();
+                if (!hasHitOthers) TryRemove(ReservedRecords.UnprovenAttribute);
             }
         }
     }
