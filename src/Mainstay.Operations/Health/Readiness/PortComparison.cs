@@ -12,13 +12,13 @@ internal sealed class PortComparison(ServiceOnNode own, ServiceOnNode? model)
 
     private string Resource => own.Question.Resource;
 
-    public IEnumerable<ReadinessIssue> FindTaken()
+    public IEnumerable<ReadinessIssue> FindTaken(ServiceRelations relations)
     {
         if (own.Question.MayBeActive) yield break;
         foreach (var port in NeededPorts())
         {
             var holder = own.Host.Listeners?.FirstOrDefault(socket => socket.Port.Overlaps(port) && !IsOfService(socket));
-            if (holder is null) continue;
+            if (holder is null || (holder.Resource is { } rival && relations.AreKeptApart(Resource, rival))) continue;
             var reason = Message.Of(
                 "ready-port-taken", $"{holder.Program:program} already listens on port {port.Number:port}/{port.Protocol:protocol}");
             yield return own.Issue(ReadinessIssueKind.Defect, $"{port.Protocol}:{port.Number}", reason, $"ss -lntup sport = {port.Number}");

@@ -51,7 +51,11 @@ internal sealed class ReadinessQuestions
     {
         var isAllowed = _primitives.ToLookup(primitive => _wanted.AllowedNodes.Includes(primitive, node));
         var bound = Relations.BoundTo(isAllowed[false].Select(ResourceFamily.ConfiguredId));
+
+        // A node that a draft bans is still the model for the others.
+        var running = _primitives.Where(primitive => ActiveInstances(primitive, node.Name).Count > 0);
         var possible = isAllowed[true].Where(primitive => !bound.Contains(ResourceFamily.ConfiguredId(primitive)))
+            .Union(running)
             .Select(primitive => (Primitive: primitive, Question: QuestionOf(primitive, node.Name)))
             .ToList();
         var networks = possible.Where(entry => ProvidesNetwork(entry.Primitive)).Select(entry => entry.Question.Resource);
@@ -103,13 +107,16 @@ internal sealed class ReadinessQuestions
         }
     }
 
+    private List<ClusterResource> ActiveInstances(ClusterResource primitive, string node) =>
+        [.. _instances[ResourceFamily.ConfiguredId(primitive)].Where(instance => instance.ActiveNodes.Any(host => host.Name == node))];
+
     private ServiceQuestion QuestionOf(ClusterResource primitive, string node)
     {
         var id = ResourceFamily.ConfiguredId(primitive);
         var parameters = _wanted.Definitions.ParametersOf(primitive.Id, node)
             .Where(pair => pair.Value != SecretFiles.Marker && !SecretMask.IsSecret(pair.Key, pair.Value))
             .ToDictionary(pair => pair.Key, pair => EmbeddedSecrets.Hide(pair.Value), StringComparer.Ordinal);
-        var active = _instances[id].Where(instance => instance.ActiveNodes.Any(host => host.Name == node)).ToList();
+        var active = ActiveInstances(primitive, node);
         return new ServiceQuestion(id, ResourceStatus.Agent(primitive), parameters)
         {
             // A new resource has not been probed, and may take over a service that runs already.

@@ -66,6 +66,9 @@ internal sealed class ServiceComparison(ServiceOnNode own, ServiceOnNode? model)
             && !PathResolver.IsWithin(found.Subject, "/etc", "/usr", "/bin", "/sbin");
         if (mayBeProvided) return null;
         if (found.Need == Need.Required) return ReadinessIssueKind.Defect;
+        var isUnsettled = model is null && !own.Question.Works
+            && found is { Need: Need.Expected, Kind: ObservationKind.Path or ObservationKind.Program };
+        if (isUnsettled) return ReadinessIssueKind.Unknown;
         if (model is null || other?.Problem is not null) return null;
         if (other is null && found.Need != Need.Expected) return null;
 

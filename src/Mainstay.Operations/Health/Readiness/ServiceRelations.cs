@@ -9,6 +9,7 @@ internal sealed class ServiceRelations
     private readonly Dictionary<string, List<string>> _primitives = new(StringComparer.Ordinal);
     private readonly List<(string Earlier, string Later)> _orders = [];
     private readonly List<(string Primary, string Dependent)> _colocations = [];
+    private readonly List<HashSet<string>> _exclusions = [];
 
     public ServiceRelations(ClusterFacts cluster)
     {
@@ -21,6 +22,11 @@ internal sealed class ServiceRelations
                 _primitives.TryAdd(name, []);
                 _primitives[name].Add(primitive.Id());
             }
+        }
+
+        foreach (var bundle in cluster.State.Resources.Where(resource => resource.Variant == ResourceVariant.Bundle))
+        {
+            _primitives[bundle.Id] = [.. bundle.Replicas.Select(replica => replica.Container.Id)];
         }
 
         foreach (var tag in cluster.Cib.Section("tags")?.Elements("tag") ?? [])
@@ -47,6 +53,10 @@ internal sealed class ServiceRelations
 
     /// <summary>The primitives that can run only where one of these runs.</summary>
     public HashSet<string> BoundTo(IEnumerable<string> primitives) => Reach(Dependents, primitives);
+
+    /// <summary>Whether a constraint keeps two primitives apart.</summary>
+    public bool AreKeptApart(string one, string other) =>
+        _exclusions.Exists(members => members.Contains(one) && members.Contains(other));
 
     private static HashSet<string> Reach(ILookup<string, string> edges, IEnumerable<string> starts)
     {
@@ -79,6 +89,11 @@ internal sealed class ServiceRelations
                 : [[constraint.Text("first")], [constraint.Text("then")]];
             if (constraint.Text("first-action") is "stop" or "demote") steps.Reverse();
             Chain(_orders, constraint.Id(), steps);
+        }
+        else if (constraint.Name == "rsc_colocation" && Cib.Score.Parse(constraint.Text("score")).Value <= -Cib.Score.InfinityValue)
+        {
+            string?[] ids = [constraint.Text("rsc"), constraint.Text("with-rsc"), .. sets.Elements().Select(CibTree.Id)];
+            _exclusions.Add(ids.SelectMany(PrimitivesOf).ToHashSet(StringComparer.Ordinal));
         }
         else if (constraint.Name == "rsc_colocation"
             && constraint.Text("node-attribute") is null

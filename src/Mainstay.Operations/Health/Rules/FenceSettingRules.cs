@@ -61,7 +61,10 @@ internal static class FenceSettingRules
         var action = options.Choice("fencing-action") ?? "reboot";
         var timeout = FenceDevice.Parse(device.Id, device.Agent, device.Parameters, [])
             .TimeoutFor(action, TimeSpan.FromMilliseconds(options.Milliseconds("fencing-timeout")));
-        if (tookMs <= timeout.TotalMilliseconds * OperationRules.UsableShare) return null;
+
+        // sbd always takes its msgwait, and the usual timeout is only a fifth longer.
+        var share = device.Agent.EndsWith("sbd", StringComparison.Ordinal) ? 0.95 : OperationRules.UsableShare;
+        if (tookMs <= timeout.TotalMilliseconds * share) return null;
         var summary = Message.Of(
             "health-fencing-timeout-tight",
             $"A fencing by {device.Id:device} takes {FailoverBudget.Seconds(tookMs):took} s, "

@@ -13,6 +13,12 @@ internal sealed record KnownServer(string Name, IReadOnlyList<string> Files)
     /// <summary>The words with which the test accepts the configuration before it tries to write files.</summary>
     public string? Approval { get; init; }
 
+    /// <summary>The real server, if the command is a wrapper.</summary>
+    public string? Program { get; init; }
+
+    /// <summary>The user to which that wrapper changes.</summary>
+    public string? User { get; init; }
+
     /// <summary>Recognises a server by its command line.</summary>
     public static KnownServer? Find(string program, IReadOnlyList<string> arguments)
     {
@@ -34,8 +40,12 @@ internal sealed record KnownServer(string Name, IReadOnlyList<string> Files)
             case "mysqld" or "mariadbd" or "mysqld_safe" or "mariadbd-safe":
                 var usualFile = Directory.Exists("/etc/mysql") ? "/etc/mysql/my.cnf" : "/etc/my.cnf";
                 return new KnownServer("mysql", [Values("--defaults-file").LastOrDefault(usualFile)]);
+            case "postgres" or "postmaster" when Values("-D").LastOrDefault() is ['/', ..] folder && !Values("-c").Any():
+                return PostgreSql(program, folder, Path.Join(folder, "postgresql.conf"));
+            case "pg_ctlcluster" when arguments is [.., var instance, "start"] && instance.Split('-', 2) is [var version, var name]:
+                return DebianPostgreSql(version, name);
             default:
-                return null;
+                return File.ResolveLinkTarget(program, returnFinalTarget: true) is { } target ? Find(target.FullName, arguments) : null;
         }
 
         IEnumerable<string> Values(string option) => ValuesOf(arguments, option);
@@ -47,6 +57,13 @@ internal sealed record KnownServer(string Name, IReadOnlyList<string> Files)
     {
         Test = program is null ? [] : [program, "-C", "port", "-D", dataFolder, "-c", $"config_file={file}"],
     };
+
+    private static KnownServer DebianPostgreSql(string version, string name)
+    {
+        var program = $"/usr/lib/postgresql/{version}/bin/postgres";
+        var folder = $"/etc/postgresql/{version}/{name}";
+        return PostgreSql(program, folder, Path.Join(folder, "postgresql.conf")) with { Program = program, User = "postgres" };
+    }
 
     private static KnownServer Apache(string program, string? file, IReadOnlyList<string> arguments)
     {

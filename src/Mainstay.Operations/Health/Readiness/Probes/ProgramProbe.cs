@@ -30,7 +30,9 @@ internal sealed partial class ProgramProbe(PathProbe paths, IReadOnlyDictionary<
         var arguments = words.Skip(1).ToList();
         if (program is not null && KnownServer.Find(program, arguments) is { } server)
         {
-            new ServerProbe(paths, server, variables).Check();
+            if (server.Program is { } behind && CheckProgram(behind, Need.Expected) is null) return;
+            var rights = server.User is { } user && paths is { User: null, LacksUser: false } ? Service.As(user, Need.Expected) : paths;
+            new ServerProbe(rights, server, variables).Check();
             return;
         }
 
@@ -171,11 +173,15 @@ internal static partial class CreatingCommand
     private static partial Regex Verb { get; }
 
     /// <summary>The paths that a command line may create.</summary>
-    public static IEnumerable<string> PathsOf(string line)
+    public static IEnumerable<string> PathsOf(string line) => line.Split([';', '&', '|']).SelectMany(PathsOfCommand);
+
+    private static IEnumerable<string> PathsOfCommand(string command)
     {
-        var verb = Verb.Match(line);
-        return ProgramProbe.AbsolutePath.Matches(line)
-            .Where(path => (verb.Success && path.Index > verb.Index) || line.AsSpan(0, path.Index).TrimEnd().EndsWith('>'))
-            .Select(path => path.Value);
+        var verb = Verb.Match(command);
+        var isRedirected = ProgramProbe.AbsolutePath.Matches(command)
+            .ToLookup(path => command.AsSpan(0, path.Index).TrimEnd().EndsWith('>'));
+        var arguments = isRedirected[false].Where(path => verb.Success && path.Index > verb.Index);
+        var targets = verb.Value is "cp" or "rsync" ? arguments.TakeLast(1) : arguments;
+        return targets.Concat(isRedirected[true]).Select(path => path.Value);
     }
 }

@@ -51,6 +51,12 @@ internal sealed class ServerAgentProbe(ServiceProbe probe, ParameterProbe parame
         if (ListenSetting.Parse(parameters.Take(name) ?? "").ToPort("tcp") is { } port) probe.Ports.Add(port);
     }
 
+    /// <summary>Checks a log that the agent creates as root, and then gives to the service's user.</summary>
+    private void TakeLog(string name)
+    {
+        if (parameters.Take(name) is { } file) new PathProbe(probe, user: null).CheckOutput(file, Need.Possible);
+    }
+
     private void CheckWebServer(string fileOption, string usualFile, string name)
     {
         // These agents look for the program themselves if their parameter does not lead to one.
@@ -69,6 +75,7 @@ internal sealed class ServerAgentProbe(ServiceProbe probe, ParameterProbe parame
 
     private void CheckMySql()
     {
+        TakeLog("log");
         parameters.BecomeUser("user");
         var file = parameters.Take("config");
         parameters.Programs.CheckCommand([.. TakeWords("binary"), $"--defaults-file={file}"], Need.Required);
@@ -81,6 +88,7 @@ internal sealed class ServerAgentProbe(ServiceProbe probe, ParameterProbe parame
     {
         parameters.BecomeUser(userParameter);
         TakePort("pgport");
+        TakeLog("logfile");
         if (parameters.Take("pgdata") is not { } folder || control is null) return;
         var program = parameters.Programs.CheckProgram(control, Need.Required) is { } found
             ? parameters.Programs.CheckProgram(Path.Join(Path.GetDirectoryName(found), "postgres"), Need.Expected)
@@ -91,10 +99,23 @@ internal sealed class ServerAgentProbe(ServiceProbe probe, ParameterProbe parame
         var file = parameters.IsGiven("config") ? given! : Path.Join(folder, "postgresql.conf");
 
         // The agent itself writes the files of this folder, which the configuration includes.
-        if (parameters.Take("tmpdir") is { } generated) probe.Created.Add(generated);
+        if (parameters.Take("tmpdir") is { } generated)
+        {
+            probe.Created.Add(generated);
+            CheckLockOfFormerPrimary(Path.Join(generated, "PGSQL.lock"));
+        }
+
         var server = KnownServer.PostgreSql(hasData && parameters.Paths.User is not null ? program : null, folder, file);
         new ServerProbe(parameters.Paths, server, ParameterProbe.NoVariables).Check();
         if (folder == "/var/lib/pgsql/data" || StartsAutomatically(file)) CheckNotEnabled("postgresql");
+    }
+
+    private void CheckLockOfFormerPrimary(string file)
+    {
+        var replicates = parameters.Take("rep_mode") is "sync" or "async";
+        if (!replicates || probe.Question.MayBeActive || !File.Exists(file)) return;
+        var problem = Message.Of("ready-pgsql-locked", $"{file:path} marks the data of a former primary, which has to be copied anew");
+        probe.Note(ObservationKind.Path, file, Need.Required, HealthRules.Command("ls -l", file), problem);
     }
 
     // On Debian, the unit starts only those instances whose start.conf says so.
