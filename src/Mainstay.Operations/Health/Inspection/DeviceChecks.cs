@@ -69,10 +69,13 @@ public sealed class DeviceChecks
 
         // All rounds visit the hosts in the same order. One that waits here does not overtake another.
         using var held = HostFile.Lock(_file, s_lockTimeout);
+        var known = Results.Select(check => (check.Device, check.Time)).ToHashSet();
         Results = ReadResults();
+        var justRefused = Results.FindAll(check => check.RefusedLogins > 0 && !known.Contains((check.Device, check.Time)));
         foreach (var device in _devices.FindAll(device => scope == DeviceCheckScope.All || IsDue(device)))
         {
             if (Spared.Contains(device.Id, StringComparer.Ordinal)) continue;
+            if (justRefused.Exists(check => check.Device == device.Id)) continue;
             if (!isUndisturbed()) return;
             var result = Check(device, isUndisturbed);
 

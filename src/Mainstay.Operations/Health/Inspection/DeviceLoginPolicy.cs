@@ -24,12 +24,12 @@ internal static class DeviceLoginPolicy
         .Where(device => !device.All.Any(check => check.RefusedLogins == 0 && device.Newest.Time - check.Time < RoundMs))
         .Select(device => device.Newest);
 
-    /// <summary>The devices to which no further node may log in now.</summary>
-    public static List<string> Spared(IEnumerable<DeviceCheck> checks, long now) =>
+    /// <summary>The devices to which no further node may log in now. A check on request gets a second opinion.</summary>
+    public static List<string> Spared(IEnumerable<DeviceCheck> checks, long now, bool isRequested = false) =>
     [
         .. checks.GroupBy(check => check.Device, StringComparer.Ordinal)
             .Select(device => device.Where(check => Math.Abs(now - check.Time) < s_distance.TotalMilliseconds).ToList())
-            .Where(IsAtRisk)
+            .Where(recent => IsAtRisk(recent) && (!isRequested || recent.Count > 1))
             .Select(recent => recent[0].Device),
     ];
 

@@ -28,7 +28,7 @@ internal sealed class MemberInspections(OperationContext context, ClusterFacts c
         {
             if (hosts[index].Inspection is not { } inspection) continue;
             var checks = ChecksOf(hosts).Where(check => !earlier.Contains(Identity(check))).ToList();
-            var spared = DeviceLoginPolicy.Spared(checks, context.Now.ToUnixTimeMilliseconds());
+            var spared = DeviceLoginPolicy.Spared(checks, context.Now.ToUnixTimeMilliseconds(), devices == DeviceCheckScope.All);
             var doubted = DeviceLoginPolicy.Refusals(checks).Select(check => check.Device).Except(spared, StringComparer.Ordinal);
             var isOutdated = inspection.Devices.ToLookup(
                 check => check.Problem is null && doubted.Contains(check.Device, StringComparer.Ordinal), check => check.Device);
