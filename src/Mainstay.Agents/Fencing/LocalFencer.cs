@@ -397,10 +397,19 @@ public sealed class LocalFencer
                 return Task.FromResult<IReadOnlyList<string>?>(entry.Targets);
             }
 
-            // A fencing must not share a run that gives up after one try.
-            if (triesOnce) return FetchTargetsAsync(entry, timeoutMs, triesOnce);
-            if (entry.Listing is not { IsCompleted: false }) entry.Listing = FetchTargetsAsync(entry, timeoutMs, triesOnce);
+            if (entry.Listing is { IsCompleted: false } running)
+            {
+                return entry.ListingTriesOnce && !triesOnce ? RepeatIfFailedAsync(running) : running;
+            }
+
+            entry.ListingTriesOnce = triesOnce;
+            entry.Listing = FetchTargetsAsync(entry, timeoutMs, triesOnce);
             return entry.Listing;
+        }
+
+        async Task<IReadOnlyList<string>?> RepeatIfFailedAsync(Task<IReadOnlyList<string>?> first)
+        {
+            return await first ?? await ListTargetsAsync(entry, timeoutMs);
         }
     }
 
