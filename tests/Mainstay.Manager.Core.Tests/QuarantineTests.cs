@@ -41,6 +41,21 @@ public sealed class QuarantineTests
     }
 
     [Fact]
+    public void A_service_does_not_displace_another_to_avoid_the_node()
+    {
+        var cluster = Start("2h", "<rsc_colocation id='apart' rsc='grp' with-rsc='db' score='-INFINITY'/>");
+        Fail(cluster, times: 3);
+        var home = cluster.Where("web").ToList();
+
+        var change = new AttributeChange { Name = "standby", Node = Assert.Single(cluster.Where("db")), Value = "on" };
+        cluster[1].Request(id => new SetAttribute(id, change, DampeningMs: null));
+        Settle(cluster);
+
+        Assert.Equal(["node3"], cluster.Where("db"));
+        Assert.Equal(home, cluster.Where("web"));
+    }
+
+    [Fact]
     public void A_cleanup_of_the_history_ends_the_quarantine()
     {
         var cluster = Start("2h");
@@ -82,12 +97,12 @@ public sealed class QuarantineTests
     public void Three_failures_must_lie_within_an_hour_of_the_past(long[] failures, long? end) =>
         Assert.Equal(end, NodeQuarantine.LastSeriesEnd(failures, now: 5000));
 
-    private static SimCluster Start(string? time)
+    private static SimCluster Start(string? time, string constraint = "")
     {
         var option = time is null ? "" : $"<nvpair id='q' name='node-quarantine-time' value='{time}'/>";
         var configuration = Configurations.Standard(3, option).Replace(
             "<constraints/>",
-            "<constraints><rsc_location id='home' rsc='db' node='node3' score='INFINITY'/></constraints>",
+            $"<constraints><rsc_location id='home' rsc='db' node='node3' score='INFINITY'/>{constraint}</constraints>",
             StringComparison.Ordinal);
         var cluster = new SimCluster(3, configuration, seed: 1, new RealPlanner());
         cluster.StartAll();
