@@ -18,6 +18,13 @@ public sealed class ReadinessTests
     private readonly Node _working = new();
     private readonly Node _standby = new();
 
+    public ReadinessTests()
+    {
+        // Without the digest of its empty parameters, the service would be due for a restart.
+        _cluster.Find("web-set").RemoveNodes();
+        _cluster.Find("web_last_0").SetAttributeValue("op-digest", "f2317cad3d54cec5d7d7aa7d0bf35cf8");
+    }
+
     [Theory]
     [InlineData(Need.Required, "sound", "service-not-ready")]
     [InlineData(Need.Required, "broken", "service-not-ready")]
@@ -112,6 +119,38 @@ public sealed class ReadinessTests
 
         var expected = isTaken ? "web could not start on n2: apache2 already listens on port 80/tcp" : null;
         Assert.Equal(expected, OfStandby(Check())?.Summary.Text);
+    }
+
+    [Fact]
+    public void A_resource_that_is_kept_apart_may_hold_the_port()
+    {
+        _cluster.Find("web").AddAfterSelf(XElement.Parse("<primitive id='trial' class='ocf' provider='heartbeat' type='Dummy'/>"));
+        _cluster.Constrain("<rsc_colocation id='c' rsc='trial' with-rsc='web' score='-INFINITY'/>");
+        _working.Listeners.Add(new ListeningSocket(s_http, "nginx", "web"));
+        _standby.Listeners.Add(new ListeningSocket(s_http, "nginx", "trial"));
+
+        Assert.Null(OfStandby(Check()));
+    }
+
+    [Fact]
+    public void A_missing_file_is_not_ready_although_the_service_works_nowhere()
+    {
+        _cluster.Record("stop", 0);
+        _standby.Found.Add(File(Need.Expected) with { Problem = s_missing });
+
+        Assert.Equal(ReadinessState.Unknown, Check().Readiness[1].State);
+    }
+
+    [Theory]
+    [InlineData("namei -l /etc/app.conf", "namei -l /etc/app.conf")]
+    [InlineData("namei -l /etc; reboot", "mainstay doctor")]
+    [InlineData("reboot", "mainstay doctor")]
+    public void A_remote_node_cannot_choose_a_command(string sent, string shown)
+    {
+        HostObservation[] found = [File(Need.Required) with { Command = sent }, null!];
+        var answer = new ReadinessAnswer(new Dictionary<string, ServiceAnswer>(), found, Listeners: null, Firewall: null);
+
+        Assert.Equal(shown, Assert.Single(RemoteAnswers.Restrict(answer).Host).Command);
     }
 
     [Fact]
