@@ -83,7 +83,8 @@ public sealed class ReadinessTests
     [InlineData("", true)]
     [InlineData("<rsc_order id='o' first='disk' then='web'/>", false)]
     [InlineData("<rsc_order id='o' first='web' then='disk'/>", true)]
-    [InlineData("<rsc_order id='o'><resource_set id='s'><resource_ref id='disk'/><resource_ref id='web'/></resource_set></rsc_order>", false)]
+    [InlineData(
+        "<rsc_order id='o'><resource_set id='s'><resource_ref id='disk'/><resource_ref id='web'/></resource_set></rsc_order>", false)]
     public void A_service_has_to_wait_for_its_provider(string order, bool isReported)
     {
         _cluster.Find("web").AddAfterSelf(XElement.Parse("<primitive id='disk' class='ocf' provider='heartbeat' type='Filesystem'/>"));

@@ -26,7 +26,8 @@ internal sealed class ServiceComparison(ServiceOnNode own, ServiceOnNode? model)
     private const int DifferencesMax = 5;
 
     /// <summary>Whether a server's test has not run, or has stopped at something that a resource would provide.</summary>
-    public bool IsTestIncomplete => own.Service.Observations.Any(found => found.Kind == ObservationKind.SkippedTest || IsExcusedTest(found));
+    public bool IsTestIncomplete =>
+        own.Service.Observations.Any(found => found.Kind == ObservationKind.SkippedTest || IsExcusedTest(found));
 
     public List<ReadinessIssue> Find()
     {

@@ -78,7 +78,8 @@ internal static class SicknessRules
         if (host.SlowestPlanMs is > PlanMsMax and var planMs)
         {
             var summary = Message.Of(
-                "health-plan-slow", $"{node:node} has needed {FailoverBudget.Seconds(planMs):seconds} s for a plan, which delays a recovery.");
+                "health-plan-slow",
+                $"{node:node} has needed {FailoverBudget.Seconds(planMs):seconds} s for a plan, which delays a recovery.");
             yield return Finding(node, "planning-slow", HealthArea.Daemon, summary, "time crm_simulate --live-check --run --quiet");
         }
     }
