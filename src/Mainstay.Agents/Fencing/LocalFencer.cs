@@ -286,7 +286,11 @@ public sealed class LocalFencer
         for (var attempts = 1; ; attempts++)
         {
             var remaining = timeout - (_runtime.Elapsed() - begin);
-            var result = veil.Hide(await _agents.RunAsync(device.Agent, request.Action, lines, remaining, timeout, cancellationToken));
+            var raw = await _agents.RunAsync(device.Agent, request.Action, lines, remaining, timeout, cancellationToken);
+            var result = veil.Hide(raw);
+
+            // A mask in the list would keep the device from fencing a node whose name contains the password.
+            if (request.Action == "list" && raw.IsSuccess) result = result with { Output = raw.Output };
             var elapsed = _runtime.Elapsed() - begin;
             var isRetryable = result.Status is ExecutionStatus.Error && !cancellationToken.IsCancellationRequested;
             if (!isRetryable || !FenceRetry.IsDue(attempts, attemptsMax, result.Status, elapsed, timeout))
