@@ -140,7 +140,7 @@ public sealed partial class ReasonText
             : Message.Verbatim(reason.Value ?? "");
         return string.IsNullOrEmpty(reason.Detail)
             ? status
-            : Message.Of("why-exit-reason", $"{status:status}: {reason.Detail:exitReason}");
+            : Message.Of("why-exit-reason", $"{status:status}: {Message.Verbatim(reason.Detail):exitReason}");
     }
 
     private static Message? ExitName(string? status) => status switch

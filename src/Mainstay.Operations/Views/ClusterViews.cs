@@ -77,7 +77,7 @@ internal static class ClusterViews
 
         // Only a running manager can apply access control lists, so a limited user sees neither log nor state.
         var isHidden = session.IsUnderAcls;
-        problems.Insert(0, DaemonDown(session, showsLog: !isHidden));
+        problems.Insert(0, DaemonDown(session, showsLog: !isHidden && session.SeesSecrets));
         var last = isHidden ? null : LastKnown(session);
         var view = last is null ? new ClusterView() : Of(session, last, "", live: null);
         return view with

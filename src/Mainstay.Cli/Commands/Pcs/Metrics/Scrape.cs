@@ -51,8 +51,11 @@ internal sealed class Scrape(PcsSession session)
     private IEnumerable<(string Name, Action<MetricSet> Collect)> Sources(CancellationToken end)
     {
         yield return ("pacemaker", set =>
-            ResourceMetrics.Collect(set, SnapshotSource.Read(_context, session.Options.CibFile, _context.Now, withConstraints: false),
-                _context.Now));
+        {
+            var snapshot = SnapshotSource.Read(
+                _context, session.Options.CibFile, _context.Now, withConstraints: false, hidesSecrets: true);
+            ResourceMetrics.Collect(set, snapshot, _context.Now);
+        });
         if (!session.IsLive) yield break;
         yield return ("manager", AddManager);
         yield return ("health", set => HealthMetrics.Collect(set, ClusterHealth.Read(_context)));
