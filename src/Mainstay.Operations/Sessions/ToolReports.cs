@@ -65,6 +65,7 @@ public static class ToolReports
 
     private static string? CodeOfExit(int exitCode, Report report) => exitCode switch
     {
+        _ when report.Code == "api-scope-missing" => ApiCodes.ScopeMissing,
         NativeExit.Disconnected => ApiCodes.ClusterDown,
         CibSource.OvertakenExitCode => CibSource.IsEndOfRetries(report) ? ApiCodes.TooMany : ApiCodes.VersionConflict,
         (int)Cib.CibCode.Permission => ApiCodes.AclDenied,
