@@ -101,6 +101,9 @@ public sealed record TaskView
     /// <summary><c>running</c>, <c>on-trial</c>, <c>succeeded</c>, <c>failed</c> or <c>taken-back</c>.</summary>
     public string State { get; set; } = TaskStates.Running;
 
+    /// <summary>Whether the state is <c>failed</c> only because a query has answered no.</summary>
+    public bool IsNegativeAnswer { get; set; }
+
     /// <summary>Who has asked for it.</summary>
     public string Caller { get; set; } = "";
 

@@ -16,6 +16,9 @@ public sealed class ApiEndpointTests : IAsyncLifetime
         read -r order
         case $order in
           *'"operation":"preview"'*) read -r never ;;
+          *question*)
+            error='{"severity":"error","code":"not-found","message":"unset","parameters":{}}'
+            echo 'task {"state":"failed","isNegativeAnswer":true,"reports":['"$error"']}' ;;
           *garbled*) echo 'task [' ;;
           *'"operation":"start"'*)
             echo 'task {"state":"running"}'
@@ -91,6 +94,14 @@ public sealed class ApiEndpointTests : IAsyncLifetime
         var answer = await _node.SendAsync("POST", "/api/v1/tasks?wait=60", "{}", Bearer);
         Assert.Equal(HttpStatusCode.NotFound, answer.Status);
         Assert.Equal("gone", ContractJson.Read<ApiProblem>(answer.Body).Message);
+        Assert.Equal(TaskStates.Failed, ContractJson.Read<TaskView>(answer.Body).State);
+    }
+
+    [Fact]
+    public async Task A_query_that_answers_no_is_accepted()
+    {
+        var answer = await _node.SendAsync("POST", "/api/v1/tasks?wait=60", """{"version":"question"}""", Bearer);
+        Assert.Equal(HttpStatusCode.Accepted, answer.Status);
         Assert.Equal(TaskStates.Failed, ContractJson.Read<TaskView>(answer.Body).State);
     }
 
