@@ -17,7 +17,7 @@ EXCUSES = {
         "Booth needs a second cluster and an arbitrator. The nemesis plays the tickets without it.",
     "mainstay stonith update-scsi-devices":
         "Lab hosts have no SCSI disks.",
-    "POST /openid, DELETE /openid":
+    "POST /openid, DELETE /openid, mainstay api openid forget":
         "The lab has no OpenID Connect provider.",
     "crm configure erase":
         "It deletes all services and the fencing, so no rule would be left to judge.",
