@@ -139,6 +139,14 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
     /// <summary>The parameters of the query.</summary>
     public IReadOnlyList<string> Query { get; init; } = [];
 
+    /// <summary>The HTTP status with which it refuses a request.</summary>
+    public int StatusOf(string code)
+    {
+        // A PUT creates its object, so the missing thing is named in the body. Only a node in the path can be missing.
+        var isAboutBody = code == ApiCodes.NotFound && Method == "PUT" && Kind != DefinitionKind.NodeAttribute;
+        return isAboutBody ? 422 : ApiCodes.StatusOf(code);
+    }
+
     /// <summary>Whether the segments below <see cref="Root"/> are this operation's.</summary>
     public bool Matches(IReadOnlyList<string> segments) => Path[1..].Split('/') is var own && own.Length == segments.Count
         && own.Zip(segments).All(pair => pair.First == pair.Second || pair is (['{', ..], not ""));

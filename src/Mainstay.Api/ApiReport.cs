@@ -83,6 +83,9 @@ public static class ApiCodes
     /// <summary>There is no such thing.</summary>
     public const string NotFound = "not-found";
 
+    /// <summary>The path exists, but not with this method.</summary>
+    public const string MethodNotAllowed = "method-not-allowed";
+
     /// <summary>The name is taken.</summary>
     public const string AlreadyExists = "already-exists";
 
@@ -122,6 +125,16 @@ public static class ApiCodes
     /// <summary>This node cannot undo the revision.</summary>
     public const string UndoImpossible = "undo-impossible";
 
+    /// <summary>The codes that a refusal can have. A later release may add more.</summary>
+    public static IReadOnlyList<string> OfRefusals { get; } =
+    [
+        InvalidRequest, NotSignedIn, ScopeMissing, AclDenied, CrossSite, NotFound, MethodNotAllowed, AlreadyExists,
+        VersionConflict, UndoConflict, PreconditionFailed, VersionMissing, TooMany, Internal, ClusterDown, Unreachable,
+        UndoImpossible, SignInReasons.ProviderFailed, "command-unknown", "usage", "option-missing", "option-unknown",
+        "value-invalid", "rule-invalid", "agent-missing", "configuration-invalid", "not-on-trial", "host-failed",
+        "command-failed", "actions-failed", "outcome-unknown", "take-back-failed",
+    ];
+
     /// <summary>The HTTP status of a refusal.</summary>
     public static int StatusOf(string code) => code switch
     {
@@ -129,6 +142,7 @@ public static class ApiCodes
         NotSignedIn => 401,
         ScopeMissing or AclDenied or CrossSite => 403,
         NotFound => 404,
+        MethodNotAllowed => 405,
         AlreadyExists or VersionConflict or UndoConflict => 409,
         PreconditionFailed => 412,
         VersionMissing => 428,

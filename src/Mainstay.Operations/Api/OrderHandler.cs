@@ -64,6 +64,9 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
 
     private WorkOrder Order => order;
 
+    // The tools send steps and texts, and print the answer. Their users need the hint about --force.
+    private bool HasNoCommandLine => order.Change is null or { Edits.Count: > 0 };
+
     private string Name => this["name"] ?? "";
 
     private string? this[string argument] => order.Arguments.GetValueOrDefault(argument);
@@ -71,6 +74,22 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
     /// <summary>Carries the request out, and sends its answers.</summary>
     /// <exception cref="ApiException">The request is refused.</exception>
     public void Serve()
+    {
+        try
+        {
+            Dispatch();
+        }
+        catch (Exception error) when (error is ApiException or CommandFailure && HasNoCommandLine)
+        {
+            throw new ApiException([.. ToolReports.Of(error).Problem.Reports.Select(WithForceOfApi)]);
+        }
+    }
+
+    private static ApiReport WithForceOfApi(ApiReport report) => report is { CanForce: true, Detail: { } detail }
+        ? report with { Message = detail.Text + ", set 'force' to true to override" }
+        : report;
+
+    private void Dispatch()
     {
         if (s_operations.TryGetValue(order.Operation, out var handling))
         {
