@@ -1,14 +1,21 @@
+using System.ComponentModel;
 using Mainstay.Reports;
 
 namespace Mainstay.Api;
 
 /// <summary>A message for people with the same for programs. The severity is <c>error</c>, <c>warning</c> or <c>info</c>.</summary>
-public sealed record ApiReport(string Severity, string Code, string Message, IReadOnlyDictionary<string, string> Parameters)
+public sealed record ApiReport(
+    [property: Description("'error', 'warning' or 'info'.")] string Severity,
+    [property: Description("The broad class of the report.")] string Code,
+    [property: Description("The English text.")] string Message,
+    [property: Description("Named values, such as 'id' or 'step'.")] IReadOnlyDictionary<string, string> Parameters)
 {
     /// <summary>Whether <see cref="ChangeRequest.Force"/> makes a warning of it.</summary>
+    [Description("Whether 'force' makes a warning of it.")]
     public bool CanForce { get; init; }
 
     /// <summary>The exact message with its own code and arguments. <see cref="Code"/> is only its broad class.</summary>
+    [Description("The exact message with its own code and arguments. 'code' is only its broad class.")]
     public Message? Detail { get; init; }
 
     /// <summary>A report whose parameters are the arguments of a message.</summary>
@@ -35,7 +42,10 @@ public sealed record ApiReport(string Severity, string Code, string Message, IRe
 }
 
 /// <summary>The body of every refusal: the code and message of its first error, and all reports.</summary>
-public sealed record ApiProblem(string Code, string Message, IReadOnlyList<ApiReport> Reports);
+public sealed record ApiProblem(
+    [property: Description("The code of the first error. A later release may add codes.")] string Code,
+    [property: Description("The English text of the first error.")] string Message,
+    [property: Description("All errors, warnings and information.")] IReadOnlyList<ApiReport> Reports);
 
 /// <summary>A request is refused, or has failed.</summary>
 public sealed class ApiException(ApiProblem problem) : Exception(problem.Message)
