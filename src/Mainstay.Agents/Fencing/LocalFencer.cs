@@ -286,7 +286,8 @@ public sealed class LocalFencer
         for (var attempts = 1; ; attempts++)
         {
             var remaining = timeout - (_runtime.Elapsed() - begin);
-            var raw = await _agents.RunAsync(device.Agent, request.Action, lines, remaining, timeout, cancellationToken);
+            var raw = await _agents.RunAsync(
+                device.Agent, request.Action, lines, remaining, timeout, cancellationToken);
             var result = veil.Hide(raw);
 
             // A mask in the list would keep the device from fencing a node whose name contains the password.
