@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Mainstay.Reports;
 
 namespace Mainstay.Api;
@@ -37,7 +38,14 @@ public sealed record IncidentView(
 /// <param name="Ended">When it ended; null if the recording has no end.</param>
 /// <param name="Outcome"><c>succeeded</c>, <c>failed</c>, <c>withdrawn</c> or <c>unknown</c>.</param>
 /// <param name="Detail">Its last event.</param>
-public sealed record IncidentFencing(long? Requested, long? Ended, string Outcome, Message Detail);
+public sealed record IncidentFencing(long? Requested, long? Ended, string Outcome, Message Detail)
+{
+    /// <summary>Who has declared the node to be off; null for a real fencing.</summary>
+    [Description("Who declared the node to be off: a program, or api: and a user. It is null for a real fencing.")]
+    public string? ConfirmedBy => Detail.Arguments.Any(argument => argument.Message?.Code == "event-fencing-by-human")
+        ? Detail.ValueOf("client")
+        : null;
+}
 
 /// <summary>The time in which a resource was not known to run on any node.</summary>
 /// <param name="Resource">The primitive.</param>
@@ -51,6 +59,10 @@ public sealed record ServiceOutage(
 {
     /// <summary>Whether the resource was deleted before it ran again.</summary>
     public bool IsDeleted { get; init; }
+
+    /// <summary>Whether the resource was disabled before it ran again.</summary>
+    [Description("Whether an administrator disabled the resource before it ran again.")]
+    public bool IsDisabled { get; init; }
 }
 
 /// <summary>The values of <see cref="IncidentView.Kind"/>.</summary>
@@ -78,7 +90,7 @@ public static class IncidentStates
     /// <summary>All interrupted resources ran again.</summary>
     public const string Recovered = "recovered";
 
-    /// <summary>An interrupted resource was deleted. All others ran again.</summary>
+    /// <summary>An interrupted resource was deleted or disabled. All others ran again.</summary>
     public const string Closed = "closed";
 
     /// <summary>At the end of the recording, the cluster was still at work or a resource did not run.</summary>
