@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text.Json.Serialization;
 using Mainstay.Reports;
 
@@ -60,6 +61,11 @@ public sealed record ChangeRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WaitAfterKeep { get; init; }
 
+    /// <summary>Asks for <see cref="ChangePreview.Safety"/>. It is sent only if set.</summary>
+    [Description("For a preview only: compares the safety before and after the change, and marks needless moves.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool CompareSafety { get; init; }
+
     /// <summary>For a preview only: what else is assumed to happen.</summary>
     public IReadOnlyList<Assumption>? Assumptions { get; init; }
 }
@@ -77,7 +83,25 @@ public sealed record Assumption(string Kind, string Subject = "");
 /// </summary>
 public sealed record ChangePreview(
     string? Version, bool IsPredicted, bool CanTakeBack, IReadOnlyList<PlannedMove> Moves, IReadOnlyList<ApiReport> Reports,
-    string Output, string Difference, string Pcs, string Crm, string? File);
+    string Output, string Difference, string Pcs, string Crm, string? File)
+{
+    /// <summary>The nodes that the change declares to be off. The cluster does not fence them.</summary>
+    [Description("The nodes that the change declares to be off. The cluster does not fence them.")]
+    public IReadOnlyList<string> ConfirmedOff { get; set; } = [];
+
+    /// <summary>What the change costs in safety; null unless the request has asked for it.</summary>
+    [Description("What the change costs in safety. It is null without compareSafety, and while the cluster is down.")]
+    public SafetyComparison? Safety { get; init; }
+}
+
+/// <summary>How a change makes the cluster less safe.</summary>
+public sealed record SafetyComparison(
+    [property: Description("The weaknesses that the change adds. An error endangers data or all services.")]
+    IReadOnlyList<ApiReport> Risks,
+    [property: Description("The objects that the change deletes, and the sets and tags that lose a member.")]
+    IReadOnlyList<Message> Deletions,
+    [property: Description("False if a part of the comparison was left out, for example in a very large cluster.")]
+    bool IsComplete);
 
 /// <summary>An action of the plan (<c>start</c>, <c>stop</c>, <c>move</c>, <c>promote</c>, <c>fence</c> ...) and its reasons.</summary>
 public sealed record PlannedMove(string Action, string Subject, string? From, string? To, bool IsBlocked, IReadOnlyList<string> Why)
@@ -87,6 +111,10 @@ public sealed record PlannedMove(string Action, string Subject, string? From, st
 
     /// <summary>The outermost group or clone of the subject, or else the subject. It is null for a fencing.</summary>
     public string? Service { get; init; }
+
+    /// <summary>Whether a default stickiness would prevent this move.</summary>
+    [Description("Whether a default stickiness of 1 would prevent this move. It is false without compareSafety.")]
+    public bool IsNeedless { get; init; }
 
     /// <summary>The nodes that it is about, in their order.</summary>
     public IEnumerable<string> Places() => new[] { From, To }.OfType<string>().Distinct(StringComparer.Ordinal);
