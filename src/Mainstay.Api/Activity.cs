@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Mainstay.Reports;
 
 namespace Mainstay.Api;
@@ -54,4 +55,13 @@ public sealed record UnrecordedSpan(long From, long To);
 public sealed record ClusterLog(IReadOnlyList<LogEntry> Lines, bool IsCut, IReadOnlyList<ApiReport> Reports);
 
 /// <summary>A line of a daemon's log. Its time is in milliseconds since 1970, or null if the log has none.</summary>
-public sealed record LogEntry(long? Time, string Node, string Daemon, string Text);
+public sealed record LogEntry(long? Time, string Node, string Daemon, string Text)
+{
+    /// <summary><c>error</c>, <c>warning</c> or <c>info</c>; null from a node of an earlier release.</summary>
+    [Description("error, warning or info. It is null from a node of an earlier release.")]
+    public string? Severity { get; init; }
+
+    /// <summary>The text without the time, the program and the severity at its beginning.</summary>
+    [Description("The text without a leading time, program or severity. It is null if the text has none of them.")]
+    public string? Body { get; init; }
+}

@@ -42,6 +42,7 @@ namespace Mainstay.Api;
 [JsonSerializable(typeof(IReadOnlyList<ClusterSummary>))]
 [JsonSerializable(typeof(IReadOnlyList<CommandView>))]
 [JsonSerializable(typeof(IReadOnlyList<HostCheckResult>))]
+[JsonSerializable(typeof(IReadOnlyList<HostView>))]
 [JsonSerializable(typeof(IReadOnlyList<IncidentAcknowledgement>))]
 [JsonSerializable(typeof(IReadOnlyList<OpenIdProvider>))]
 [JsonSerializable(typeof(IReadOnlyList<RevisionView>))]

@@ -104,6 +104,7 @@ public static class OpenApiText
             "limit" => "The most entries to return; by default 20",
             "wait" => "Seconds to wait for a running task, up to 300",
             "search" => "Words that a line must all contain",
+            "severity" => "The lowest severity of a line: info, warning or error",
             "rule" => "An expression in the syntax of pcs",
             WriteOptions.DryRun => "Reports the difference and the moves, and changes nothing",
             WriteOptions.Force => "Goes on in spite of reports with canForce",

@@ -1,3 +1,6 @@
+using System.ComponentModel;
+using Mainstay.Reports;
+
 namespace Mainstay.Api;
 
 /// <summary>One change of the configuration.</summary>
@@ -27,7 +30,17 @@ public sealed record RevisionView(
 
     /// <summary>Set if nobody made this change, but the node had to drop its revisions up to the previous one.</summary>
     public ForkView? Fork { get; init; }
+
+    /// <summary>The rolling work or drill that has made this change; null for any other change.</summary>
+    [Description("The rolling work or drill that has made this change. It is null for any other change.")]
+    public RoutineMark? Routine { get; init; }
 }
+
+/// <summary>Says that a revision is a step of rolling work or of a drill.</summary>
+public sealed record RoutineMark(
+    [property: Description("All revisions of one routine have the same id.")] string Id,
+    [property: Description("The command that began the routine.")] string Command,
+    [property: Description("Whether this revision began the routine, and so names its author.")] bool IsFirst);
 
 /// <summary>A place where the history of a node has parted from that of the cluster.</summary>
 /// <param name="Common">The last revision before the dropped ones.</param>
@@ -43,4 +56,8 @@ public sealed record ChangedObject(string Action, string Kind, string Id, IReadO
 {
     /// <summary>The kind of the record by which the cluster knows of a change on trial.</summary>
     public const string TrialKind = "trial";
+
+    /// <summary>What the change means, if it is an everyday act such as a standby.</summary>
+    [Description("What the change means, if it is an everyday act such as a standby. It is null otherwise.")]
+    public Message? Summary { get; init; }
 }

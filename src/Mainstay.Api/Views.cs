@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Mainstay.Reports;
 
 namespace Mainstay.Api;
@@ -67,7 +68,16 @@ public sealed record MemberView(
 
     /// <summary>The member that holds the connection of a remote or guest node; null if there is none.</summary>
     public string? Owner { get; init; }
+
+    /// <summary>The addresses of a member on the ring.</summary>
+    [Description("The addresses of a member on the ring. The list is empty for the past, and for other nodes.")]
+    public IReadOnlyList<LinkAddress> Addresses { get; set; } = [];
 }
+
+/// <summary>The address of a node on one link.</summary>
+public sealed record LinkAddress(
+    [property: Description("The number of the link.")] int Link,
+    [property: Description("The address or host name, as corosync.conf has it.")] string Address);
 
 /// <summary>
 /// A resource. Kinds: <c>primitive</c>, <c>fence-device</c>, <c>group</c>, <c>clone</c>, <c>promotable</c>, <c>bundle</c>. States:
@@ -83,6 +93,14 @@ public sealed record ResourceView(
 
     /// <summary>Those of <see cref="Nodes"/> on which an instance or a member has failed.</summary>
     public IReadOnlyList<string> FailedOn { get; set; } = [];
+
+    /// <summary>How many members or instances it has.</summary>
+    [Description("How many members or instances the resource has. It is 0 for a single primitive.")]
+    public int Parts { get; init; }
+
+    /// <summary>How many of <see cref="Parts"/> are known to run.</summary>
+    [Description("How many of the members or instances are known to run.")]
+    public int RunningParts { get; init; }
 }
 
 /// <summary>An entry of the fencing history. Its moment is the one just before the request.</summary>
@@ -142,7 +160,12 @@ public sealed record AdvisedOperation(string Name, string? Interval, string? Tim
 /// <summary>Quorum and links as the node's ring sees them.</summary>
 public sealed record NetworkView(
     string Transport, bool HasQuorum, uint Votes, uint VotesNeeded, uint VotesExpected, IReadOnlyList<VoterView> Voters,
-    IReadOnlyList<LinkView> Links);
+    IReadOnlyList<LinkView> Links)
+{
+    /// <summary>Whether <c>wait_for_all</c> withholds quorum.</summary>
+    [Description("Whether the ring withholds quorum until it has seen all nodes (wait_for_all).")]
+    public bool IsWaitingForAll { get; init; }
+}
 
 /// <summary>A member or the quorum device, with the votes that it casts now.</summary>
 public sealed record VoterView(string Name, uint Votes, bool IsDevice);

@@ -136,8 +136,15 @@ public sealed partial class HostService(HostPaths paths, string name)
 
     /// <summary>The last lines of its log.</summary>
     public string Log(int lines) => IsUnit
-        ? HostProgram.Run("journalctl", ["--quiet", "--output=short-iso", $"--lines={lines}", "--identifier", name]).Output
+        ? ReadJournal(lines)
         : string.Join('\n', File.Exists(LogFile) ? File.ReadLines(LogFile).TakeLast(lines) : []);
+
+    /// <summary>The last lines of one priority or a range of them. Only the journal knows priorities.</summary>
+    public string LogOfPriority(string priority, int lines) =>
+        IsUnit ? ReadJournal(lines, $"--priority={priority}") : "";
+
+    private string ReadJournal(int lines, params string[] filters) => HostProgram.Run(
+        "journalctl", ["--quiet", "--output=short-iso", $"--lines={lines}", "--identifier", name, .. filters]).Output;
 
     // systemd applies the limits of the unit. A stop lasts as long as that of all resources, and a start may wait behind it.
     private void RunJob(string verb) => HostProgram.Require(ProcessRunner.NoLimit, "systemctl", verb, name);

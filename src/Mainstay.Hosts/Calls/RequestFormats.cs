@@ -25,6 +25,10 @@ internal static class RequestFormats
         request => [("request", ContractJson.Write(request))],
         call => ContractJson.Read<HostCheckRequest>(call.Required("request")));
 
+    public static RequestFormat<LogSearch> Log => new(
+        log => [("search", log.Words), .. Limits(log).Where(limit => limit.Value.Length > 0)],
+        call => new(call["search"] ?? "", NumberOf(call["from"]), NumberOf(call["to"]), call["severity"]));
+
     public static RequestFormat<ReportPartRequest> ReportPart => new(
         request => [("from", request.From), ("to", request.To), ("secrets", request.KeepsSecrets ? "1" : "")],
         call => new(call.Required("from"), call.Required("to"), KeepsSecrets: call["secrets"] is not null));
@@ -64,6 +68,11 @@ internal static class RequestFormats
     private static (string Name, string Value)[] IfGiven(string name, string? value) => value is null ? [] : [(name, value)];
 
     private static (string Name, string Value) Data(JsonObject data) => ("data_json", data.ToJsonString());
+
+    private static (string Name, string Value)[] Limits(LogSearch log) =>
+        [("from", $"{log.From}"), ("to", $"{log.To}"), ("severity", log.Severity ?? "")];
+
+    private static long? NumberOf(string? text) => long.TryParse(text, out var number) ? number : null;
 
     private static UnixFileMode ModeOf(string? text) =>
         ushort.TryParse(text, out var mode) && mode < 1 << 12 ? (UnixFileMode)mode : HostFile.Private;
