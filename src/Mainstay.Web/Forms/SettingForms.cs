@@ -8,6 +8,7 @@ public sealed class SettingForms(Words words, ClusterView state) : FormKit(words
         _ => [FormField.Of(option, "value", Words) with { Help = $"{T(option.Help)} {T("Leave it empty to use the default.")}" }],
         values => ChangeForm.Step(command, $"{option.Name}={values.Word("value")}"))
     {
+        Act = T("Save {0}", option.Name),
         CanCollect = true,
     }.With(("value", option.Value));
 
