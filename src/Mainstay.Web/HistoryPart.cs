@@ -6,14 +6,15 @@ public abstract class HistoryPart : LivePart
     protected int Hours { get; set; } = 24;
 
     /// <summary>The events of the period; null until they are read.</summary>
-    protected HistoryView? History => Recorded is { } past ? past with { Events = [.. past.Events, .. After(past)] } : null;
+    protected HistoryView? History =>
+        Recorded is { } past ? past with { Events = [.. past.Events, .. After(past)] } : null;
 
     // The feed keeps a hundred events: the recording is read again before one could fall between the two.
     protected override object Key => (State.Condition, Visitor.Feed.Count / 50);
 
     private HistoryView? Recorded { get; set; }
 
-    /// <summary>The matching events, the newest first. Without access to the recording, these are the live ones.</summary>
+    /// <summary>The matching events, the newest first. Without the recording, these are the live ones.</summary>
     protected List<EventView>? Events(Func<EventView, bool> matches)
     {
         if (History is { } history) return [.. history.Events.Where(matches).Reverse()];

@@ -41,7 +41,9 @@ public abstract class HostsPart : ConfigurationPart
         var needs = Objects("primitive")
             .IntersectBy(running.Select(resource => resource.Id), primitive => primitive.Id, StringComparer.Ordinal)
             .SelectMany(primitive => primitive.Utilization)
-            .ToLookup(need => need.Key, need => int.TryParse(need.Value, out var size) ? size : 0L, StringComparer.Ordinal);
+            .ToLookup(need => need.Key, need => SizeOf(need.Value), StringComparer.Ordinal);
         foreach (var (kind, total) in own.Utilization) yield return $"{kind} {needs[kind].Sum()} / {total}";
+
+        static long SizeOf(string text) => int.TryParse(text, out var size) ? size : 0;
     }
 }

@@ -13,15 +13,15 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
 
     // With the demo's own three, these are 40 primitives.
     private static string Definitions => string.Concat(s_groups.Select(Group)) + """
-        primitive db ocf:test:Database
+        primitive db ocf:test:Database op monitor interval=1h op monitor interval=2h role=Promoted
         clone db-clone db meta promotable=true
-        primitive ping ocf:mainstay:Dummy
+        primitive ping ocf:mainstay:Dummy op monitor interval=1h
         clone ping-clone ping
-        primitive backup ocf:mainstay:Dummy
-        primitive cache ocf:mainstay:Dummy
-        primitive dns ocf:mainstay:Dummy
-        primitive ntp ocf:mainstay:Dummy
-        primitive proxy ocf:mainstay:Dummy
+        primitive backup ocf:mainstay:Dummy op monitor interval=1h
+        primitive cache ocf:mainstay:Dummy op monitor interval=1h
+        primitive dns ocf:mainstay:Dummy op monitor interval=1h
+        primitive ntp ocf:mainstay:Dummy op monitor interval=1h
+        primitive proxy ocf:mainstay:Dummy op monitor interval=1h
         location db-home db-clone role=Promoted rule 1000: #uname eq node2
         location ldap-home ldap 100: node1
         colocation shop-with-db inf: shop db-clone:Promoted
@@ -150,7 +150,8 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
             await page.ApplyAsync();
 
             await page.VisitAsync("");
-            await Expect(card).ToContainTextAsync(new Regex(@"failed \d+ times.*demo confirmed at \S+ that node1 was off"));
+            await Expect(card).ToContainTextAsync(
+                new Regex(@"failed \d+ times.*demo confirmed at \S+ that node1 was off"));
             await Expect(card).Not.ToContainTextAsync("The cluster fenced");
             await Expect(page.Locator("[data-emergency]")).ToHaveCountAsync(0);
             await page.CheckBothWidthsAsync("3-confirmed");
@@ -197,7 +198,7 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
         await page.CheckBothWidthsAsync("4-colocation");
 
         await demo.DefineAsync("""
-            primitive smtp-disk ocf:mainstay:Dummy params fail_start_on=node1
+            primitive smtp-disk ocf:mainstay:Dummy params fail_start_on=node1 op monitor interval=1h
             location smtp-only smtp rule -inf: #uname ne node1
             order ldap-after-smtp Mandatory: smtp ldap
             """);
@@ -227,9 +228,9 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
     }
 
     private static string Group(string name) => $"""
-        primitive {name}-disk ocf:mainstay:Dummy
-        primitive {name}-ip ocf:mainstay:Dummy
-        primitive {name}-app ocf:mainstay:Dummy
+        primitive {name}-disk ocf:mainstay:Dummy op monitor interval=1h
+        primitive {name}-ip ocf:mainstay:Dummy op monitor interval=1h
+        primitive {name}-app ocf:mainstay:Dummy op monitor interval=1h
         group {name} {name}-disk {name}-ip {name}-app
 
         """;

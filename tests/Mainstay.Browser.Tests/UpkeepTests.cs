@@ -162,6 +162,24 @@ public sealed class UpkeepTests(Demo demo) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_finding_is_accepted_with_a_reason_until_somebody_ends_that()
+    {
+        await demo.DefineAsync("primitive blind ocf:mainstay:Dummy");
+        var page = await demo.SignInAsync();
+        var finding = page.Locator("[data-finding=service-unmonitored]");
+        await finding.GetByText("Accept", new() { Exact = true }).ClickAsync();
+        await page.Field("Reason *").FillAsync("It is <only> a test");
+        await page.PressAsync("Preview");
+        await page.ApplyAsync();
+        await Expect(finding).ToContainTextAsync(new Regex("Accepted until .*: It is <only> a test"));
+        await Expect(page.Locator("header")).ToContainTextAsync("healthy");
+        await page.CheckBothWidthsAsync("accepted");
+        await finding.GetByText("End the acceptance").ClickAsync();
+        await page.ApplyAsync();
+        await Expect(page.Locator("header")).ToContainTextAsync("warning");
+    }
+
+    [Fact]
     public async Task The_chart_of_the_links_is_drawn()
     {
         var page = await demo.SignInAsync();

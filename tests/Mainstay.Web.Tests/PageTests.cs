@@ -19,8 +19,10 @@ public sealed class PageTests : RenderingTests
             new(WayOutKind.TestDevice, Message.Verbatim("test"), "first") { Resource = "power" },
             new(WayOutKind.ConfirmOff, Message.Verbatim("confirm"), "second") { Node = "n2" },
         ];
-        var emergency = new Emergency(Message.Verbatim(FileCluster.Markup), Message.Verbatim("wait"), ways, [finding.Key]);
-        await BeginAsync(state => state with { Health = state.Health! with { Findings = [finding], Emergency = emergency } });
+        var emergency =
+            new Emergency(Message.Verbatim(FileCluster.Markup), Message.Verbatim("wait"), ways, [finding.Key]);
+        await BeginAsync(state =>
+            state with { Health = state.Health! with { Findings = [finding], Emergency = emergency } });
         var band = Render<EmergencyBand>();
         Assert.Equal(FileCluster.Markup, band.Find("strong").TextContent);
         Assert.Equal("Test the device", Assert.Single(band.FindAll("button")).TextContent.Trim());
@@ -31,7 +33,8 @@ public sealed class PageTests : RenderingTests
     [Fact]
     public async Task A_node_is_ready_for_a_group_only_if_it_is_ready_for_each_member()
     {
-        var defect = Finding("unready", HealthSeverity.Notice, Message.Verbatim("no file")) with { Resource = "b", Node = "n1" };
+        var defect =
+            Finding("unready", HealthSeverity.Notice, Message.Verbatim("no file")) with { Resource = "b", Node = "n1" };
         ReadinessView[] readiness =
         [
             new("a", "n1", ReadinessState.Ready) { LastRanAt = 5 },
@@ -39,7 +42,8 @@ public sealed class PageTests : RenderingTests
             new("a", "n2", ReadinessState.Ready),
             new("b", "n2", ReadinessState.Unknown),
         ];
-        await BeginAsync(state => state with { Health = state.Health! with { Findings = [defect], Readiness = readiness } });
+        await BeginAsync(state =>
+            state with { Health = state.Health! with { Findings = [defect], Readiness = readiness } });
         Visit("resource?id=g&name=n1");
         var page = Render<ResourcePage>();
         Assert.Matches(@"not ready\s*no file\s*no record", page.Find("[data-readiness=n1]").Parent!.TextContent);
@@ -49,6 +53,18 @@ public sealed class PageTests : RenderingTests
         var overview = Render<OverviewPage>();
         Assert.Single(overview.FindAll("[data-unready='g/n1']"));
         Assert.Contains("At risk", overview.Find("[data-question=resilience]").TextContent);
+    }
+
+    [Fact]
+    public async Task An_accepted_loss_does_not_make_the_cluster_survive()
+    {
+        var loss = Finding("loss-stops-services", HealthSeverity.Notice, Message.Verbatim("g stays down")) with
+        {
+            Area = HealthArea.Resilience,
+            Accepted = new FindingAcceptance("known", Until: 1),
+        };
+        await BeginAsync(state => state with { Health = state.Health! with { Findings = [loss] } });
+        Assert.Equal("No", new ClusterVerdicts(Visitor.Feed.State, Visitor.Words, _ => "").Resilience().Answer);
     }
 
     [Fact]
@@ -66,12 +82,14 @@ public sealed class PageTests : RenderingTests
     public async Task The_logs_keep_a_repeated_line_and_join_the_nodes_of_one_event()
     {
         var line = new LogEntry(1000, "n1", "mainstay-manager", "nginx is down");
-        Cluster.Answers["logs"] = ContractJson.Write(new ClusterLog([line, line, line, line with { Node = "n2" }], false, []));
+        Cluster.Answers["logs"] =
+            ContractJson.Write(new ClusterLog([line, line, line, line with { Node = "n2" }], false, []));
         await BeginAsync();
         var page = Render<LogsPage>();
         await Input(page, "Words to search for").InputAsync("NGINX");
         await page.Find("form").SubmitAsync();
-        Assert.Equal(["n1, n2", "n1", "n1"], page.FindAll("tbody td:nth-child(2)").Select(cell => cell.TextContent.Trim()));
+        Assert.Equal(
+            ["n1, n2", "n1", "n1"], page.FindAll("tbody td:nth-child(2)").Select(cell => cell.TextContent.Trim()));
         Assert.Equal(["nginx", "nginx", "nginx"], page.FindAll("mark").Select(mark => mark.TextContent));
     }
 
@@ -99,7 +117,8 @@ public sealed class PageTests : RenderingTests
     {
         var steps = Enumerable.Repeat(ApiReport.Of("info", "remark", Message.Verbatim("step")), 20);
         var task = new TaskView { Id = "1", Started = 1500, Reports = [.. steps] };
-        var routine = new RoutineProgress("drill", "running", 1000, ["n1", "n2"], [Message.Verbatim("")], 1, 0, [], null);
+        var routine =
+            new RoutineProgress("drill", "running", 1000, ["n1", "n2"], [Message.Verbatim("")], 1, 0, [], null);
         Cluster.Answers["task"] = ContractJson.Write(task);
         Cluster.Answers["routines"] = $"[{ContractJson.Write(routine)}]";
         await BeginAsync();

@@ -34,7 +34,8 @@ public sealed class PastTests
     [Fact]
     public void The_lane_of_a_node_claims_nothing_for_a_time_without_evidence()
     {
-        var loss = new EventView(70, "node", "error", "", "n2", null) { Detail = Message.Of("event-node-lost", "lost") };
+        var loss =
+            new EventView(70, "node", "error", "", "n2", null) { Detail = Message.Of("event-node-lost", "lost") };
         var lanes = new CauseLanes(new HistoryView(0, false, [loss]), new PlacementHistory(0, 100, [], [new(20, 50)]));
         Assert.Equal([new("online", 50, 70), new("lost", 70, 100)], lanes.OfNode("n2", isUp: false));
         Assert.Equal([new("online", 50, 100)], lanes.OfNode("n1", isUp: true));

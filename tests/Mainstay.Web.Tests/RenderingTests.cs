@@ -27,7 +27,8 @@ public abstract class RenderingTests : BunitContext
     private protected static IElement ApplyButton(IRenderedComponent<IComponent> part) =>
         part.WaitForElement("[data-apply] button");
 
-    private protected void Visit(string address) => Services.GetRequiredService<NavigationManager>().NavigateTo(address);
+    private protected void Visit(string address) =>
+        Services.GetRequiredService<NavigationManager>().NavigateTo(address);
 
     private protected static HealthFinding Finding(string code, HealthSeverity severity, Message summary) =>
         new(code, severity, HealthArea.Cluster, summary) { Command = "mainstay health", Node = "n2" };

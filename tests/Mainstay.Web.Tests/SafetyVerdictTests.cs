@@ -38,7 +38,8 @@ public sealed class SafetyVerdictTests : RenderingTests
     {
         Cluster.Apply("primitive c ocf:mainstay:Dummy\norder first Mandatory: g c\ntag all g c");
         await BeginAsync();
-        var dialog = Dialog(ResourceForms.Dissolve("Ungroup", Visitor.Feed.State.Resources.First(item => item.Id == "g")));
+        var dialog =
+            Dialog(ResourceForms.Dissolve("Ungroup", Visitor.Feed.State.Resources.First(item => item.Id == "g")));
         Assert.Equal("Ungroup: g", ApplyButton(dialog).TextContent.Trim());
         Assert.Matches("constraint first will be deleted.*g will be removed from all", dialog.Find("[data-deletions]").TextContent);
         Assert.Empty(dialog.FindAll("[data-verdict=good]"));
@@ -98,9 +99,11 @@ public sealed class SafetyVerdictTests : RenderingTests
     public async Task The_way_out_of_a_lost_quorum_fits_the_ring(bool waitsForAll, uint needed, string commands)
     {
         await BeginAsync();
-        var ring = new NetworkView("knet", false, 1, needed, 2, [new("n1", 1, false)], []) { IsWaitingForAll = waitsForAll };
+        var ring =
+            new NetworkView("knet", false, 1, needed, 2, [new("n1", 1, false)], []) { IsWaitingForAll = waitsForAll };
         var form = new HostForms(Visitor.Words, Visitor.Feed.State).ContinueWithoutQuorum(ring);
-        var steps = form.Change(form.Initial).Steps!.Select(step => string.Join(' ', step.Arguments!.Prepend(step.Command)));
+        var steps =
+            form.Change(form.Initial).Steps!.Select(step => string.Join(' ', step.Arguments!.Prepend(step.Command)));
         Assert.Equal(commands, string.Join(", ", steps));
         Assert.Equal(["n2"], form.VouchedNodes);
     }

@@ -156,7 +156,8 @@ internal sealed class PlannedFuture
         // The change may be the repair of a configuration that the scheduler cannot read.
         var before = PlanningInput.Prepare(CibDocument.FromRoot(new XElement(_present.Root!)), out _);
         if (before is null) return new SafetyComparison([], [], IsComplete: false);
-        return new SafetyCheck(before, _end!.Cib, _options).Compare(_hosts?.For(before), FactsFor(_end.Cib));
+        var after = _end!.Cib;
+        return new SafetyCheck(before, after, _options).Compare(() => _hosts?.For(before), () => FactsFor(after));
     }
 
     private static ApiException NotFound(string id) =>

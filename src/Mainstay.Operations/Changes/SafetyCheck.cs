@@ -21,8 +21,8 @@ internal sealed class SafetyCheck(CibDocument before, CibDocument after, Planner
     private readonly ClusterFacts _before = new(before, options.Now * 1000);
     private readonly ClusterFacts _after = new(after, options.Now * 1000);
 
-    /// <summary>Makes the comparison with what is known of the hosts and the votes at both times.</summary>
-    public SafetyComparison Compare(LiveFacts? factsBefore, LiveFacts? factsAfter)
+    /// <summary>Makes the comparison. The facts cost calls to the hosts, so they are read only if needed.</summary>
+    public SafetyComparison Compare(Func<LiveFacts?> factsBefore, Func<LiveFacts?> factsAfter)
     {
         List<ApiReport> risks = [.. NewFindings(), .. RiskySettings.Find(_before, _after)];
         var nodeCount = (long)_after.State.Nodes.Count;
@@ -35,7 +35,7 @@ internal sealed class SafetyCheck(CibDocument before, CibDocument after, Planner
     }
 
     private static IReadOnlyList<HealthFinding> Findings(ClusterFacts cluster) =>
-        HealthRules.Evaluate(cluster, HealthMemory.Empty).Findings;
+        [.. HealthRules.Evaluate(cluster, HealthMemory.Empty).Findings, .. OperationRules.Find(cluster)];
 
     private static IEnumerable<string> MembersOf(XElement holder) => holder.Descendants()
         .Where(part => part.Name.LocalName is "resource_ref" or "obj_ref" or "fencing-level")
@@ -57,17 +57,18 @@ internal sealed class SafetyCheck(CibDocument before, CibDocument after, Planner
         // The plan and its warnings already say what would not run.
         { Code: "service-down" or "service-unpromoted" or "operation-failed" or "no-quorum" } => false,
         { Code: "node-offline" } => _before.State.FindNode(finding.Node!) is { Online: true, Unclean: false },
+        { Accepted: not null } => true,
         _ => finding.Severity is HealthSeverity.Warning or HealthSeverity.Critical,
     };
 
-    private IEnumerable<ApiReport> NewLosses(LiveFacts? factsBefore, LiveFacts? factsAfter)
+    private IEnumerable<ApiReport> NewLosses(Func<LiveFacts?> factsBefore, Func<LiveFacts?> factsAfter)
     {
-        var later = new ResilienceCheck(after, options, QuorumAssumption.Majority, factsAfter);
+        var later = new ResilienceCheck(after, options, QuorumAssumption.Majority, factsAfter());
         var outcomes = new ScenarioRunner(later, [.. later.Nodes.Select(node => new[] { node })]).Run();
         ResilienceCheck? earlier = null;
         foreach (var outcome in outcomes.Where(outcome => outcome.Services.Count > 0))
         {
-            earlier ??= new ResilienceCheck(before, options, QuorumAssumption.Majority, factsBefore);
+            earlier ??= new ResilienceCheck(before, options, QuorumAssumption.Majority, factsBefore());
             var known = earlier.Evaluate(outcome.Lost).Services.Select(service => service.Resource);
             var exposed = outcome.Services.Select(service => service.Resource).Except(known, StringComparer.Ordinal);
 

@@ -173,7 +173,8 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
         var broken = others.Where(link => !link.IsConnected)
             .Select(link => T("Link {0} to {1} is down now.", link.Link, link.Peer));
         var step = ChangeStep.Of("cluster link delete", $"{number}");
-        return ChangeForm.Dangerous(T("Delete link {0}", number), step) with { Outline = _ => new(result, [.. broken]) };
+        var form = ChangeForm.Dangerous(T("Delete link {0}", number), step);
+        return form with { Outline = _ => new(result, [.. broken]) };
     }
 
     public ChangeForm RemoveQuorumDevice() =>

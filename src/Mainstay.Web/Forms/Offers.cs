@@ -54,8 +54,16 @@ public sealed class Offers(Visitor visitor)
         { Code: "fencing-fails", Node: { } node } => ConfirmOff(node),
         { Code: "no-fence-device" or "fencing-off" or "node-unfenceable" } => AddDevice(),
         { Code: "fence-device-fails", Resource: { } device } => TestDevice(device),
-        { Code: "fencing-unproven" } when HasUnprovenMember() =>
-            Form(T("Fencing drill"), null, ApiScopes.Hosts, new RoutineForms(visitor.Words, State).FencingDrill()),
+        { Code: "fencing-unproven" } when HasUnprovenMember() => Drill(node: null),
+        { Code: "fencing-proof-old" or "drill-failed" } => Drill(finding.Node),
+        { Code: "node-quarantined", Node: { } node } =>
+            Command(T("End the quarantine"), "stonith history cleanup", node, isDangerous: true)
+                with { Scope = ApiScopes.Fence },
+        { Code: "service-unmonitored" or "timeout-too-short", Resource: { } resource } =>
+            Editor(T("Edit"), resource, editors => editors.EditAsync(DefinitionKind.Resource, resource)),
+        { Code: "no-stickiness" } =>
+            Command(T("Set a default stickiness"), "resource defaults update", "resource-stickiness=1")
+                with { Scope = ApiScopes.Configure },
         { Code: "host-unchecked" or "ring-files-differ" } =>
             Query(T("Check the hosts"), null, ApiScopes.Hosts, ChangeStep.Of("doctor")),
         { Code: "not-enabled", Node: null } => OnAllNodes(T("Start at boot"), "cluster enable", ApiScopes.Hosts),
@@ -127,6 +135,20 @@ public sealed class Offers(Visitor visitor)
         foreach (var offer in Reshapings(resource)) yield return offer;
     }
 
+    /// <summary>Accepts a finding, or ends its acceptance; null for a finding that nobody should live with.</summary>
+    public Offer? Acceptance(HealthFinding finding)
+    {
+        var subject = visitor.Words.Of(finding.Summary);
+        if (finding.Accepted is not null)
+        {
+            var form = ChangeForm.Of(T("End the acceptance"), ChangeStep.Of("health unaccept", finding.Key));
+            return Form(form.Title, subject, ApiScopes.Configure, form);
+        }
+
+        if (finding.Severity is not (HealthSeverity.Warning or HealthSeverity.Notice)) return null;
+        return Form(T("Accept"), subject, ApiScopes.Configure, new SettingForms(visitor.Words, State).Accept(finding));
+    }
+
     public Offer Standby(MemberView node) => node.IsStandby
         ? Command(T("End standby"), "node unstandby", node.Name)
         : Command(T("Standby"), "node standby", node.Name);
@@ -146,7 +168,11 @@ public sealed class Offers(Visitor visitor)
             yield return Editor(T("Clone"), id, editors => editors.NewCloneAsync(resource));
         }
 
-        if (resource.Kind == "primitive") yield return Editor(T("Make a copy"), id, forms => forms.NewResourceAsync(id));
+        if (resource.Kind == "primitive")
+        {
+            yield return Editor(T("Make a copy"), id, editors => editors.NewResourceAsync(id));
+        }
+
         yield return Form(T("Rename"), id, ApiScopes.Hosts, Resources.Rename(resource));
         if (resource is { Kind: "group", Parent: null }) yield return Dissolve(T("Ungroup"));
         if (resource.Kind is "clone" or "promotable") yield return Dissolve(T("Unclone"));
@@ -183,6 +209,12 @@ public sealed class Offers(Visitor visitor)
 
     private Offer AddDevice() =>
         Form(T("Add a fence device"), null, ApiScopes.Configure, new FencingForms(visitor.Words, State).Device());
+
+    private Offer Drill(string? node)
+    {
+        var form = new RoutineForms(visitor.Words, State).FencingDrill().With(("node", node));
+        return Form(form.Title, node, ApiScopes.Hosts, form);
+    }
 
     // A drill works only on members.
     private bool HasUnprovenMember() =>

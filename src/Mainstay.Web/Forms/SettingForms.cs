@@ -12,6 +12,21 @@ public sealed class SettingForms(Words words, ClusterView state) : FormKit(words
         CanCollect = true,
     }.With(("value", option.Value));
 
+    /// <summary>The decision to live with a finding for some time.</summary>
+    public ChangeForm Accept(HealthFinding finding) => new ChangeForm(
+        T("Accept the finding"),
+        _ =>
+        [
+            new("reason", T("Reason"), IsRequired: true),
+            new("until", T("Until"), IsRequired: true, T("Give a date as YYYY-MM-DD, or a number of days such as 30d.")),
+        ],
+        values => ChangeForm.Steps(
+            ChangeStep.Of("health accept", finding.Key, values.Word("reason")).With("until", values.Word("until"))))
+    {
+        Introduction = Words.Of(finding.Summary),
+        Warning = T("The cause remains. The verdict, previews and rolling work will ignore it."),
+    }.With(("until", "30d"));
+
     /// <summary>An alert. It has no id if it is new.</summary>
     public ChangeForm Alert(AlertDefinition alert)
     {

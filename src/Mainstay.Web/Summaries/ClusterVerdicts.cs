@@ -64,12 +64,12 @@ public sealed class ClusterVerdicts(ClusterView state, Words words, Func<long, s
             return new Verdict("info", words.T("Unknown"), words.T("Fix this first: {0}", cause));
         }
 
-        if (Find(finding => finding is { Area: HealthArea.Resilience, Severity: HealthSeverity.Warning }) is { } loss)
+        if (Find(finding => finding.Area == HealthArea.Resilience && IsWarning(finding)) is { } loss)
         {
             return new Verdict("warning", words.T("No"), words.Of(loss.Summary));
         }
 
-        if (Find(finding => finding.Severity == HealthSeverity.Warning && Weakens(finding)) is { } weakness)
+        if (Find(finding => IsWarning(finding) && Weakens(finding)) is { } weakness)
         {
             return new Verdict("warning", words.T("At risk"), words.Of(weakness.Summary));
         }
@@ -81,7 +81,7 @@ public sealed class ClusterVerdicts(ClusterView state, Words words, Func<long, s
             return new Verdict("warning", words.T("At risk"), reason);
         }
 
-        if (Find(finding => finding.Severity == HealthSeverity.Unknown) is { } doubt)
+        if (Find(finding => finding is { Severity: HealthSeverity.Unknown } or { Code: "loss-unknown" }) is { } doubt)
         {
             return new Verdict("info", words.T("Unknown"), words.Of(doubt.Summary));
         }
@@ -108,6 +108,10 @@ public sealed class ClusterVerdicts(ClusterView state, Words words, Func<long, s
 
     public static bool IsOutage(HealthFinding finding) =>
         finding.Code is "service-down" or "service-unpromoted" or "resource-blocked";
+
+    // An acceptance silences a warning, but the cluster would still not survive.
+    private static bool IsWarning(HealthFinding finding) => finding is { Severity: HealthSeverity.Warning }
+        or { Accepted: not null, Code: "loss-stops-services" or "loss-weakens" or "fencing-off" or "node-unfenceable" };
 
     private static bool Weakens(HealthFinding finding) =>
         finding.Area is HealthArea.Fencing or HealthArea.QuorumDevice or HealthArea.Agent or HealthArea.Cluster

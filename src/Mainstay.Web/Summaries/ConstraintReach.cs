@@ -19,7 +19,7 @@ public static class ConstraintReach
         var tags = objects.Where(found => found.Kind == "tag" && names.Overlaps(found.Resources)).Select(tag => tag.Id);
         names.UnionWith([.. templates.OfType<string>(), .. tags]);
         var constraints = objects.Where(found => ConstraintForms.Kinds.Contains(found.Kind, StringComparer.Ordinal));
-        return [.. constraints.Where(constraint => names.Overlaps(constraint.Resources) || Matches(constraint, service))];
+        return [.. constraints.Where(found => names.Overlaps(found.Resources) || Matches(found, service))];
     }
 
     // A pattern that cannot be judged here counts as a match, because a superfluous row misleads less.
@@ -28,9 +28,10 @@ public static class ConstraintReach
         if (constraint.Attributes.GetValueOrDefault("rsc-pattern") is not { } pattern) return false;
         if (pattern.Contains("[:", StringComparison.Ordinal)) return true;
         var isInverted = pattern.StartsWith('!');
+        var expression = isInverted ? pattern[1..] : pattern;
         try
         {
-            return Regex.IsMatch(service, isInverted ? pattern[1..] : pattern, RegexOptions.None, s_matchLimit) != isInverted;
+            return Regex.IsMatch(service, expression, RegexOptions.None, s_matchLimit) != isInverted;
         }
         catch (Exception error) when (error is ArgumentException or RegexMatchTimeoutException)
         {

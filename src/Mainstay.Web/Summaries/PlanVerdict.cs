@@ -105,8 +105,10 @@ public sealed class PlanVerdict(ChangePreview preview, Words words)
 
     private Verdict OfConfirmation(Verdict? trouble)
     {
-        var answer = words.T("Nobody will switch {0} off. You state that it is off.", words.Names(preview.ConfirmedOff));
-        var services = preview.Moves.Where(move => move is { IsBlocked: false, Action: not ("stop" or "demote" or "fence") })
+        var answer =
+            words.T("Nobody will switch {0} off. You state that it is off.", words.Names(preview.ConfirmedOff));
+        var services = preview.Moves
+            .Where(move => move is { IsBlocked: false, Action: not ("stop" or "demote" or "fence") })
             .Select(move => move.Service ?? move.Subject)
             .ToList();
         var result = services.Count > 0
@@ -130,7 +132,8 @@ public sealed class PlanVerdict(ChangePreview preview, Words words)
         var moving = preview.Moves.Select(move => move.Subject).ToHashSet(StringComparer.Ordinal);
         var clauses = moves.GroupBy(
             move => move.Action,
-            (action, same) => $"{words.T(action)} {words.Names(same.Select(move => NameOf(move, moving)), shownMax: 3)}",
+            (action, same) =>
+                $"{words.T(action)} {words.Names(same.Select(move => NameOf(move, moving)), shownMax: 3)}",
             StringComparer.Ordinal).ToList();
         if (clauses.Count > 0)
         {

@@ -14,7 +14,8 @@ public sealed record ReadinessRow(
     /// <param name="nameOf">The row of an entry; null to leave the entry out.</param>
     public static List<ReadinessRow> Of(HealthReport health, Func<ReadinessView, string?> nameOf)
     {
-        var findings = health.Findings.ToLookup(finding => (finding.Resource, finding.Node), finding => finding.Summary);
+        var findings =
+            health.Findings.ToLookup(finding => (finding.Resource, finding.Node), finding => finding.Summary);
         var rows = health.Readiness.GroupBy(nameOf, StringComparer.Ordinal)
             .Where(entries => entries.Key is not null)
             .Select(entries => new ReadinessRow(

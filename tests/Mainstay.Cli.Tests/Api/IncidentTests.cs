@@ -151,7 +151,8 @@ public sealed class IncidentTests
         OnN2("node-lost", "fencing-requested", "fencing-succeeded");
         Result("start web n1 ok");
         _tracker.Rest();
-        Assert.Equal([IncidentStates.Recovered, IncidentStates.Recovered], _tracker.Incidents.Select(seen => seen.State));
+        Assert.Equal(
+            [IncidentStates.Recovered, IncidentStates.Recovered], _tracker.Incidents.Select(seen => seen.State));
     }
 
     [Fact]
