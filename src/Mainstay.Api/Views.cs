@@ -71,11 +71,11 @@ public sealed record MemberView(
 
     /// <summary>The addresses of a member on the ring.</summary>
     [Description("The addresses of a member on the ring. The list is empty for the past, and for other nodes.")]
-    public IReadOnlyList<LinkAddress> Addresses { get; set; } = [];
+    public IReadOnlyList<MemberAddress> Addresses { get; set; } = [];
 }
 
 /// <summary>The address of a node on one link.</summary>
-public sealed record LinkAddress(
+public sealed record MemberAddress(
     [property: Description("The number of the link.")] int Link,
     [property: Description("The address or host name, as corosync.conf has it.")] string Address);
 

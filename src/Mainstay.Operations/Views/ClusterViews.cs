@@ -135,10 +135,10 @@ internal static class ClusterViews
         }
     }
 
-    private static List<LinkAddress> AddressesOf(string node, CorosyncConf? conf)
+    private static List<MemberAddress> AddressesOf(string node, CorosyncConf? conf)
     {
         var addresses = conf?.Nodes.FirstOrDefault(entry => entry.NodeName == node)?.Addresses ?? [];
-        return [.. addresses.Select(link => new LinkAddress(link.Link, link.Address))];
+        return [.. addresses.Select(link => new MemberAddress(link.Link, link.Address))];
     }
 
     private static MemberView UnknownNode(string name) =>

@@ -57,18 +57,16 @@ public sealed class Offers(Visitor visitor)
         { Code: "fencing-unproven" } when HasUnprovenMember() => Drill(node: null),
         { Code: "fencing-proof-old" or "drill-failed" } => Drill(finding.Node),
         { Code: "node-quarantined", Node: { } node } =>
-            Command(T("End the quarantine"), "stonith history cleanup", node, isDangerous: true)
-                with { Scope = ApiScopes.Fence },
+            Command(T("End the quarantine"), "stonith history cleanup", node, ApiScopes.Fence, isDangerous: true),
         { Code: "service-unmonitored" or "timeout-too-short", Resource: { } resource } =>
             Editor(T("Edit"), resource, editors => editors.EditAsync(DefinitionKind.Resource, resource)),
-        { Code: "no-stickiness" } =>
-            Command(T("Set a default stickiness"), "resource defaults update", "resource-stickiness=1")
-                with { Scope = ApiScopes.Configure },
+        { Code: "no-stickiness" } => Command(
+            T("Set a default stickiness"), "resource defaults update", "resource-stickiness=1", ApiScopes.Configure),
         { Code: "host-unchecked" or "ring-files-differ" } =>
             Query(T("Check the hosts"), null, ApiScopes.Hosts, ChangeStep.Of("doctor")),
         { Code: "not-enabled", Node: null } => OnAllNodes(T("Start at boot"), "cluster enable", ApiScopes.Hosts),
         { Code: "not-enabled", Node: { } node, Severity: HealthSeverity.Warning } =>
-            Command(T("Start at boot"), "cluster enable", node) with { Scope = ApiScopes.Hosts },
+            Command(T("Start at boot"), "cluster enable", node, ApiScopes.Hosts),
         { Area: HealthArea.Resilience, Node: { } node } => WhatIfLost(node),
         _ => null,
     };
@@ -77,7 +75,7 @@ public sealed class Offers(Visitor visitor)
     public IEnumerable<Offer> For(MemberView node)
     {
         var name = node.Name;
-        var fencing = Command(T("Fence"), "stonith fence", name, isDangerous: true) with { Scope = ApiScopes.Fence };
+        var fencing = Command(T("Fence"), "stonith fence", name, ApiScopes.Fence, isDangerous: true);
         if (node.State == "unclean")
         {
             yield return fencing;
@@ -222,10 +220,11 @@ public sealed class Offers(Visitor visitor)
 
     private MemberView? Find(string name) => State.Nodes.FirstOrDefault(node => node.Name == name);
 
-    private Offer Command(string text, string command, string subject, bool isDangerous = false)
+    private Offer Command(
+        string text, string command, string subject, string scope = ApiScopes.Operate, bool isDangerous = false)
     {
         var form = ChangeForm.Of($"{text}: {subject}", ChangeStep.Of(command, subject));
-        return Form(text, subject, ApiScopes.Operate, form with { IsDangerous = isDangerous });
+        return Form(text, subject, scope, form with { IsDangerous = isDangerous });
     }
 
     private Offer OnAllNodes(string text, string command, string scope) =>

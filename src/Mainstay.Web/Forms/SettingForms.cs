@@ -18,7 +18,7 @@ public sealed class SettingForms(Words words, ClusterView state) : FormKit(words
         _ =>
         [
             new("reason", T("Reason"), IsRequired: true),
-            new("until", T("Until"), IsRequired: true, T("Give a date as YYYY-MM-DD, or a number of days such as 30d.")),
+            new("until", T("Until"), IsRequired: true, T("Give a date as YYYY-MM-DD, or days such as 30d.")),
         ],
         values => ChangeForm.Steps(
             ChangeStep.Of("health accept", finding.Key, values.Word("reason")).With("until", values.Word("until"))))
