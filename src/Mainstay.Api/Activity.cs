@@ -69,4 +69,13 @@ public sealed record LogEntry(
     [property: Description("The time, in milliseconds since 1970; null if the log has none.")] long? Time,
     [property: Description("The node whose log has the line.")] string Node,
     [property: Description("The daemon that wrote the line.")] string Daemon,
-    [property: Description("The message.")] string Text);
+    [property: Description("The message.")] string Text)
+{
+    /// <summary><c>error</c>, <c>warning</c> or <c>info</c>; null from a node of an earlier release.</summary>
+    [Description("error, warning or info. It is null from a node of an earlier release.")]
+    public string? Severity { get; init; }
+
+    /// <summary>The text without the time, the program and the severity at its beginning.</summary>
+    [Description("The text without a leading time, program or severity. It is null if the text has none of them.")]
+    public string? Body { get; init; }
+}

@@ -78,6 +78,11 @@ public sealed record ChangeRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WaitAfterKeep { get; init; }
 
+    /// <summary>Asks for <see cref="ChangePreview.Safety"/>. It is sent only if set.</summary>
+    [Description("For a preview only: compares the safety before and after the change, and marks needless moves.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool CompareSafety { get; init; }
+
     /// <summary>For a preview only: what else is assumed to happen.</summary>
     [Description("For a preview only: what else is assumed to happen.")]
     public IReadOnlyList<Assumption>? Assumptions { get; init; }
@@ -109,7 +114,25 @@ public sealed record ChangePreview(
     [property: Description("The lines of the configuration that would change.")] string Difference,
     [property: Description("The change as commands of pcs.")] string Pcs,
     [property: Description("The change as commands of crm.")] string Crm,
-    [property: Description("The change as a file for 'mainstay apply', if there is one.")] string? File);
+    [property: Description("The change as a file for 'mainstay apply', if there is one.")] string? File)
+{
+    /// <summary>The nodes that the change declares to be off. The cluster does not fence them.</summary>
+    [Description("The nodes that the change declares to be off. The cluster does not fence them.")]
+    public IReadOnlyList<string> ConfirmedOff { get; set; } = [];
+
+    /// <summary>What the change costs in safety; null unless the request has asked for it.</summary>
+    [Description("What the change costs in safety. It is null without compareSafety, and while the cluster is down.")]
+    public SafetyComparison? Safety { get; init; }
+}
+
+/// <summary>How a change makes the cluster less safe.</summary>
+public sealed record SafetyComparison(
+    [property: Description("The weaknesses that the change adds. An error endangers data or all services.")]
+    IReadOnlyList<ApiReport> Risks,
+    [property: Description("The objects that the change deletes, and the sets and tags that lose a member.")]
+    IReadOnlyList<Message> Deletions,
+    [property: Description("False if a part of the comparison was left out, for example in a very large cluster.")]
+    bool IsComplete);
 
 /// <summary>An action of the plan (<c>start</c>, <c>stop</c>, <c>move</c>, <c>promote</c>, <c>fence</c> ...) and its reasons.</summary>
 public sealed record PlannedMove(
@@ -127,6 +150,10 @@ public sealed record PlannedMove(
     /// <summary>The outermost group or clone of the subject, or else the subject. It is null for a fencing.</summary>
     [Description("The outermost group or clone of the subject, or else the subject. It is null for a fencing.")]
     public string? Service { get; init; }
+
+    /// <summary>Whether a default stickiness would prevent this move.</summary>
+    [Description("Whether a default stickiness of 1 would prevent this move. It is false without compareSafety.")]
+    public bool IsNeedless { get; init; }
 
     /// <summary>The nodes that it is about, in their order.</summary>
     public IEnumerable<string> Places() => new[] { From, To }.OfType<string>().Distinct(StringComparer.Ordinal);

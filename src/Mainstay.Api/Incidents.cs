@@ -31,7 +31,14 @@ public sealed record IncidentFencing(
     [property: Description("When it was asked for; null if the recording has no request.")] long? Requested,
     [property: Description("When it ended; null if the recording has no end.")] long? Ended,
     [property: Description("'succeeded', 'failed', 'withdrawn' or 'unknown'.")] string Outcome,
-    [property: Description("Its last event.")] Message Detail);
+    [property: Description("Its last event.")] Message Detail)
+{
+    /// <summary>Who has declared the node to be off; null for a real fencing.</summary>
+    [Description("Who declared the node to be off: a program, or api: and a user. It is null for a real fencing.")]
+    public string? ConfirmedBy => Detail.Arguments.Any(argument => argument.Message?.Code == "event-fencing-by-human")
+        ? Detail.ValueOf("client")
+        : null;
+}
 
 /// <summary>The time in which a resource was not known to run on any node.</summary>
 public sealed record ServiceOutage(
@@ -46,6 +53,10 @@ public sealed record ServiceOutage(
     /// <summary>Whether the resource was deleted before it ran again.</summary>
     [Description("Whether the resource was deleted before it ran again.")]
     public bool IsDeleted { get; init; }
+
+    /// <summary>Whether the resource was disabled before it ran again.</summary>
+    [Description("Whether an administrator disabled the resource before it ran again.")]
+    public bool IsDisabled { get; init; }
 }
 
 /// <summary>The values of <see cref="IncidentView.Kind"/>.</summary>
@@ -73,7 +84,7 @@ public static class IncidentStates
     /// <summary>All interrupted resources ran again.</summary>
     public const string Recovered = "recovered";
 
-    /// <summary>An interrupted resource was deleted. All others ran again.</summary>
+    /// <summary>An interrupted resource was deleted or disabled. All others ran again.</summary>
     public const string Closed = "closed";
 
     /// <summary>At the end of the recording, the cluster was still at work or a resource did not run.</summary>

@@ -99,7 +99,16 @@ public sealed record MemberView(
     /// <summary>The member that holds the connection of a remote or guest node; null if there is none.</summary>
     [Description("The member that holds the connection of a remote or guest node; null if there is none.")]
     public string? Owner { get; init; }
+
+    /// <summary>The addresses of a member on the ring.</summary>
+    [Description("The addresses of a member on the ring. The list is empty for the past, and for other nodes.")]
+    public IReadOnlyList<MemberAddress> Addresses { get; set; } = [];
 }
+
+/// <summary>The address of a node on one link.</summary>
+public sealed record MemberAddress(
+    [property: Description("The number of the link.")] int Link,
+    [property: Description("The address or host name, as corosync.conf has it.")] string Address);
 
 /// <summary>
 /// A resource. Kinds: <c>primitive</c>, <c>fence-device</c>, <c>group</c>, <c>clone</c>, <c>promotable</c>, <c>bundle</c>. States:
@@ -127,6 +136,14 @@ public sealed record ResourceView(
     /// <summary>Those of <see cref="Nodes"/> on which an instance or a member has failed.</summary>
     [Description("Those of 'nodes' on which an instance or a member has failed.")]
     public IReadOnlyList<string> FailedOn { get; set; } = [];
+
+    /// <summary>How many members or instances it has.</summary>
+    [Description("How many members or instances the resource has. It is 0 for a single primitive.")]
+    public int Parts { get; init; }
+
+    /// <summary>How many of <see cref="Parts"/> are known to run.</summary>
+    [Description("How many of the members or instances are known to run.")]
+    public int RunningParts { get; init; }
 }
 
 /// <summary>An entry of the fencing history. Its moment is the one just before the request.</summary>
@@ -232,7 +249,12 @@ public sealed record NetworkView(
     [property: Description("The votes that quorum needs.")] uint VotesNeeded,
     [property: Description("The votes of the whole cluster.")] uint VotesExpected,
     [property: Description("The members and the quorum device.")] IReadOnlyList<VoterView> Voters,
-    [property: Description("The links from this node to the others.")] IReadOnlyList<LinkView> Links);
+    [property: Description("The links from this node to the others.")] IReadOnlyList<LinkView> Links)
+{
+    /// <summary>Whether <c>wait_for_all</c> withholds quorum.</summary>
+    [Description("Whether the ring withholds quorum until it has seen all nodes (wait_for_all).")]
+    public bool IsWaitingForAll { get; init; }
+}
 
 /// <summary>A member or the quorum device, with the votes that it casts now.</summary>
 public sealed record VoterView(
