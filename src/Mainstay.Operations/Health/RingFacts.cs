@@ -6,7 +6,7 @@ using Mainstay.Scheduler;
 namespace Mainstay.Operations.Health;
 
 /// <summary>A node that the ring does not let in for a while, because it has disturbed the ring repeatedly.</summary>
-public sealed record HeldOutNode(string Node, long SecondsLeft);
+public sealed record RingHoldOut(string Node, long SecondsLeft);
 
 /// <summary>What the ring daemon of this host knows. All parts are null for a file.</summary>
 /// <param name="Votes">The votes that are present.</param>
@@ -17,7 +17,7 @@ public sealed record RingFacts(PresentVotes? Votes, IReadOnlyList<BrokenLink>? B
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(5);
 
     /// <summary>The nodes that this daemon holds out.</summary>
-    public IReadOnlyList<HeldOutNode> HeldOut { get; init; } = [];
+    public IReadOnlyList<RingHoldOut> HeldOut { get; init; } = [];
 
     /// <summary>Asks the daemon.</summary>
     public static RingFacts Read(OperationContext context)
@@ -48,7 +48,7 @@ public sealed record RingFacts(PresentVotes? Votes, IReadOnlyList<BrokenLink>? B
             .Select(link => new BrokenLink(link.Link, facts.NameOf(link.NodeId), link.RemoteAddress));
         var heldOut = (await ring.GetStatusAsync(timeout.Token)).HeldOut
             .Where(held => !facts.Quorum.Members.Contains(held.NodeId))
-            .Select(held => new HeldOutNode(facts.NameOf(held.NodeId), (held.MillisecondsLeft + 999) / 1000));
+            .Select(held => new RingHoldOut(facts.NameOf(held.NodeId), (held.MillisecondsLeft + 999) / 1000));
         return new RingFacts(votes, [.. broken], Problem: null) { HeldOut = [.. heldOut] };
     }
 }

@@ -50,7 +50,7 @@ internal static class SicknessRules
         return finding with { Evidence = [advice, offer], Since = end * 1000 };
     }
 
-    private static HealthFinding OfHeldOut(HeldOutNode held)
+    private static HealthFinding OfHeldOut(RingHoldOut held)
     {
         var summary = Message.Of(
             "health-held-out",

@@ -10,7 +10,7 @@ internal static partial class AgentProbe
     [GeneratedRegex("""^\s*check_binary\s+["']?(?<name>[\w/][\w./+-]*)""", RegexOptions.Multiline | RegexOptions.NonBacktracking)]
     private static partial Regex BinaryCheck { get; }
 
-    public static void Check(ServiceProbe probe)
+    public static void Check(ServiceCheck probe)
     {
         if (!AgentId.TryParse(probe.Question.Agent, out var agent))
         {
@@ -33,7 +33,7 @@ internal static partial class AgentProbe
         }
     }
 
-    private static void CheckInitScript(ServiceProbe probe, string script)
+    private static void CheckInitScript(ServiceCheck probe, string script)
     {
         new ParameterProbe(probe, metadata: null).Programs.CheckProgram(script, Need.Required);
         var name = Path.GetFileName(script);
@@ -44,7 +44,7 @@ internal static partial class AgentProbe
         probe.Note(ObservationKind.StartsAtBoot, name, Need.Required, HealthRules.Command("systemctl disable", name), problem);
     }
 
-    private static void CheckOcf(ServiceProbe probe, AgentId agent)
+    private static void CheckOcf(ServiceCheck probe, AgentId agent)
     {
         if (agent is { Provider: "pacemaker", Type: "remote" })
         {
@@ -74,7 +74,7 @@ internal static partial class AgentProbe
         }
     }
 
-    private static bool CheckScript(ServiceProbe probe, AgentId agent)
+    private static bool CheckScript(ServiceCheck probe, AgentId agent)
     {
         var places = probe.Tools.Runtime.Options.OcfRoot.Split(':')
             .Select(root => Path.Join(root, "resource.d", agent.Provider, agent.Type))

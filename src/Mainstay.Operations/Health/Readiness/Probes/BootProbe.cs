@@ -4,7 +4,7 @@ using Mainstay.Ring.Client;
 namespace Mainstay.Operations.Health.Readiness.Probes;
 
 /// <summary>Checks that this host would come back from a reboot, and that it can run the programs of the alerts.</summary>
-internal sealed class BootProbe(ServiceProbe probe)
+internal sealed class BootProbe(ServiceCheck probe)
 {
     private const string CheckRingFiles = "mainstay-ring --check";
 
@@ -36,9 +36,9 @@ internal sealed class BootProbe(ServiceProbe probe)
         Note(unit, $"systemctl enable {unit}", Message.Of("ready-unit-disabled", $"the unit {unit:unit} is not enabled"));
 
     /// <summary>Runs checks that were made for services, and keeps the problems that need no comparison.</summary>
-    private void Adopt(ObservationKind kind, Action<ServiceProbe> check)
+    private void Adopt(ObservationKind kind, Action<ServiceCheck> check)
     {
-        var part = new ServiceProbe(Tools, probe.Question);
+        var part = new ServiceCheck(Tools, probe.Question);
         check(part);
         var certain = part.Answer().Observations.Where(found => found is { Problem: not null, Need: >= Need.Expected });
         foreach (var found in certain) probe.Add(found with { Kind = kind });

@@ -23,7 +23,7 @@ internal sealed class ConfigurationScan(PathProbe paths, KnownServer? server)
     /// <summary>Whether a part of the configuration lies where a resource of the cluster provides it.</summary>
     public bool LacksIncludedFiles { get; private set; }
 
-    private ServiceProbe Service => paths.Service;
+    private ServiceCheck Service => paths.Service;
 
     // The server's own test decides about all that it reads.
     private Need InputNeed => server is { Test.Count: > 0 } ? Need.Optional : Need.Possible;

@@ -3,7 +3,7 @@ using Mainstay.Operations.Health.Rules;
 namespace Mainstay.Operations.Health.Readiness.Probes;
 
 /// <summary>Checks that this host could mount the file system of an <c>ocf:heartbeat:Filesystem</c>.</summary>
-internal sealed class FileSystemProbe(ServiceProbe probe)
+internal sealed class FileSystemProbe(ServiceCheck probe)
 {
     private readonly PathProbe _paths = new(probe, user: null);
 

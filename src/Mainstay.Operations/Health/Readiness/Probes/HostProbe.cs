@@ -52,9 +52,9 @@ public sealed class HostProbe(OperationContext context, ReadinessRequest request
     private static HostObservation Unchecked(Message reason) =>
         new(ObservationKind.Unchecked, Subject: "", Need.Required, "journalctl -p warning -n 20") { Problem = reason };
 
-    private static ServiceAnswer Examine(ProbeTools tools, ServiceQuestion question, Action<ServiceProbe> check)
+    private static ServiceAnswer Examine(ProbeTools tools, ServiceQuestion question, Action<ServiceCheck> check)
     {
-        var probe = new ServiceProbe(tools, question);
+        var probe = new ServiceCheck(tools, question);
         try
         {
             check(probe);

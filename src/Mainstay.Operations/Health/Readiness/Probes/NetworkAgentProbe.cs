@@ -9,7 +9,7 @@ internal static class NetworkAgentProbe
 {
     private const string ShowAddresses = "ip -brief address";
 
-    public static void CheckAddress(ServiceProbe probe, bool isOwnAgent)
+    public static void CheckAddress(ServiceCheck probe, bool isOwnAgent)
     {
         if (!isOwnAgent) new ParameterProbe(probe, metadata: null).Programs.CheckProgram("ip", Need.Required);
         var question = probe.Question;
@@ -35,7 +35,7 @@ internal static class NetworkAgentProbe
         probe.Note(ObservationKind.Stray, address, Need.Required, ShowAddresses, stray);
     }
 
-    public static void CheckInterface(ServiceProbe probe, string name)
+    public static void CheckInterface(ServiceCheck probe, string name)
     {
         if (probe.Question.FollowsNetworkProvider) return;
         var exists = Array.Exists(NetworkInterface.GetAllNetworkInterfaces(), device => device.Name == name);
@@ -44,7 +44,7 @@ internal static class NetworkAgentProbe
     }
 
     /// <summary>Checks that this member could connect to a remote or guest node.</summary>
-    public static void CheckConnection(ServiceProbe probe)
+    public static void CheckConnection(ServiceCheck probe)
     {
         var variables = new LocalHost(probe.Tools.Paths).Manager.ReadEnvironment() ?? ParameterProbe.NoVariables;
         var files = new PathProbe(probe, user: null);

@@ -5,10 +5,10 @@ namespace Mainstay.Operations.Health.Readiness.Probes;
 /// <summary>Checks what the parameters of an agent name. Their names and values have to tell what they are.</summary>
 internal sealed class ParameterProbe
 {
-    private readonly ServiceProbe _probe;
+    private readonly ServiceCheck _probe;
     private readonly Dictionary<string, string> _remaining;
 
-    public ParameterProbe(ServiceProbe probe, AgentMetadata? metadata)
+    public ParameterProbe(ServiceCheck probe, AgentMetadata? metadata)
     {
         _probe = probe;
         _remaining = probe.Question.Parameters.Where(pair => pair.Value.Length > 0).ToDictionary(StringComparer.Ordinal);

@@ -3,7 +3,7 @@ using Mainstay.Operations.Health.Rules;
 namespace Mainstay.Operations.Health.Readiness.Probes;
 
 /// <summary>Checks the files and folders of a service, with the rights of its user. Null stands for root.</summary>
-internal sealed class PathProbe(ServiceProbe probe, ServiceUser? user)
+internal sealed class PathProbe(ServiceCheck probe, ServiceUser? user)
 {
     private const long FreeBytesMin = 64 << 10;
 
@@ -14,7 +14,7 @@ internal sealed class PathProbe(ServiceProbe probe, ServiceUser? user)
     private static readonly string[] s_settingEndings =
         [".conf", ".cfg", ".cnf", ".ini", ".yaml", ".yml", ".toml", ".json", ".properties", ".env", ".xml"];
 
-    public ServiceProbe Service => probe;
+    public ServiceCheck Service => probe;
 
     public ServiceUser? User => user;
 

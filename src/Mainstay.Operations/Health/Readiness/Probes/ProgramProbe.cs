@@ -13,7 +13,7 @@ internal sealed partial class ProgramProbe(PathProbe paths, IReadOnlyDictionary<
     private const UnixFileMode AnyExecute =
         UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
-    private ServiceProbe Service => paths.Service;
+    private ServiceCheck Service => paths.Service;
 
     /// <summary>Matches an absolute path in a command or a line of text. It leaves out URLs and patterns.</summary>
     [GeneratedRegex("""(?<=^|[\s="'(,<>:])/(?>[\w.@+-][\w./@+-]*)(?![$%*?{\[\\])""", RegexOptions.Multiline, 1000)]

@@ -3,7 +3,7 @@ using Mainstay.Operations.Health.Rules;
 namespace Mainstay.Operations.Health.Readiness.Probes;
 
 /// <summary>Knows what the parameters of the common agents of resource-agents mean.</summary>
-internal sealed class ServerAgentProbe(ServiceProbe probe, ParameterProbe parameters)
+internal sealed class ServerAgentProbe(ServiceCheck probe, ParameterProbe parameters)
 {
     public void Check(string type)
     {

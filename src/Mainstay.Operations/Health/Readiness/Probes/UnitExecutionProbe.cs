@@ -1,7 +1,7 @@
 namespace Mainstay.Operations.Health.Readiness.Probes;
 
 /// <summary>Checks the users, files and commands that a unit names (systemd.exec(5), systemd.service(5)).</summary>
-internal sealed class UnitExecutionProbe(ServiceProbe probe, UnitDefinition unit, Need need)
+internal sealed class UnitExecutionProbe(ServiceCheck probe, UnitDefinition unit, Need need)
 {
     private static readonly char[] s_commandPrefixes = ['-', '+', '!', '@', ':'];
 

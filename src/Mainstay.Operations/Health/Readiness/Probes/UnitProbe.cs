@@ -3,7 +3,7 @@ using Mainstay.Operations.Health.Rules;
 namespace Mainstay.Operations.Health.Readiness.Probes;
 
 /// <summary>Checks a systemd unit, its conditions and the units that it requires.</summary>
-internal sealed class UnitProbe(ServiceProbe probe, string unit)
+internal sealed class UnitProbe(ServiceCheck probe, string unit)
 {
     private const string Properties = "LoadState,ActiveState,UnitFileState,FragmentPath,DropInPaths,Requires,"
         + "Requisite,BindsTo,WantedBy,RequiredBy,TriggeredBy";

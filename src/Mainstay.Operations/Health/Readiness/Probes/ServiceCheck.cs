@@ -4,7 +4,7 @@ using Mainstay.Operations.Health.Rules;
 namespace Mainstay.Operations.Health.Readiness.Probes;
 
 /// <summary>Collects the observations for one service, and checks users and addresses.</summary>
-internal sealed class ServiceProbe(ProbeTools tools, ServiceQuestion question)
+internal sealed class ServiceCheck(ProbeTools tools, ServiceQuestion question)
 {
     private const int ObservationsMax = 5000;
 
