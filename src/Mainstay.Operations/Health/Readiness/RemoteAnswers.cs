@@ -7,7 +7,8 @@ namespace Mainstay.Operations.Health.Readiness;
 internal static partial class RemoteAnswers
 {
     [GeneratedRegex(
-        @"\A(namei -l|sha256sum|ls -l|id|getent group|command -v|systemctl (status|cat)) [\w/][\w/.@-]*\z", RegexOptions.NonBacktracking)]
+        @"\A(?:namei -l|sha256sum|ls -l|id|getent group|command -v|systemctl (?:status|cat)) [\w/][\w/.@-]*\z",
+        RegexOptions.NonBacktracking)]
     private static partial Regex HarmlessCommand { get; }
 
     /// <summary>The answer without other commands, and without the nulls that JSON allows in lists.</summary>

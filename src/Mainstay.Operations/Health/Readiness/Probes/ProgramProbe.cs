@@ -169,7 +169,7 @@ internal sealed partial class ProgramProbe(PathProbe paths, IReadOnlyDictionary<
 /// <summary>Recognises the commands with which a unit or a script prepares its own files.</summary>
 internal static partial class CreatingCommand
 {
-    [GeneratedRegex(@"\b(mkdir|makedirs|install|touch|cp|mv|ln|mount|rm|tee|rsync|mkfifo)\b", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"\b(?:mkdir|makedirs|install|touch|cp|mv|ln|mount|rm|tee|rsync|mkfifo)\b", RegexOptions.NonBacktracking)]
     private static partial Regex Verb { get; }
 
     /// <summary>The paths that a command line may create.</summary>
