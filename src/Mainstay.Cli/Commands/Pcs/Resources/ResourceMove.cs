@@ -116,8 +116,7 @@ internal static class ResourceMove
             .Where(primitive => primitive is { ActiveNodes.Count: > 0, AssignedNode: { } node } && !primitive.ActiveNodes.Contains(node))
             .Select(primitive => (ResourceStatus.BaseId(primitive.Id), primitive.AssignedNode!.Name))
             .ToHashSet();
-        if (moving.Count == 0) return;
-        var facts = ClusterHealth.ReadinessFacts(session.Context);
+        if (moving.Count == 0 || TryCheckReadiness(session) is not { } facts) return;
         var defects = facts.Unrunnable.Where(IsAffected).Select(defect => Report.Error(
             "health-not-ready", $"{defect.Resource:resource} could not start on {defect.Node:node}: {defect.Reason:reason}"));
         if (defects.ToList() is { Count: > 0 } errors) throw new CommandFailure(errors.ConvertAll(error => error.AsForceable()));
@@ -129,6 +128,20 @@ internal static class ResourceMove
         }
 
         bool IsAffected(UnrunnableResource start) => moving.Contains((start.Resource, start.Node));
+    }
+
+    // A check that cannot run must not keep an administrator from moving a service.
+    private static LiveFacts? TryCheckReadiness(PcsSession session)
+    {
+        try
+        {
+            return ClusterHealth.ReadinessFacts(session.Context);
+        }
+        catch (CommandFailure failure) when (!session.Context.Cancellation.IsCancellationRequested)
+        {
+            foreach (var report in failure.Reports) session.Emit(report.AsWarning());
+            return null;
+        }
     }
 
     private static bool IsMoved(MoveStep move, List<string> nodes) =>
