@@ -97,7 +97,11 @@ class ReadinessCluster:
 
     def _findings(self) -> dict[str, str]:
         report = json.loads(self._lab.try_run("n1", "mainstay health --output-format json", 200).output)
-        return {finding["summary"]["text"]: finding["severity"] for finding in report["findings"]}
+
+        # One service may run only on the remote node, so the loss of that node rightly gives a warning.
+        findings = [finding for finding in report["findings"]
+                    if (finding["code"], finding.get("node")) != ("loss-stops-services", "n3")]
+        return {finding["summary"]["text"]: finding["severity"] for finding in findings}
 
     def _survives_loss(self, service: Service) -> bool:
         self._lab.power_off("n2")

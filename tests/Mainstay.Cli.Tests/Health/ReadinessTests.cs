@@ -20,7 +20,8 @@ public sealed class ReadinessTests
 
     public ReadinessTests()
     {
-        // Without the digest of its empty parameters, the service would be due for a restart.
+        // Without stickiness and the digest of its empty parameters, the service would be due for a move or a restart.
+        _cluster.Set("web-meta", "resource-stickiness", "1");
         _cluster.Find("web-set").RemoveNodes();
         _cluster.Find("web_last_0").SetAttributeValue("op-digest", "f2317cad3d54cec5d7d7aa7d0bf35cf8");
     }
