@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Hosts;
 
@@ -10,9 +9,6 @@ namespace Mainstay.Hosts;
 /// <param name="Error">Standard error.</param>
 public sealed record HostProgram(int Code, string Output, string Error)
 {
-    /// <summary>The variable that makes a tool print the status for a caller who may not read secrets.</summary>
-    public const string HideSecretsVariable = "MAINSTAY_HIDE_SECRETS";
-
     // The usual program needs a second. The limit leaves room for a host that is badly overloaded.
     private static readonly TimeSpan s_usualLimit = TimeSpan.FromMinutes(10);
 
@@ -44,7 +40,7 @@ public sealed record HostProgram(int Code, string Output, string Error)
         IEnumerable<string> arguments,
         HostPaths? paths = null,
         string input = "",
-        Principal? caller = null,
+        string? cibUser = null,
         TimeSpan? limit = null,
         CancellationToken? cancellation = null)
     {
@@ -52,8 +48,7 @@ public sealed record HostProgram(int Code, string Output, string Error)
         try
         {
             var start = Prepare(name, arguments, paths);
-            if (caller?.CibUser is { } user) start.Environment["CIB_user"] = user;
-            if (caller is { SeesSecrets: false }) start.Environment[HideSecretsVariable] = "1";
+            if (cibUser is not null) start.Environment["CIB_user"] = cibUser;
             var exit = new ProcessRunner(start, timeout) { Input = input }.Run(cancellation ?? CancellationToken.None);
             return new HostProgram(exit.ExitCode, exit.Output, exit.Error);
         }

@@ -50,7 +50,4 @@ public enum DefinitionKind
 
     /// <summary>A tag.</summary>
     Tag,
-
-    /// <summary>A resource template.</summary>
-    Template,
 }

@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using System.Text;
-using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Tools;
 
@@ -152,7 +151,6 @@ internal sealed class ToolContext : OperationContext
             SignalledToken)
         {
             DeferCollections = GarbageCollection.Defer,
-            HidesSecrets = System.Environment.GetEnvironmentVariable(HostProgram.HideSecretsVariable) is not null,
         };
     }
 

@@ -2,7 +2,6 @@ using Mainstay.Agents;
 using Mainstay.Cib;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Inspection;
-using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Health.Rules;
 using Mainstay.Scheduler;
 
@@ -16,9 +15,6 @@ public sealed class PreviewFacts(ClusterFacts present, Func<IReadOnlyList<AgentI
     private readonly List<AgentId> _furtherAgents = [];
     private List<InspectedHost>? _hosts;
 
-    /// <summary>Asks the nodes whether they could run the services of a draft; null if they are not asked.</summary>
-    public ReadinessSurvey? Readiness { get; init; }
-
     /// <summary>The facts for planning a draft.</summary>
     public LiveFacts For(CibDocument cib)
     {
@@ -29,8 +25,7 @@ public sealed class PreviewFacts(ClusterFacts present, Func<IReadOnlyList<AgentI
         // A resource that the draft disables or deletes still needs its agent for the stop.
         var wanted = draft.Prerequisites.Select(needed => needed.Resource).ToHashSet(StringComparer.Ordinal);
         var leaving = PredictionFacts.Of(present, hosts).Unrunnable.Where(defect => !wanted.Contains(defect.Resource));
-        facts = facts with { Unrunnable = [.. facts.Unrunnable, .. leaving] };
-        return Readiness?.Run(draft, hosts).AddTo(facts, draft) ?? facts;
+        return facts with { Unrunnable = [.. facts.Unrunnable, .. leaving] };
     }
 
     /// <summary>What the nodes lack for the resources that a draft creates or enables, and what is unknown.</summary>

@@ -29,7 +29,6 @@ internal static class StrictChecks
         [
             .. ConfigurationChecks.Check(before, draft, host, policy),
             .. PastedValues(before, draft),
-            .. RiskySettings.FindHarmfulClones(before, draft).Select(risk => new Report(ReportSeverity.Warning, risk)),
             .. PresentSituation.CheckDrbdFences(before, draft, isForced),
         ];
 

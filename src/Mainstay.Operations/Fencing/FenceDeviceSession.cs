@@ -27,10 +27,7 @@ public sealed class FenceDeviceSession : IAsyncDisposable
         _context = context;
         _id = device.Id;
         _timeoutMs = timeoutMs;
-
-        // Agents for clouds take proxies and credentials from their environment, and a real fencing has the manager's.
-        var manager = new LocalHost(HostPaths.Of(context.Environment)).Manager;
-        var options = InstalledAgents.Options(context) with { InheritedEnvironment = manager.ReadEnvironment() };
+        var options = InstalledAgents.Options(context);
         var parameters = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var (name, configured) in device.Parameters)
         {
@@ -42,7 +39,7 @@ public sealed class FenceDeviceSession : IAsyncDisposable
 
         _veil = SecretVeil.Of(device.Parameters, parameters);
         _runtime = new AgentRuntime(options);
-        _fencer = new LocalFencer(_runtime) { OnlyChecks = true };
+        _fencer = new LocalFencer(_runtime);
         Doubts = [.. _fencer.Register(device.Id, device.Agent, parameters, FenceDeviceOrigin.Api)];
     }
 

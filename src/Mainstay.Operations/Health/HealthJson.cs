@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Mainstay.Operations.Health.Inspection;
-using Mainstay.Operations.Health.Readiness;
 
 namespace Mainstay.Operations.Health;
 
@@ -35,8 +34,5 @@ public static class HealthJson
     RespectRequiredConstructorParameters = true,
     GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(HealthMemory))]
-[JsonSerializable(typeof(ReadinessRequest))]
-[JsonSerializable(typeof(ReadinessAnswer))]
-[JsonSerializable(typeof(AcceptedFinding))]
 [JsonSerializable(typeof(List<DeviceCheck>))]
 internal sealed partial class HealthJsonContext : JsonSerializerContext;

@@ -6,16 +6,11 @@ namespace Mainstay.Operations.Local;
 public static class SnapshotSource
 {
     /// <summary>The present state.</summary>
-    public static ClusterSnapshot Read(
-        OperationContext context,
-        string? file,
-        DateTimeOffset now,
-        bool withConstraints = true,
-        bool hidesSecrets = false)
+    public static ClusterSnapshot Read(OperationContext context, string? file, DateTimeOffset now, bool withConstraints = true)
     {
         var store = CibSource.Of(context, file);
         var cib = store.Read();
-        if (hidesSecrets || context.HidesSecrets) cib = SecretMask.WithoutSecretAttributes(cib);
+        if (context.HidesSecrets) cib = SecretMask.WithoutSecretAttributes(cib);
         if (!store.IsLive)
         {
             return ClusterSnapshot.Read(cib, now.ToUnixTimeSeconds(), withConstraints: withConstraints);

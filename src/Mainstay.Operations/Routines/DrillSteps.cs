@@ -1,4 +1,3 @@
-using Mainstay.Operations.Health;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Records;
 
@@ -16,8 +15,6 @@ internal sealed class DrillSteps(RoutineSession session)
 
     private TimeProvider Clock => session.Context.Clock;
 
-    private long Now => session.Context.Now.ToUnixTimeSeconds();
-
     /// <summary>Fences the drained node.</summary>
     public void Fence()
     {
@@ -25,15 +22,12 @@ internal sealed class DrillSteps(RoutineSession session)
         if (!session.Cluster.View().IsOnline(Node)) new RollingSteps(session).Start();
         RememberBoot();
         session.Refuse(session.Guards.BeforeStop(session.Record));
-        var hasFailedBefore = false;
-        session.Edit(cib =>
-        {
-            hasFailedBefore = FencingProof.Read(cib, Node, Now).UnfinishedSince is not null;
-            FencingProof.Begin(cib, Node, Now);
-        });
+
+        // The old proof goes first, because two nodes cannot store a change while one has survived its fencing.
+        SetProof("");
 
         // That write can wait for a long time, and it does so just when another node is in trouble.
-        RefuseBeforeFencing(() => session.Guards.BeforeStop(session.Record), removesMark: !hasFailedBefore);
+        session.Refuse(session.Guards.BeforeStop(session.Record));
         var result = RequestFencing();
         RefuseSurvivor();
         Keep(result);
@@ -46,8 +40,7 @@ internal sealed class DrillSteps(RoutineSession session)
 
         // A device that also hits another node has not passed.
         session.Refuse(RoutineGuards.LostMembers(session.Record, session.Cluster.View()));
-        if (session.Record.Kind == RoutineKind.Drill) session.Edit(cib => FencingProof.Pass(cib, Node, Now));
-        else TryRemove(ReservedRecords.UnprovenAttribute);
+        if (session.Record.Kind == RoutineKind.Drill) SetProof($"{session.Context.Now.ToUnixTimeSeconds()}");
     }
 
     /// <summary>Bans the service from its node until it runs elsewhere.</summary>
@@ -74,12 +67,7 @@ internal sealed class DrillSteps(RoutineSession session)
         {
             // This check comes last, because a call to a dead host would delay the measurement. A survivor can be the
             // reason why the measurement has failed, and is the worse news.
-            if (fencing is not null)
-            {
-                RefuseSurvivor();
-                var hasHitOthers = RoutineGuards.LostMembers(session.Record, session.Cluster.View()).Any();
-                if (!hasHitOthers) TryRemove(ReservedRecords.UnprovenAttribute);
-            }
+            if (fencing is not null) RefuseSurvivor();
         }
     }
 
@@ -102,14 +90,12 @@ internal sealed class DrillSteps(RoutineSession session)
         }
 
         session.Refuse(session.Guards.BeforeTurn(Node));
-        var fences = session.Record.Kind == RoutineKind.FailoverByFencing;
-        if (fences) new Drills(session.Context).RequireProof(Node, id);
+        if (session.Record.Kind == RoutineKind.FailoverByFencing) new Drills(session.Context).RequireProof(Node, id);
         using var probe = session.Record.Probe is { } target ? new ConnectionProbe(target, Clock) : null;
         RememberBoot();
-        if (fences) session.Edit(cib => RoutineEdits.SetAttribute(cib, Node, ReservedRecords.UnprovenAttribute, $"{Now}"));
 
         // Another node may have left while the probe connected or the write waited.
-        RefuseBeforeFencing(() => session.Guards.BeforeTurn(Node), removesMark: fences);
+        session.Refuse(session.Guards.BeforeTurn(Node));
         var began = Clock.GetTimestamp();
         var result = causeFault(place);
         var successor = AwaitSuccessor(place);
@@ -194,27 +180,11 @@ internal sealed class DrillSteps(RoutineSession session)
         session.Save((record, _) => record with { Boot = boot });
     }
 
-    /// <summary>A drill that stops before its fencing has not failed.</summary>
-    private void RefuseBeforeFencing(Func<IEnumerable<Surprise>> find, bool removesMark)
+    private void WithdrawProof()
     {
         try
         {
-            session.Refuse(find());
-        }
-        catch (Exception error) when (removesMark && error is UnexpectedStateException or CommandFailure)
-        {
-            TryRemove(ReservedRecords.UnprovenAttribute);
-            throw;
-        }
-    }
-
-    private void WithdrawProof() => TryRemove(ReservedRecords.ProofAttribute);
-
-    private void TryRemove(string attribute)
-    {
-        try
-        {
-            session.Edit(cib => RoutineEdits.SetAttribute(cib, Node, attribute, ""));
+            SetProof("");
         }
         catch (CommandFailure failure)
         {
@@ -222,6 +192,9 @@ internal sealed class DrillSteps(RoutineSession session)
             foreach (var report in failure.Reports) session.Context.Emit(report.AsWarning());
         }
     }
+
+    private void SetProof(string time) =>
+        session.Edit(cib => RoutineEdits.SetAttribute(cib, Node, ReservedRecords.ProofAttribute, time));
 
     private void Keep(DrillResult result)
     {

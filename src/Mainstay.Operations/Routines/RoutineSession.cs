@@ -131,12 +131,7 @@ internal sealed class RoutineSession(
     }
 
     private List<Surprise> Unaccepted(IEnumerable<Surprise> surprises) =>
-    [
-        .. surprises.Where(found => found.Key is null || !IsAccepted(found.Key))
-            .Where(found => !found.NeedsBaseline || IsAccepted(Surprise.ServicesCheckedKey)),
-    ];
-
-    private bool IsAccepted(string key) => Record.Accepted.Contains(key, StringComparer.Ordinal);
+        [.. surprises.Where(found => found.Key is null || !Record.Accepted.Any(key => key == found.Key))];
 
     private RoutineRecord Owned(RoutineRecord? stored)
     {

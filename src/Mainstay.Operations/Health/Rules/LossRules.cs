@@ -1,5 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Operations.Explain.Resilience;
+using Mainstay.Operations.Health.Inspection;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 
@@ -10,11 +11,11 @@ internal static class LossRules
 {
     private const int EvidenceMax = 5;
 
-    public static List<HealthFinding> Find(ClusterFacts cluster, LiveFacts? live)
+    public static List<HealthFinding> Find(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts)
     {
         try
         {
-            return Simulate(cluster, live);
+            return Simulate(cluster, hosts);
         }
         catch (Exception error)
         {
@@ -29,8 +30,9 @@ internal static class LossRules
         }
     }
 
-    private static List<HealthFinding> Simulate(ClusterFacts cluster, LiveFacts? live)
+    private static List<HealthFinding> Simulate(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts)
     {
+        var live = cluster.Status is null ? null : PredictionFacts.Of(cluster, hosts);
         var check = new ResilienceCheck(cluster.Cib, cluster.Planning, QuorumAssumption.Majority, live);
         var outcomes = new ScenarioRunner(check, [.. check.Nodes.Select(node => new[] { node })]).Run();
         return [.. outcomes.Select(Judge).OfType<HealthFinding>()];

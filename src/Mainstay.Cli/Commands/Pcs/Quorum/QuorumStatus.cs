@@ -1,6 +1,6 @@
 using Mainstay.Cli.Text.Listings;
 using Mainstay.Cli.Text.Ring;
-using Mainstay.Operations.Fencing;
+using Mainstay.Client;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Quorum;
 using Mainstay.Operations.Ring;
@@ -88,7 +88,12 @@ internal static class QuorumStatus
         Confirmation.Require(session, Message.Of(
             "unblock-confirmation",
             $"Unless {OptionNames.Quoted(missing):nodes} are powered off, shared data may be corrupted"));
-        foreach (var node in missing) NodeFencing.ConfirmOff(session.Context, node, session.Context.InvokedName);
+        var confirmed = new ConfirmFencedRequest { Force = true, Client = session.Context.InvokedName };
+        foreach (var node in missing)
+        {
+            LocalManager.Ask(session.Context, (client, token) => client.ConfirmFencedAsync(node, confirmed, token));
+        }
+
         session.Peers.Local.Tool("corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", "1").OrFail("Ending the wait");
         session.Emit(Report.Info("quorum-unblocked", "Quorum unblocked"));
         return 0;
