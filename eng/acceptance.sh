@@ -25,7 +25,7 @@ labs=/srv/lab-acceptance-$$
 parts=(
     live agents predictions health routines upgrade backup takeover takeover-dead-node takeover-remote takeover-dnf takeover-zypper
     remote-forms failover-goal failover-soak booth tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
-    harmless-device harmless-watchdogs outages power-cut sbd-arbiter
+    harmless-device harmless-watchdogs outages power-cut sbd-arbiter readiness
     vm-watchdog vm-watchdog-drivers vm-memory vm-sbd vm-gfs2 vm-scsi vm-drbd vm-nfs vm-wizards vm-situations
     vm-tutorial-nfs vm-tutorial-drbd-mariadb vm-tutorial-gfs2 vm-tutorial-sbd
     nemesis-life nemesis-scripts
@@ -173,6 +173,7 @@ run_part() {
     live) build_programs && live ;;
     agents) build_programs && "$root/lab/agents/compare.py" --bin "$programs" ;;
     predictions) build_package && LAB_DIR=$labs/$1 "$root/lab/predictions.py" --package "$MAINSTAY_PACKAGE" ;;
+    readiness) build_package && LAB_DIR=$labs/$1 "$root/lab/predictions.py" --package "$MAINSTAY_PACKAGE" --defects ;;
     power-cut) build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/power_cut.py" --package "$MAINSTAY_PACKAGE" ;;
     sbd-arbiter) build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/sbd_arbiter.py" --package "$MAINSTAY_PACKAGE" ;;
     failover-goal) build_package && host_script failover-two-nodes.long ;;

@@ -2,16 +2,25 @@
 """Asks a real cluster for a prediction, applies the fault or the change, and compares. LAB_DIR names the lab."""
 import json
 import time
+from collections import Counter
+from fnmatch import fnmatchcase
 from pathlib import Path
 
 from labkit import LabError, scenario
 from labkit.logs import keep_logs
 from labkit.packaged import USE_API
+from scenarios.predictions.blind_defects import BLIND_DEFECTS
 from scenarios.predictions.cases import CASES, Case
 from scenarios.predictions.cluster import Cluster, from_all_hosts, lab, services
+from scenarios.predictions.defects import DEFECTS
+from scenarios.predictions.readiness import HARDWARE, ReadinessCluster
+from scenarios.predictions.services import SERVICES, Defect
 
 # A service that has not returned by then counts as lost. The wait for a watchdog is the longest part.
 RECOVERY_SECONDS = 45
+
+# The share of the planted defects that the health check has to name.
+FOUND_SHARE = 0.95
 
 
 def play_loss(case: Case) -> str:
@@ -82,12 +91,58 @@ def play(cluster: Cluster, case: Case) -> bool:
     return True
 
 
+def play_defect(cluster: ReadinessCluster, defect: Defect) -> str:
+    """Returns one word for the result. A case without a script shows that the sound service does fail over."""
+    try:
+        outcome = cluster.play(defect)
+    except LabError as failure:
+        logs = keep_logs(lab, Path(f"{lab.folder}-logs", defect.name))
+        print(f"FAILED {defect.name}: {failure}\n{logs}", flush=True)
+        return "FAILED"
+    if not defect.plant:
+        result = "FAILED" if outcome.has_harmed or outcome.warnings else "sound"
+    elif not outcome.has_harmed:
+        result = "HARMLESS"
+    elif outcome.warnings:
+        result = "warning"
+    else:
+        result = "notice" if outcome.notices else "MISSED"
+    print(f"{result} {defect.name}", *outcome.warnings, *outcome.notices, *outcome.failures.splitlines(),
+          sep="\n    ", flush=True)
+    return result
+
+
+def play_defects(package: Path, patterns: list[str], keep: bool) -> int:
+    sets = {
+        "controls": [Defect(f"{service.name}-sound", service, plant="") for service in SERVICES],
+        "defects": DEFECTS,
+        "blind defects": BLIND_DEFECTS,
+    }
+    results: dict[str, Counter[str]] = {}
+    with scenario.running(lab, HARDWARE, keep=keep):
+        cluster = ReadinessCluster(lab)
+        cluster.set_up(package)
+        for title, defects in sets.items():
+            chosen = [defect for defect in defects if any(fnmatchcase(defect.name, pattern) for pattern in patterns)]
+            results[title] = Counter(play_defect(cluster, defect) for defect in chosen)
+    for title, counts in results.items():
+        print(f"{title}: {dict(counts)}")
+    total = sum(results.values(), Counter[str]())
+    found = total["warning"] + total["notice"]
+    is_valid = total.total() > 0 and total["FAILED"] + total["HARMLESS"] == 0
+    return 0 if is_valid and found >= FOUND_SHARE * (found + total["MISSED"]) else 1
+
+
 def main() -> int:
     parser = scenario.make_parser(__doc__)
     scenario.add_package_argument(parser)
     parser.add_argument("--only", nargs="+", choices=[case.name for case in CASES], help="play only these cases")
+    parser.add_argument("--defects", nargs="*", metavar="PATTERN",
+                        help="plant defects in real services instead: all, or those whose names match")
     arguments = parser.parse_args()
     package = scenario.find_package(arguments.package)
+    if arguments.defects is not None:
+        return play_defects(package, arguments.defects or ["*"], arguments.keep)
     with scenario.running(lab, keep=arguments.keep):
         cluster = Cluster()
         cluster.set_up(package)

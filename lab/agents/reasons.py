@@ -124,6 +124,9 @@ REASONS = [
            "Mainstay shows the agent's last message, so that the status says why the device has failed.",
            [Pattern(Kind.OUTCOME, "op-status of last_failure_0 on n1", "0", "4", agent="stonith:.*"),
             Pattern(Kind.OUTCOME, "exit-reason of last_failure_0 on n1", pacemaker=NONE, agent="stonith:.*")]),
+    Reason("A failed action has an exit reason although its agent has set none.",
+           "Mainstay shows the line of the agent's output or of the journal that names the failure.",
+           [Pattern(Kind.OUTCOME, "exit-reason of .*", pacemaker=NONE)]),
     Reason("Pacemaker promotes a copy again after it has reloaded it.",
            "A reload is recorded as a start, so the copy counts as unpromoted until its next monitor. Mainstay plans "
            "only when that monitor has answered.",

@@ -24,6 +24,8 @@ HEALTH_PAUSE_SECONDS = 4
 REMEDIES = {
     "operation-failed": "pcs resource cleanup",
     "fence-device-fails": "mainstay health check-devices",
+    "node-quarantined": "mainstay stonith history cleanup",
+    "node-fails-often": "mainstay stonith history cleanup",
 }
 
 

@@ -17,7 +17,7 @@ EXCUSES = {
         "Booth needs a second cluster and an arbitrator. The nemesis plays the tickets without it.",
     "mainstay stonith update-scsi-devices":
         "Lab hosts have no SCSI disks.",
-    "POST /openid, DELETE /openid":
+    "POST /openid, DELETE /openid, mainstay api openid forget":
         "The lab has no OpenID Connect provider.",
     "crm configure erase":
         "It deletes all services and the fencing, so no rule would be left to judge.",
@@ -25,6 +25,8 @@ EXCUSES = {
         "A running cluster refuses any schema but the one that it has.",
     "POST /host-checks, POST /reports":
         "They only read.",
+    "mainstay health accept, mainstay health unaccept":
+        "They would hide the findings that the nemesis judges. The host script health.txt runs them.",
     "mainstay agent-service":
         "Only a built-in agent starts it.",
     "mainstay demo, mainstay manual, fence_mainstay_process":

@@ -13,7 +13,8 @@ _PLAIN_MEMBER = {"online": "true", "standby": "false", "unclean": "false", "shut
 _SHOWN_ROLES = {Role.STARTED: ("Started", "Unpromoted", "Promoted"), Role.PROMOTED: ("Promoted",)}
 
 # These findings rest on times that the cluster has measured. They can be true of a whole cluster.
-_MEASURED = {"pause-nearly-used", "failover-too-slow", "two-node-delay-short"}
+_MEASURED = {"pause-nearly-used", "failover-too-slow", "two-node-delay-short", "timeout-too-short",
+             "fencing-timeout-too-short", "planning-slow"}
 
 
 class Status:

@@ -27,6 +27,7 @@ Requires:       tar
 Requires(post): systemd >= 239
 Recommends:     logrotate
 Recommends:     iputils
+Recommends:     (iproute or iproute2)
 Suggests:       fence-agents-all
 
 # Agents and the Ansible role ask for these names. SAPHanaSR-angi needs this version of crmsh.

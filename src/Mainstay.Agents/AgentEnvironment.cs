@@ -71,12 +71,19 @@ internal sealed class AgentEnvironment
         ["OCF_RESOURCE_PROVIDER"] = agent.Provider,
     };
 
+    private static IEnumerable<KeyValuePair<string, string>> OwnVariables()
+    {
+        foreach (DictionaryEntry entry in Environment.GetEnvironmentVariables())
+        {
+            if (entry is { Key: string name, Value: string value }) yield return new(name, value);
+        }
+    }
+
     private static Dictionary<string, string> BuildBase(AgentOptions options)
     {
         var variables = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (DictionaryEntry entry in Environment.GetEnvironmentVariables())
+        foreach (var (name, value) in options.InheritedEnvironment ?? OwnVariables())
         {
-            if (entry is not { Key: string name, Value: string value }) continue;
             if (!name.StartsWith("OCF_", StringComparison.Ordinal)) variables[name] = value;
         }
 

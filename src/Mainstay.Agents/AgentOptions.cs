@@ -59,6 +59,9 @@ public sealed record AgentOptions
     /// <summary>Folder of CIB secrets: <c>RESOURCE/PARAMETER</c> below it holds the value that <c>lrm://</c> stands for.</summary>
     public string SecretsDirectory { get; init; } = SecretFiles.DefaultDirectory;
 
+    /// <summary>The variables that agents inherit in place of this process's own; null for those of this process.</summary>
+    public IReadOnlyDictionary<string, string>? InheritedEnvironment { get; init; }
+
     /// <summary>Variables every agent inherits, on top of the fixed ones (spec/agents.md section 3.4).</summary>
     public IReadOnlyDictionary<string, string> ExtraEnvironment { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 

@@ -23,6 +23,12 @@ internal sealed class AgentRunner(AgentRuntime runtime, LocalFencer fencer, RunJ
             return Ended(RunOutcome.Failed(OcfExitCode.InvalidParameter, ExecutionStatus.NoSecrets, "Unable to load CIB secrets"));
         }
 
+        return new VeiledRun(BeginByStandard(begin, parameters), SecretVeil.Of(begin.Parameters, parameters));
+    }
+
+    private IAgentRun BeginByStandard(BeginRun begin, IReadOnlyDictionary<string, string> parameters)
+    {
+        var action = begin.Action;
         switch (action.Agent.Standard)
         {
             case AgentStandard.Ocf:
@@ -53,10 +59,10 @@ internal sealed class AgentRunner(AgentRuntime runtime, LocalFencer fencer, RunJ
             OutputLimit = runtime.Options.OutputLimit,
         });
         _ = _secrets.TryResolve(action.ResourceId, action.Parameters, out var parameters);
-        var veil = SecretVeil.Of(action.Parameters, parameters);
-        return new ProcessRun(child, exit => veil.Hide(exit is { ExitStatus: null, Signal: 0 }
+        var run = new ProcessRun(child, exit => exit is { ExitStatus: null, Signal: 0 }
             ? new RunOutcome(OcfExitCode.Generic, ExecutionStatus.Unknown, string.Empty, exit.StandardOutput, exit.StandardError)
-            : Judge(action, exit, MapOf(action))));
+            : Judge(action, exit, MapOf(action)));
+        return new VeiledRun(run, SecretVeil.Of(action.Parameters, parameters));
     }
 
     private static Func<int, int> MapOf(ResourceAction action) => action switch
@@ -84,7 +90,7 @@ internal sealed class AgentRunner(AgentRuntime runtime, LocalFencer fencer, RunJ
         }
 
         return runtime.Catalog.FindOcf(action.Agent) is { } path
-            ? Start(begin, path, action.Name, runtime.Environment.ForOcf(action, parameters), SecretVeil.Of(begin.Parameters, parameters))
+            ? Start(begin, path, action.Name, runtime.Environment.ForOcf(action, parameters))
             : Ended(RunOutcome.Failed(
                 OcfExitCode.NotInstalled,
                 ExecutionStatus.NotInstalled,
@@ -106,7 +112,7 @@ internal sealed class AgentRunner(AgentRuntime runtime, LocalFencer fencer, RunJ
                 $"{action.Agent} is not installed: no {runtime.Catalog.LsbPath(action.Agent.Type)}"));
     }
 
-    private ProcessRun Start(BeginRun begin, string path, string argument, Dictionary<string, string> environment, SecretVeil? veil = null)
+    private ProcessRun Start(BeginRun begin, string path, string argument, Dictionary<string, string> environment)
     {
         var action = begin.Action;
         var record = journal.Begin(begin, path, argument);
@@ -121,11 +127,7 @@ internal sealed class AgentRunner(AgentRuntime runtime, LocalFencer fencer, RunJ
             Yields = begin.Yields,
             Started = record is null ? null : record.Started,
         });
-        return new ProcessRun(child, exit =>
-        {
-            var outcome = Judge(action, exit, MapOf(action));
-            return veil?.Hide(outcome) ?? outcome;
-        });
+        return new ProcessRun(child, exit => Judge(action, exit, MapOf(action)));
     }
 
     private TaskRun BeginSystemd(ResourceAction action) => new(token => new SystemdActions(runtime, action, token).RunAsync());
@@ -145,6 +147,7 @@ internal sealed class AgentRunner(AgentRuntime runtime, LocalFencer fencer, RunJ
         if (exit.ExitStatus is { } status)
         {
             var reason = action.Agent.Standard == AgentStandard.Ocf ? ExitReason.Find(exit.StandardError) : string.Empty;
+            if (reason.Length == 0) reason = ExitReason.Guess(action, map(status), exit);
             return new RunOutcome(map(status), ExecutionStatus.Done, reason, exit.StandardOutput, exit.StandardError);
         }
 

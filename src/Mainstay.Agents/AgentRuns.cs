@@ -9,8 +9,23 @@ internal interface IAgentRun
     /// <summary>How it ended. Never faults.</summary>
     Task<RunOutcome> Outcome { get; }
 
+    /// <summary>Whether the agent is a process that is still to be started, or that does more than sleep.</summary>
+    bool IsBusy => false;
+
     /// <summary>SIGKILL or SIGTERM, to the process group or to the agent alone; work inside this process is cancelled by either.</summary>
     void Signal(bool isKill, bool isAgentOnly);
+}
+
+/// <summary>Another run, whose outcome shows no secrets.</summary>
+internal sealed class VeiledRun(IAgentRun run, SecretVeil veil) : IAgentRun
+{
+    public Task<RunOutcome> Outcome { get; } = HideAsync(run, veil);
+
+    public bool IsBusy => run.IsBusy;
+
+    public void Signal(bool isKill, bool isAgentOnly) => run.Signal(isKill, isAgentOnly);
+
+    private static async Task<RunOutcome> HideAsync(IAgentRun run, SecretVeil veil) => veil.Hide(await run.Outcome);
 }
 
 /// <summary>A run that is a child process.</summary>
@@ -18,7 +33,6 @@ internal sealed class ProcessRun(ChildProcess child, Func<ProcessExit, RunOutcom
 {
     public Task<RunOutcome> Outcome { get; } = JudgeAsync(child, judge);
 
-    /// <summary>Whether the agent is still to be started, or does more than sleep.</summary>
     public bool IsBusy => child.Pid <= 0 || HostLoad.IsTreeBusy(child.Pid);
 
     public void Signal(bool isKill, bool isAgentOnly) =>

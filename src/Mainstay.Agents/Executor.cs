@@ -47,7 +47,7 @@ public sealed class Executor : IAsyncDisposable
         Runtime = runtime;
         Fencer = fencer;
         _store = new ParameterStore(runtime.Options.ParameterFile, message => runtime.Log(AgentLogLevel.Warning, "executor", message));
-        var load = HostLoad.Local with { IsRunBusy = runId => _runs.GetValueOrDefault(runId) is ProcessRun { IsBusy: true } };
+        var load = HostLoad.Local with { IsRunBusy = runId => _runs.GetValueOrDefault(runId) is { IsBusy: true } };
         _queue = new ActionQueue(_store.Memory, runtime.Options.KillGrace, load);
         _journal = new RunJournal(
             runtime.Options.AdoptionDirectory, message => runtime.Log(AgentLogLevel.Warning, "executor", message));
@@ -291,7 +291,6 @@ public sealed class Executor : IAsyncDisposable
     {
         var fetch = FetchMetadata(begin.Action);
         var outcome = await run.Outcome;
-        outcome = outcome with { ExitReason = LongText.Shorten(outcome.ExitReason) };
         if (begin.Action.Name is not ("monitor" or "stop" or "notify"))
         {
             var period = RunPeriod.Since(begin.StartedAt.Elapsed, Runtime.Elapsed, ProcessTable.Now);

@@ -1,3 +1,5 @@
+using Mainstay.Agents.Processes;
+
 namespace Mainstay.Agents;
 
 /// <summary>Extracts an agent's exit reason from its standard error (spec/agents.md section 5).</summary>
@@ -13,6 +15,20 @@ internal static class ExitReason
         var start = at + Prefix.Length;
         var end = standardError.IndexOf('\n', start);
         return (end < 0 ? standardError[start..] : standardError[start..end]).Trim();
+    }
+
+    /// <summary>The complaint of an agent that has failed without giving an exit reason; empty if it has not failed.</summary>
+    public static string Guess(ResourceAction action, int exitCode, ProcessExit exit)
+    {
+        var hasFailed = exitCode is (>= OcfExitCode.Generic and <= OcfExitCode.NotConfigured) or OcfExitCode.FailedPromoted
+            || (exitCode == OcfExitCode.NotRunning && action.Name == "start");
+
+        // The caller of a validation shows the whole output.
+        if (!hasFailed || action.Name == "validate-all") return string.Empty;
+
+        // An init script also complains on its standard output.
+        var isOcf = action.Agent.Standard == AgentStandard.Ocf;
+        return FailureLine.Choose(isOcf ? exit.StandardError : $"{exit.StandardOutput}\n{exit.StandardError}");
     }
 
     /// <summary>The reason of an agent that a signal ended.</summary>

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Text.Json.Serialization;
 using Mainstay.Reports;
 
@@ -63,7 +64,11 @@ public static class ApiScopes
 
 /// <summary>A user with a password, or a token. The method is <c>password</c> or <c>token</c>; others may follow.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record SignInRequest(string Method, string? User = null, string? Password = null, string? Token = null);
+public sealed record SignInRequest(
+    [property: Description("'password' or 'token'.")] string Method,
+    [property: Description("The user's name, for the method 'password'.")] string? User = null,
+    [property: Description("The user's password.")] string? Password = null,
+    [property: Description("The secret of an API token, for the method 'token'.")] string? Token = null);
 
 /// <summary>The parameter <c>reason</c> of a refused sign-in whose password was right.</summary>
 public static class SignInReasons
@@ -82,32 +87,71 @@ public static class SignInReasons
 }
 
 /// <summary>Who calls, and as which user of the access control lists. The secret is only in the answer to signing in.</summary>
-public sealed record SessionView(string Name, string User, string Role, IReadOnlyList<string> Scopes, long? Expires, string? Secret = null);
+public sealed record SessionView(
+    [property: Description("The name of the user or the token.")] string Name,
+    [property: Description("The user to whom access control lists apply.")] string User,
+    [property: Description("'viewer', 'operator' or 'admin'.")] string Role,
+    [property: Description("The scopes that the caller has now.")] IReadOnlyList<string> Scopes,
+    [property: Description("The end, in milliseconds since 1970; null for none.")] long? Expires,
+    [property: Description("The bearer token. Only the answer to a sign-in has it.")] string? Secret = null);
 
 /// <summary>A token to be made. Without scopes it has those of its role; without a lifetime it does not expire.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record TokenRequest(string Name, string Role, IReadOnlyList<string>? Scopes = null, int? LifetimeDays = null);
+public sealed record TokenRequest(
+    [property: Description("A name that no other token has.")] string Name,
+    [property: Description("'viewer', 'operator' or 'admin'.")] string Role,
+    [property: Description("Some scopes of the role. The default is all of them.")]
+    IReadOnlyList<string>? Scopes = null,
+    [property: Description("The days until the token expires; null for never.")] int? LifetimeDays = null);
 
 /// <summary>A token. Its secret is shown once, when it is made.</summary>
-public sealed record TokenView(string Name, string User, string Role, IReadOnlyList<string> Scopes, long? Expires, string? Secret = null);
+public sealed record TokenView(
+    [property: Description("The name of the token.")] string Name,
+    [property: Description("The user as whom the token acts.")] string User,
+    [property: Description("'viewer', 'operator' or 'admin'.")] string Role,
+    [property: Description("The most that the token may do.")] IReadOnlyList<string> Scopes,
+    [property: Description("The end, in milliseconds since 1970; null for none.")] long? Expires,
+    [property: Description("The bearer token. Only the answer to its creation has it.")] string? Secret = null);
 
 /// <summary>The role of <c>user:NAME</c>, <c>group:NAME</c> or <c>openid:GROUP</c>.</summary>
-public sealed record RoleView(string Holder, string Role);
+public sealed record RoleView(
+    [property: Description("'user:NAME', 'group:NAME' or 'openid:GROUP'.")] string Holder,
+    [property: Description("'viewer', 'operator' or 'admin'.")] string Role);
 
 /// <summary>Something that all nodes keep was changed. Reports name the nodes that will learn of it later.</summary>
-public sealed record SharedChange(IReadOnlyList<ApiReport> Reports, TokenView? Token = null);
+public sealed record SharedChange(
+    [property: Description("A warning for each node that will get the change later.")]
+    IReadOnlyList<ApiReport> Reports,
+    [property: Description("The token, if the request has created one.")] TokenView? Token = null);
 
 /// <summary>A line of the audit log.</summary>
-public sealed record AuditEntry(long Time, string Node, string Caller, string Source, string Action, string Outcome);
+public sealed record AuditEntry(
+    [property: Description("The time, in milliseconds since 1970.")] long Time,
+    [property: Description("The node that took the request.")] string Node,
+    [property: Description("The name of the user or the token.")] string Caller,
+    [property: Description("The address from which the request came.")] string Source,
+    [property: Description("The request or the command, without secrets.")] string Action,
+    [property: Description("The state of the task, or the code of the refusal.")] string Outcome);
 
 /// <summary>Another cluster: the addresses of its nodes, the certificates that they may show, and a token that reads.</summary>
-public sealed record ClusterLink(string Name, IReadOnlyList<string> Addresses, IReadOnlyList<string> Fingerprints, string Token);
+public sealed record ClusterLink(
+    [property: Description("The name under which the cluster is listed.")] string Name,
+    [property: Description("The https addresses of 1 to 8 of its nodes.")] IReadOnlyList<string> Addresses,
+    [property: Description("The fingerprints of those nodes' certificates.")] IReadOnlyList<string> Fingerprints,
+    [property: Description("A token of that cluster with the role 'viewer'.")] string Token);
 
 /// <summary>A cluster in a few figures. This one has no address; the condition of one that does not answer is <c>unreachable</c>.</summary>
 public sealed record ClusterSummary(
-    string Name, string? Address, string Condition, int Nodes, int NodesOnline, int Resources, int ResourcesStarted,
-    IReadOnlyList<ApiReport> Problems)
+    [property: Description("The name of the cluster.")] string Name,
+    [property: Description("The address of one of its nodes; null for this cluster.")] string? Address,
+    [property: Description("The condition as in the state, or 'unreachable'.")] string Condition,
+    [property: Description("The number of nodes.")] int Nodes,
+    [property: Description("The number of nodes that are online.")] int NodesOnline,
+    [property: Description("The number of resources.")] int Resources,
+    [property: Description("The number of resources that are started.")] int ResourcesStarted,
+    [property: Description("What is wrong, the gravest first.")] IReadOnlyList<ApiReport> Problems)
 {
     /// <summary>The verdict of its health check. It is null if the cluster is down or of an earlier release.</summary>
+    [Description("The verdict of its health check. It is null if the cluster is down or of an earlier release.")]
     public HealthSeverity? Verdict { get; init; }
 }

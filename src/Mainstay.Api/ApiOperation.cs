@@ -37,6 +37,7 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         Slow<HealthReport>("health", "/health", "Inspects all hosts, and says whether the cluster would survive a failure"),
         Get<IReadOnlyList<MemberView>>("nodes", "/nodes", "All nodes", "at"),
         Get<MemberView>("node", "/nodes/{name}", "One node", "at"),
+        Slow<IReadOnlyList<HostView>>("hosts", "/hosts", "The version, uptime, load and daemons of each member"),
         Get<WhyView>("whyNode", "/nodes/{name}/why", "Why a node is fenced, or runs nothing", "at"),
         Slow<ChangePreview>("whatIf", "/nodes/{name}/what-if", "The failover if the node dies, and what would not run"),
         Get<IReadOnlyList<ResourceView>>("resources", "/resources", "All resources", "at"),
@@ -60,8 +61,8 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         new("acknowledge", "POST", "/incidents/acknowledgements", ApiScopes.Operate, typeof(SharedChange),
             "Acknowledges an incident on all nodes")
             { IsChange = true, Body = typeof(IncidentAcknowledgement) },
-        Slow<ClusterLog>("logs", "/logs", "The newest lines in the logs of all nodes", "search", "node")
-            with { Scope = ApiScopes.Configure },
+        Slow<ClusterLog>("logs", "/logs", "The newest lines in the logs of all nodes")
+            with { Scope = ApiScopes.Configure, Query = ["search", "node", "from", "to", "severity"] },
         Get<IReadOnlyList<RoutineProgress>>("routines", "/routines", "The progress of the latest rolling work or drill"),
         new("checkHosts", "POST", "/host-checks", ApiScopes.Configure, typeof(IReadOnlyList<HostCheckResult>),
             "Whether each node has what a planned service needs")
@@ -138,6 +139,14 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
 
     /// <summary>The parameters of the query.</summary>
     public IReadOnlyList<string> Query { get; init; } = [];
+
+    /// <summary>The HTTP status with which it refuses a request.</summary>
+    public int StatusOf(string code)
+    {
+        // A PUT creates its object, so the missing thing is named in the body. Only a node in the path can be missing.
+        var isAboutBody = code == ApiCodes.NotFound && Method == "PUT" && Kind != DefinitionKind.NodeAttribute;
+        return isAboutBody ? 422 : ApiCodes.StatusOf(code);
+    }
 
     /// <summary>Whether the segments below <see cref="Root"/> are this operation's.</summary>
     public bool Matches(IReadOnlyList<string> segments) => Path[1..].Split('/') is var own && own.Length == segments.Count

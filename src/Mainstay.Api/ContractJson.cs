@@ -42,6 +42,7 @@ namespace Mainstay.Api;
 [JsonSerializable(typeof(IReadOnlyList<ClusterSummary>))]
 [JsonSerializable(typeof(IReadOnlyList<CommandView>))]
 [JsonSerializable(typeof(IReadOnlyList<HostCheckResult>))]
+[JsonSerializable(typeof(IReadOnlyList<HostView>))]
 [JsonSerializable(typeof(IReadOnlyList<IncidentAcknowledgement>))]
 [JsonSerializable(typeof(IReadOnlyList<OpenIdProvider>))]
 [JsonSerializable(typeof(IReadOnlyList<RevisionView>))]
@@ -70,15 +71,18 @@ public sealed partial class ContractJson : JsonSerializerContext
 
     private static T Read<T>(string text, JsonTypeInfo<T> info)
     {
+        text = text.TrimStart('\uFEFF');
         try
         {
-            return JsonSerializer.Deserialize(text.TrimStart('\uFEFF'), info) ?? throw new JsonException("It is null.");
+            return JsonSerializer.Deserialize(text, info) ?? throw new JsonException("It is null.");
         }
         catch (JsonException error)
         {
+            var cause = JsonMistake.Describe(text, info, error.Path ?? "$");
+
             // The generator gives this class a property for each type, which hides the names of the types.
             var message = Mainstay.Reports.Message.Of(
-                "api-json-invalid", $"the JSON is not as /api/v1/openapi.json describes it: {error.Message:cause}");
+                "api-json-invalid", $"the JSON is not as /api/v1/openapi.json describes it: {cause:cause}");
             var report = Api.ApiReport.Of("error", ApiCodes.InvalidRequest, message);
             throw new ApiException([report.WithParameter("path", error.Path ?? "$")]);
         }

@@ -25,17 +25,19 @@ public enum FailoverStep
 }
 
 /// <summary>One step of a failover.</summary>
-/// <param name="Step">The step.</param>
-/// <param name="DurationMs">Its longest time in milliseconds; null if it is unknown.</param>
-/// <param name="Description">What happens, and where the time is known from.</param>
-public sealed record FailoverPart(FailoverStep Step, long? DurationMs, Message Description);
+public sealed record FailoverPart(
+    [property: Description("The step.")] FailoverStep Step,
+    [property: Description("Its longest time in milliseconds; null if it is unknown.")] long? DurationMs,
+    [property: Description("What happens, and where the time is known from.")] Message Description);
 
 /// <summary>The time from the failure of a host until the cluster begins to start its services on another.</summary>
-/// <param name="Parts">The steps, for the node whose failover takes longest.</param>
-/// <param name="ToleratedPauseMs">A host that stands still for less than this stays a member.</param>
-/// <param name="IsMeasured">Whether the time of fencing is known. Otherwise a failover may take longer than the parts say.</param>
-/// <param name="GoalMs">The goal that the administrator has set, or null.</param>
-public sealed record FailoverEstimate(IReadOnlyList<FailoverPart> Parts, long ToleratedPauseMs, bool IsMeasured, long? GoalMs)
+public sealed record FailoverEstimate(
+    [property: Description("The steps, for the node whose failover takes longest.")] IReadOnlyList<FailoverPart> Parts,
+    [property: Description("A host that stands still for less than this stays a member.")] long ToleratedPauseMs,
+    [property: Description(
+        "Whether the time of fencing is known. Otherwise a failover may take longer than the parts say.")]
+    bool IsMeasured,
+    [property: Description("The goal that the administrator has set, or null.")] long? GoalMs)
 {
     /// <summary>The sum of the known parts.</summary>
     [Description("The sum of the known parts, in milliseconds. The start of the services is not included.")]

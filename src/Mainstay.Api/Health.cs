@@ -75,12 +75,18 @@ public enum HealthArea
 }
 
 /// <summary>Something that is wrong with the cluster, or that could not be checked.</summary>
-public sealed record HealthFinding(string Code, HealthSeverity Severity, HealthArea Area, Message Summary)
+public sealed record HealthFinding(
+    [property: Description("The kind of the finding.")] string Code,
+    [property: Description("How grave the finding is.")] HealthSeverity Severity,
+    [property: Description("The part of the cluster that it is about.")] HealthArea Area,
+    [property: Description("What is wrong.")] Message Summary)
 {
     /// <summary>The node that it is about.</summary>
+    [Description("The node that it is about.")]
     public string? Node { get; init; }
 
     /// <summary>The resource or fence device that it is about.</summary>
+    [Description("The resource or fence device that it is about.")]
     public string? Resource { get; init; }
 
     /// <summary>What else it is about, such as a link, an agent or a folder.</summary>
@@ -88,6 +94,7 @@ public sealed record HealthFinding(string Code, HealthSeverity Severity, HealthA
     public string? Subject { get; init; }
 
     /// <summary>The facts behind the summary.</summary>
+    [Description("The facts behind the summary.")]
     public IReadOnlyList<Message> Evidence { get; set; } = [];
 
     /// <summary>The earliest time at which it is known to have held, in milliseconds since 1970.</summary>
@@ -98,30 +105,43 @@ public sealed record HealthFinding(string Code, HealthSeverity Severity, HealthA
     [Description("The command that fixes the finding, or that shows its cause. Capitals stand for your own values.")]
     public required string Command { get; init; }
 
+    /// <summary>Why and how long the finding is accepted. An accepted finding is a notice.</summary>
+    [Description("Why and how long an administrator has accepted the finding. An accepted finding is a notice.")]
+    public FindingAcceptance? Accepted { get; init; }
+
     /// <summary>The same finding has the same key in every report.</summary>
     [Description("The same finding has the same key in every report.")]
     public string Key => $"{Code}/{Node}/{Resource}/{Subject}";
 }
 
 /// <summary>How a node would be fenced now.</summary>
-/// <param name="Node">The node.</param>
-/// <param name="CanBeFenced">Null if that is unknown.</param>
-/// <param name="Means">The ids of the devices, or <c>watchdog</c>.</param>
-/// <param name="ProvenAt">The last real fencing, in milliseconds since 1970.</param>
-public sealed record NodeFencingView(string Node, bool? CanBeFenced, IReadOnlyList<string> Means, long? ProvenAt);
+public sealed record NodeFencingView(
+    [property: Description("The node.")] string Node,
+    [property: Description("Null if that is unknown.")] bool? CanBeFenced,
+    [property: Description("The ids of the devices, or 'watchdog'.")] IReadOnlyList<string> Means,
+    [property: Description("The last real fencing, in milliseconds since 1970.")] long? ProvenAt);
 
 /// <summary>The health of a cluster.</summary>
-/// <param name="Verdict">Critical, else warning, else unknown, else ok.</param>
-/// <param name="Findings">The findings, the gravest first.</param>
-/// <param name="Fencing">One entry for each node that is online, if fencing is enabled.</param>
-/// <param name="InspectedAt">When the hosts were inspected, in milliseconds since 1970.</param>
 public sealed record HealthReport(
-    HealthSeverity Verdict,
-    IReadOnlyList<HealthFinding> Findings,
+    [property: Description("Critical, else warning, else unknown, else ok.")] HealthSeverity Verdict,
+    [property: Description("The findings, the gravest first.")] IReadOnlyList<HealthFinding> Findings,
+    [property: Description("One entry for each node that is online, if fencing is enabled.")]
     IReadOnlyList<NodeFencingView> Fencing,
-    long? InspectedAt)
+    [property: Description("When the hosts were inspected, in milliseconds since 1970.")] long? InspectedAt)
 {
     /// <summary>How long a failover would take. It is null for a file, a single node, or without an inspection.</summary>
     [Description("How long a failover would take. It is absent for a single node, and without a current inspection.")]
     public FailoverEstimate? Failover { get; init; }
+
+    /// <summary>The root cause, its consequence and the ways out. It is null unless the verdict is critical.</summary>
+    [Description("The root cause, its consequence and the ways out. It is absent unless the verdict is critical.")]
+    public Emergency? Emergency { get; init; }
+
+    /// <summary>One entry for each enabled primitive and each node that may have to run it.</summary>
+    [Description("One entry for each enabled primitive and each node that may have to run it.")]
+    public IReadOnlyList<ReadinessView> Readiness { get; set; } = [];
+
+    /// <summary>What the verdict does not cover. Each entry is a phrase for a list.</summary>
+    [Description("What the verdict does not cover. Each entry is a phrase for a list.")]
+    public IReadOnlyList<Message> NotChecked { get; set; } = [];
 }

@@ -1,56 +1,62 @@
+using System.ComponentModel;
 using Mainstay.Reports;
 
 namespace Mainstay.Api;
 
 /// <summary>The failures that one node has recorded. All times are milliseconds since 1970, by its clock.</summary>
-/// <param name="Cluster">The name of the cluster.</param>
-/// <param name="Node">The node whose recording was read.</param>
-/// <param name="Since">The beginning of the time that was searched.</param>
-/// <param name="Incidents">The incidents, the newest first.</param>
-/// <param name="Reports">Warnings about times for which the recording cannot tell.</param>
 public sealed record IncidentList(
-    string Cluster, string Node, long Since, IReadOnlyList<IncidentView> Incidents, IReadOnlyList<ApiReport> Reports);
+    [property: Description("The name of the cluster.")] string Cluster,
+    [property: Description("The node whose recording was read.")] string Node,
+    [property: Description("The beginning of the time that was searched.")] long Since,
+    [property: Description("The incidents, the newest first.")] IReadOnlyList<IncidentView> Incidents,
+    [property: Description("Warnings about times for which the recording cannot tell.")]
+    IReadOnlyList<ApiReport> Reports);
 
 /// <summary>One failure, and what the cluster did about it.</summary>
-/// <param name="Kind">One of <see cref="IncidentKinds"/>.</param>
-/// <param name="State">One of <see cref="IncidentStates"/>.</param>
-/// <param name="Node">The node that failed, or on which a resource failed.</param>
-/// <param name="Cause">The event with which the cluster noticed the failure.</param>
-/// <param name="Detected">The time of that event. No recording has the time of the failure itself.</param>
-/// <param name="LastHeard">For a lost node, the time of its manager's last message; otherwise null.</param>
-/// <param name="Fencing">The attempts to fence.</param>
-/// <param name="Outages">The resources that were interrupted.</param>
-/// <param name="Setbacks">Further failures during the recovery. Each is listed once.</param>
 public sealed record IncidentView(
-    string Kind,
-    string State,
-    string Node,
-    Message Cause,
-    long Detected,
+    [property: Description("'node-lost', 'manager-lost', 'resource-failed', 'fencing' or 'quorum-lost'.")] string Kind,
+    [property: Description("'recovered', 'closed', 'open' or 'unknown'.")] string State,
+    [property: Description("The node that failed, or on which a resource failed.")] string Node,
+    [property: Description("The event with which the cluster noticed the failure.")] Message Cause,
+    [property: Description("When the cluster noticed the failure, in milliseconds since 1970.")] long Detected,
+    [property: Description("For a lost node, the time of its manager's last message; otherwise null.")]
     long? LastHeard,
-    IReadOnlyList<IncidentFencing> Fencing,
-    IReadOnlyList<ServiceOutage> Outages,
+    [property: Description("The attempts to fence.")] IReadOnlyList<IncidentFencing> Fencing,
+    [property: Description("The resources that were interrupted.")] IReadOnlyList<ServiceOutage> Outages,
+    [property: Description("Further failures during the recovery. Each is listed once.")]
     IReadOnlyList<Message> Setbacks);
 
 /// <summary>An attempt to fence a node.</summary>
-/// <param name="Requested">When it was asked for; null if the recording has no request.</param>
-/// <param name="Ended">When it ended; null if the recording has no end.</param>
-/// <param name="Outcome"><c>succeeded</c>, <c>failed</c>, <c>withdrawn</c> or <c>unknown</c>.</param>
-/// <param name="Detail">Its last event.</param>
-public sealed record IncidentFencing(long? Requested, long? Ended, string Outcome, Message Detail);
+public sealed record IncidentFencing(
+    [property: Description("When it was asked for; null if the recording has no request.")] long? Requested,
+    [property: Description("When it ended; null if the recording has no end.")] long? Ended,
+    [property: Description("'succeeded', 'failed', 'withdrawn' or 'unknown'.")] string Outcome,
+    [property: Description("Its last event.")] Message Detail)
+{
+    /// <summary>Who has declared the node to be off; null for a real fencing.</summary>
+    [Description("Who declared the node to be off: a program, or api: and a user. It is null for a real fencing.")]
+    public string? ConfirmedBy => Detail.Arguments.Any(argument => argument.Message?.Code == "event-fencing-by-human")
+        ? Detail.ValueOf("client")
+        : null;
+}
 
 /// <summary>The time in which a resource was not known to run on any node.</summary>
-/// <param name="Resource">The primitive.</param>
-/// <param name="IsPromoted">Whether it is about the promoted role only.</param>
-/// <param name="From">The node on which it ran or failed.</param>
-/// <param name="Began">When the cluster noticed the failure, or had stopped the resource.</param>
-/// <param name="To">The node on which it runs again; null if the recording has none.</param>
-/// <param name="DurationMs">The time until it ran again; null if it does not, or if the recording cannot tell.</param>
 public sealed record ServiceOutage(
-    string Resource, bool IsPromoted, string From, long Began, string? To, long? DurationMs)
+    [property: Description("The primitive.")] string Resource,
+    [property: Description("Whether it is about the promoted role only.")] bool IsPromoted,
+    [property: Description("The node on which it ran or failed.")] string From,
+    [property: Description("When the cluster noticed the failure, or had stopped the resource.")] long Began,
+    [property: Description("The node on which it runs again; null if the recording has none.")] string? To,
+    [property: Description("The time until it ran again; null if it does not, or if the recording cannot tell.")]
+    long? DurationMs)
 {
     /// <summary>Whether the resource was deleted before it ran again.</summary>
+    [Description("Whether the resource was deleted before it ran again.")]
     public bool IsDeleted { get; init; }
+
+    /// <summary>Whether the resource was disabled before it ran again.</summary>
+    [Description("Whether an administrator disabled the resource before it ran again.")]
+    public bool IsDisabled { get; init; }
 }
 
 /// <summary>The values of <see cref="IncidentView.Kind"/>.</summary>
@@ -78,7 +84,7 @@ public static class IncidentStates
     /// <summary>All interrupted resources ran again.</summary>
     public const string Recovered = "recovered";
 
-    /// <summary>An interrupted resource was deleted. All others ran again.</summary>
+    /// <summary>An interrupted resource was deleted or disabled. All others ran again.</summary>
     public const string Closed = "closed";
 
     /// <summary>At the end of the recording, the cluster was still at work or a resource did not run.</summary>

@@ -16,6 +16,9 @@ internal sealed class OpenApiSchemas
     /// <summary>The schemas that were referred to.</summary>
     public JsonObject Named { get; } = [];
 
+    /// <summary>An array of strings.</summary>
+    public static JsonArray ListOf(IEnumerable<string> texts) => new([.. texts.Select(text => (JsonNode)text)]);
+
     /// <summary>The schema of a type, or a reference to it.</summary>
     public JsonObject Of(Type type)
     {
@@ -39,6 +42,7 @@ internal sealed class OpenApiSchemas
         foreach (var attribute in member?.GetCustomAttributes(inherit: false) ?? [])
         {
             if (attribute is DescriptionAttribute description) schema["description"] = description.Description;
+            if (attribute is ChoicesAttribute choices) schema["enum"] = ListOf(choices.Values);
             if (attribute is ReadOnlyAttribute) schema["readOnly"] = true;
         }
     }
@@ -52,7 +56,7 @@ internal sealed class OpenApiSchemas
         if (info.Type.IsEnum)
         {
             var names = Enum.GetNames(info.Type).Select(JsonNamingPolicy.KebabCaseLower.ConvertName);
-            schema["enum"] = new JsonArray([.. names.Select(name => (JsonNode)name)]);
+            schema["enum"] = ListOf(names);
             return;
         }
 
@@ -73,6 +77,6 @@ internal sealed class OpenApiSchemas
 
         var required = info.Properties.Where(property => property.IsRequired);
         schema["properties"] = properties;
-        schema["required"] = new JsonArray([.. required.Select(property => (JsonNode)property.Name)]);
+        schema["required"] = ListOf(required.Select(property => property.Name));
     }
 }

@@ -20,6 +20,10 @@ public static class OpenApiText
         }
 
         _ = schemas.Of(typeof(EventView));
+
+        // A closed list would make a generated client fail on the first refusal with a new code.
+        var code = schemas.Named[nameof(ApiProblem)]!["properties"]!["code"]!;
+        code["x-extensible-enum"] = OpenApiSchemas.ListOf(ApiCodes.OfRefusals);
         var token = new JsonObject { ["type"] = "http", ["scheme"] = "bearer" };
         return new JsonObject
         {
@@ -88,9 +92,45 @@ public static class OpenApiText
             responses["201"] = created;
         }
 
+        var refusals = ApiCodes.OfRefusals.Where(code => CanRefuse(operation, code)).GroupBy(operation.StatusOf);
+        foreach (var codes in refusals.OrderBy(codes => codes.Key))
+        {
+            responses[$"{codes.Key}"] = new JsonObject
+            {
+                ["description"] = "A refusal with a code such as " + string.Join(", ", codes),
+                ["content"] = Content(typeof(ApiProblem), schemas),
+            };
+        }
+
         responses["default"] =
             new JsonObject { ["description"] = "A refusal", ["content"] = Content(typeof(ApiProblem), schemas) };
         return responses;
+    }
+
+    // The rare refusals of an operation are left to its default response.
+    private static bool CanRefuse(ApiOperation operation, string code)
+    {
+        var isWrite = operation.Execution == ApiExecution.Write;
+        var hasSteps = operation.Body == typeof(ChangeRequest);
+        return code switch
+        {
+            ApiCodes.InvalidRequest => operation.Body is not null || operation.Query.Count > 0,
+            ApiCodes.NotSignedIn => operation.Scope is not null || operation.IsChange,
+            ApiCodes.ScopeMissing or ApiCodes.AclDenied => operation.Scope is not null,
+            ApiCodes.CrossSite => operation.Method != "GET",
+            ApiCodes.NotFound => hasSteps || operation.PathParameters().Any(),
+            ApiCodes.AlreadyExists => hasSteps || operation.Method == "PUT",
+            ApiCodes.VersionConflict or ApiCodes.UndoConflict or ApiCodes.UndoImpossible => hasSteps,
+            "command-unknown" or "usage" or "host-failed" or "take-back-failed" => hasSteps,
+            ApiCodes.PreconditionFailed => isWrite,
+            ApiCodes.VersionMissing => operation.Execution == ApiExecution.Task,
+            ApiCodes.TooMany or ApiCodes.ClusterDown or ApiCodes.Unreachable =>
+                operation.Execution != ApiExecution.Agent,
+            "not-on-trial" => operation.Name is "keep" or "takeBack",
+            SignInReasons.ProviderFailed => operation.Body == typeof(OpenIdProvider),
+            ApiCodes.MethodNotAllowed or ApiCodes.Internal => false,
+            _ => isWrite || hasSteps,
+        };
     }
 
     private static JsonNode Parameter(string name, string place) => new JsonObject
@@ -104,6 +144,7 @@ public static class OpenApiText
             "limit" => "The most entries to return; by default 20",
             "wait" => "Seconds to wait for a running task, up to 300",
             "search" => "Words that a line must all contain",
+            "severity" => "The lowest severity of a line: info, warning or error",
             "rule" => "An expression in the syntax of pcs",
             WriteOptions.DryRun => "Reports the difference and the moves, and changes nothing",
             WriteOptions.Force => "Goes on in spite of reports with canForce",

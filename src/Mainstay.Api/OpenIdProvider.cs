@@ -1,23 +1,21 @@
+using System.ComponentModel;
 using System.Text.Json.Serialization;
 
 namespace Mainstay.Api;
 
 /// <summary>The OpenID Connect provider at which people may sign in to the web interface.</summary>
-/// <param name="Issuer">The provider's https address, exactly as its tokens name it.</param>
-/// <param name="ClientId">The name under which the provider knows this cluster.</param>
-/// <param name="ClientSecret">The secret of that client. An answer masks it, and the mask keeps it in a request.</param>
-/// <param name="Scopes">The scopes to ask for, separated by blanks. The default is <c>openid profile</c>.</param>
-/// <param name="UserClaim">The claim with the user's name. The default is <c>preferred_username</c>.</param>
-/// <param name="GroupsClaim">The claim with the user's groups. The default is <c>groups</c>.</param>
-/// <param name="Authority">Certificates in PEM that vouch for the provider, in place of the host's authorities.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
 public sealed record OpenIdProvider(
-    string Issuer,
-    string ClientId,
+    [property: Description("The provider's https address, exactly as its tokens name it.")] string Issuer,
+    [property: Description("The name under which the provider knows this cluster.")] string ClientId,
+    [property: Description("The secret of that client. An answer masks it, and the mask keeps it in a request.")]
     string? ClientSecret = null,
+    [property: Description("The scopes to ask for, separated by blanks. The default is 'openid profile'.")]
     string? Scopes = null,
+    [property: Description("The claim with the user's name. The default is 'preferred_username'.")]
     string? UserClaim = null,
-    string? GroupsClaim = null,
+    [property: Description("The claim with the user's groups. The default is 'groups'.")] string? GroupsClaim = null,
+    [property: Description("Certificates in PEM that vouch for the provider, in place of the host's authorities.")]
     string? Authority = null)
 {
     /// <summary>What the names of the provider's users and groups begin with.</summary>

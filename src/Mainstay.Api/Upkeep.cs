@@ -1,54 +1,49 @@
+using System.ComponentModel;
 using System.Text.Json.Serialization;
 using Mainstay.Reports;
 
 namespace Mainstay.Api;
 
 /// <summary>The latest rolling work or drill.</summary>
-/// <param name="Command">The command that began it.</param>
-/// <param name="State">
-/// <c>running</c>, <c>aborting</c>, <c>stopped</c>, <c>interrupted</c>, <c>finished</c>, <c>aborted</c> or <c>unknown</c>.
-/// </param>
-/// <param name="Began">In milliseconds since 1970.</param>
-/// <param name="Nodes">The nodes, in their order.</param>
-/// <param name="Steps">The steps on each node.</param>
-/// <param name="NodesDone">How many nodes are done.</param>
-/// <param name="StepsDone">How many steps are done on the next node.</param>
-/// <param name="Results">What a drill has measured.</param>
-/// <param name="Problem">Why the work has stopped.</param>
 public sealed record RoutineProgress(
-    string Command,
+    [property: Description("The command that began it.")] string Command,
+    [property: Description("'running', 'aborting', 'stopped', 'interrupted', 'finished', 'aborted' or 'unknown'.")]
     string State,
-    long Began,
-    IReadOnlyList<string> Nodes,
-    IReadOnlyList<Message> Steps,
-    int NodesDone,
-    int StepsDone,
-    IReadOnlyList<Message> Results,
-    string? Problem);
+    [property: Description("When the work began, in milliseconds since 1970.")] long Began,
+    [property: Description("The nodes, in their order.")] IReadOnlyList<string> Nodes,
+    [property: Description("The steps on each node.")] IReadOnlyList<Message> Steps,
+    [property: Description("How many nodes are done.")] int NodesDone,
+    [property: Description("How many steps are done on the next node.")] int StepsDone,
+    [property: Description("What a drill has measured.")] IReadOnlyList<Message> Results,
+    [property: Description("Why the work has stopped.")] string? Problem);
 
 /// <summary>A backup to be made.</summary>
-/// <param name="Passphrase">The passphrase that encrypts it.</param>
-/// <param name="Include">Further files and folders to save from each node.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record BackupRequest(string Passphrase, IReadOnlyList<string>? Include = null)
+public sealed record BackupRequest(
+    [property: Description("The passphrase that encrypts it.")] string Passphrase,
+    [property: Description("Further files and folders to save from each node.")] IReadOnlyList<string>? Include = null)
 {
     /// <summary>Whether to leave out the nodes that do not answer.</summary>
+    [Description("Whether to leave out the nodes that do not answer.")]
     public bool? SkipOffline { get; init; }
 }
 
 /// <summary>A file that the node has made for the caller. The node keeps no copy.</summary>
-/// <param name="FileName">A name for it.</param>
-/// <param name="Content">Its bytes in base64.</param>
-/// <param name="Reports">Warnings about what it lacks.</param>
-public sealed record ArchiveView(string FileName, string Content, IReadOnlyList<ApiReport> Reports);
+public sealed record ArchiveView(
+    [property: Description("A name for it.")] string FileName,
+    [property: Description("Its bytes in base64.")] string Content,
+    [property: Description("Warnings about what it lacks.")] IReadOnlyList<ApiReport> Reports);
 
 /// <summary>What every node must have for a planned service.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record HostCheckRequest(IReadOnlyList<HostNeed> Needs);
+public sealed record HostCheckRequest(
+    [property: Description("What every node must have.")] IReadOnlyList<HostNeed> Needs);
 
 /// <summary>One thing that a node must have.</summary>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record HostNeed(HostNeedKind Kind, string Subject);
+public sealed record HostNeed(
+    [property: Description("What the subject is.")] HostNeedKind Kind,
+    [property: Description("The path, programs, address, unit or mount point.")] string Subject);
 
 /// <summary>What the subject of a <see cref="HostNeed"/> is.</summary>
 [JsonConverter(typeof(KebabCaseEnumConverter<HostNeedKind>))]
@@ -71,14 +66,17 @@ public enum HostNeedKind
 }
 
 /// <summary>Whether a node has what it needs. That is null if the node cannot tell, or does not answer.</summary>
-public sealed record HostCheckResult(string Node, bool? IsMet, Message Finding);
+public sealed record HostCheckResult(
+    [property: Description("The node.")] string Node,
+    [property: Description("Whether the node has what it needs; null if that is unknown.")] bool? IsMet,
+    [property: Description("What the node has found.")] Message Finding);
 
 /// <summary>Somebody has taken note of an incident, or of all incidents up to a time.</summary>
-/// <param name="Observer">The node in whose list the incident was.</param>
-/// <param name="Detected">The incident's time in that list.</param>
-/// <param name="Node">The incident's node. Null stands for all incidents up to that time.</param>
 [JsonUnmappedMemberHandling(JsonUnmappedMemberHandling.Disallow)]
-public sealed record IncidentAcknowledgement(string Observer, long Detected, string? Node = null)
+public sealed record IncidentAcknowledgement(
+    [property: Description("The node in whose list the incident was.")] string Observer,
+    [property: Description("The incident's time in that list.")] long Detected,
+    [property: Description("The incident's node. Null stands for all incidents up to that time.")] string? Node = null)
 {
     /// <summary>How many days after an incident its acknowledgement is forgotten.</summary>
     public const int LifetimeDays = 90;
@@ -87,6 +85,7 @@ public sealed record IncidentAcknowledgement(string Observer, long Detected, str
     private const long OtherObserverToleranceMs = 3000;
 
     /// <summary>Who has acknowledged it. A request leaves this out.</summary>
+    [Description("Who has acknowledged it. A request leaves this out.")]
     public string? User { get; init; }
 
     /// <summary>Whether this covers an incident in the list of a node.</summary>

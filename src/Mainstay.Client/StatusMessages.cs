@@ -64,7 +64,19 @@ public sealed record ManagerStatus
 
     /// <summary>Why the cluster has no plan, so that nothing is started, moved or recovered; null while it has one.</summary>
     public PlanningProblem? PlanningProblem { get; init; }
+
+    /// <summary>The longest of this node's recent plans, in milliseconds; null if it has made none within an hour.</summary>
+    public long? SlowestPlanMs { get; init; }
+
+    /// <summary>The alerts whose last call on this node has failed within a day; null for none.</summary>
+    public IReadOnlyList<AlertFailure>? AlertFailures { get; init; }
 }
+
+/// <summary>An alert whose last call has failed.</summary>
+/// <param name="Alert">Its id.</param>
+/// <param name="Reason">How the call has ended.</param>
+/// <param name="Since">When the first of the failures in a row happened (seconds since the epoch).</param>
+public sealed record AlertFailure(string Alert, string Reason, long Since);
 
 /// <summary>The scheduler fails; members try it in turn until it works again.</summary>
 /// <param name="Node">Where it failed last.</param>

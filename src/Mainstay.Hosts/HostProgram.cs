@@ -1,5 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
+using Mainstay.Hosts.Trust;
 
 namespace Mainstay.Hosts;
 
@@ -9,6 +10,9 @@ namespace Mainstay.Hosts;
 /// <param name="Error">Standard error.</param>
 public sealed record HostProgram(int Code, string Output, string Error)
 {
+    /// <summary>The variable that makes a tool print the status for a caller who may not read secrets.</summary>
+    public const string HideSecretsVariable = "MAINSTAY_HIDE_SECRETS";
+
     // The usual program needs a second. The limit leaves room for a host that is badly overloaded.
     private static readonly TimeSpan s_usualLimit = TimeSpan.FromMinutes(10);
 
@@ -40,7 +44,7 @@ public sealed record HostProgram(int Code, string Output, string Error)
         IEnumerable<string> arguments,
         HostPaths? paths = null,
         string input = "",
-        string? cibUser = null,
+        Principal? caller = null,
         TimeSpan? limit = null,
         CancellationToken? cancellation = null)
     {
@@ -48,7 +52,8 @@ public sealed record HostProgram(int Code, string Output, string Error)
         try
         {
             var start = Prepare(name, arguments, paths);
-            if (cibUser is not null) start.Environment["CIB_user"] = cibUser;
+            if (caller?.CibUser is { } user) start.Environment["CIB_user"] = user;
+            if (caller is { SeesSecrets: false }) start.Environment[HideSecretsVariable] = "1";
             var exit = new ProcessRunner(start, timeout) { Input = input }.Run(cancellation ?? CancellationToken.None);
             return new HostProgram(exit.ExitCode, exit.Output, exit.Error);
         }

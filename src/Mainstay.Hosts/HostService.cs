@@ -61,6 +61,26 @@ public sealed partial class HostService(HostPaths paths, string name)
 
     private int? ProcessId => Listener() ?? (int.TryParse(HostFile.ReadText(PidFile), out var pid) && IsDaemon(pid) ? pid : null);
 
+    /// <summary>The variables of the running daemon. It is null if none runs, or if this user may not read them.</summary>
+    public IReadOnlyDictionary<string, string>? ReadEnvironment()
+    {
+        try
+        {
+            if (ProcessId is not { } pid) return null;
+            var variables = new Dictionary<string, string>(StringComparer.Ordinal);
+            foreach (var entry in File.ReadAllText($"/proc/{pid}/environ").Split('\0'))
+            {
+                if (entry.Split('=', 2) is [var variable, var value]) variables.TryAdd(variable, value);
+            }
+
+            return variables;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException or HostException)
+        {
+            return null;
+        }
+    }
+
     /// <summary>Starts it unless it runs, and waits until it answers.</summary>
     public void Start()
     {
@@ -116,8 +136,15 @@ public sealed partial class HostService(HostPaths paths, string name)
 
     /// <summary>The last lines of its log.</summary>
     public string Log(int lines) => IsUnit
-        ? HostProgram.Run("journalctl", ["--quiet", "--output=short-iso", $"--lines={lines}", "--identifier", name]).Output
+        ? ReadJournal(lines)
         : string.Join('\n', File.Exists(LogFile) ? File.ReadLines(LogFile).TakeLast(lines) : []);
+
+    /// <summary>The last lines of one priority or a range of them. Only the journal knows priorities.</summary>
+    public string LogOfPriority(string priority, int lines) =>
+        IsUnit ? ReadJournal(lines, $"--priority={priority}") : "";
+
+    private string ReadJournal(int lines, params string[] filters) => HostProgram.Run(
+        "journalctl", ["--quiet", "--output=short-iso", $"--lines={lines}", "--identifier", name, .. filters]).Output;
 
     // systemd applies the limits of the unit. A stop lasts as long as that of all resources, and a start may wait behind it.
     private void RunJob(string verb) => HostProgram.Require(ProcessRunner.NoLimit, "systemctl", verb, name);

@@ -151,7 +151,7 @@ public sealed class LocalHost(HostPaths paths)
     /// daemon, which would inherit the user.
     /// </summary>
     public HostProgram ToolAs(Principal? caller, params string[] words) =>
-        HostProgram.Run("mainstay", words, paths, cibUser: caller?.CibUser);
+        HostProgram.Run("mainstay", words, paths, caller: caller);
 
     /// <summary>What the manager says, to root or to a user; null where none answers.</summary>
     public ManagerStatus? Status(string? user = null)

@@ -28,10 +28,16 @@ internal sealed class Incident(string kind, string node, Message cause, long det
     /// <summary>Whether the cluster is at rest, and all resources run again.</summary>
     public bool IsOver => !IsRecovering
         && !_outages.Exists(IsOpen)
-        && (HasNodeReturned || _fencing is not [.., { Outcome: "failed" or "unknown" }]);
+        && (NeedsNoFencing || _fencing is not [.., { Outcome: "failed" or "unknown" }]);
 
-    /// <summary>Whether the node has joined again, so that it needs no fencing any more.</summary>
-    public bool HasNodeReturned { get; set; }
+    /// <summary>Whether the node has joined again, or was fenced in a later incident.</summary>
+    public bool NeedsNoFencing { get; set; }
+
+    /// <summary>The node that has failed, or on which a resource has failed.</summary>
+    public string Node => node;
+
+    /// <summary>Whether the last attempt to fence that has ended was a failure.</summary>
+    public bool HasFencingFailed => _fencing.FindLast(attempt => attempt.Ended is not null)?.Outcome == "failed";
 
     /// <summary>Whether a resource has not come back yet.</summary>
     public bool Awaits(string resource) => _outages.Exists(outage => outage.Resource == resource && IsOpen(outage));
@@ -75,6 +81,16 @@ internal sealed class Incident(string kind, string node, Message cause, long det
         }
     }
 
+    /// <summary>Gives up waiting for the resources that an administrator has disabled.</summary>
+    public void Release(IReadOnlySet<string> disabled)
+    {
+        foreach (var (index, outage) in _outages.Index().ToList())
+        {
+            var isDisabled = disabled.Contains(Scheduler.ResourceStatus.BaseId(outage.Resource));
+            if (isDisabled && IsOpen(outage)) _outages[index] = outage with { IsDisabled = true };
+        }
+    }
+
     /// <summary>Notes a further failure.</summary>
     public void AddSetback(Message setback)
     {
@@ -111,13 +127,13 @@ internal sealed class Incident(string kind, string node, Message cause, long det
         return _reported;
     }
 
-    private static bool IsOpen(ServiceOutage outage) => outage is { To: null, IsDeleted: false };
+    private static bool IsOpen(ServiceOutage outage) => outage is { To: null, IsDeleted: false, IsDisabled: false };
 
     private string State()
     {
         if (IsOutOfSight) return IncidentStates.Unknown;
         if (!IsOver) return IncidentStates.Open;
-        return _outages.Exists(outage => outage.IsDeleted) ? IncidentStates.Closed : IncidentStates.Recovered;
+        return _outages.Exists(outage => outage.To is null) ? IncidentStates.Closed : IncidentStates.Recovered;
     }
 
     private int IndexOfOpen(RecordedPlace place) => _outages.FindIndex(outage =>

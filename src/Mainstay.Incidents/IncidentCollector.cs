@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
+using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.Cib.Secrets;
@@ -22,6 +23,7 @@ public sealed class IncidentCollector(ManagerIdentity identity, long since)
     private CibDocument? _previousConfiguration;
     private SecretMask? _mask;
     private ServiceMap? _services;
+    private HashSet<string> _disabled = [];
     private long? _lastObserved;
 
     /// <summary>Takes the next observation.</summary>
@@ -47,6 +49,7 @@ public sealed class IncidentCollector(ManagerIdentity identity, long since)
             _tracker.Take(WithoutSecrets(trace), step.Time);
         }
 
+        if (step.IsIdle && _disabled.Count > 0) _tracker.Release(_disabled);
         if (step.IsIdle && _tracker.AwaitsRest) _tracker.Rest();
     }
 
@@ -77,6 +80,16 @@ public sealed class IncidentCollector(ManagerIdentity identity, long since)
     private static bool HasReason(Message message) =>
         message.Arguments.Any(argument => argument.Name == "reason" || (argument.Message is { } inner && HasReason(inner)));
 
+    // A set with a rule may not hold now, so it is no proof of an administrator's wish.
+    private static bool IsDisabled(XElement primitive)
+    {
+        var role = primitive.AncestorsAndSelf().Elements("meta_attributes")
+            .Where(set => set.Element("rule") is null)
+            .Elements("nvpair")
+            .FirstOrDefault(pair => (string?)pair.Attribute("name") == "target-role");
+        return string.Equals((string?)role?.Attribute("value"), "Stopped", StringComparison.OrdinalIgnoreCase);
+    }
+
     private string Key(char kind, long number) => string.Create(CultureInfo.InvariantCulture, $"{_run}/{kind}{number}");
 
     private void TakeConfiguration(CibDocument? configuration, long time)
@@ -85,6 +98,8 @@ public sealed class IncidentCollector(ManagerIdentity identity, long since)
         _previousConfiguration = _configuration;
         _configuration = configuration;
         _mask = null;
+        var primitives = configuration.Section("resources")?.Descendants("primitive") ?? [];
+        _disabled = [.. primitives.Where(IsDisabled).Select(primitive => primitive.Id() ?? "")];
         var map = ServiceMap.Of(configuration.Section("resources"), time);
         if (_services?.Services.SequenceEqual(map.Services) == true) return;
         foreach (var deleted in _services?.Services.Keys.Except(map.Services.Keys, StringComparer.Ordinal) ?? []) _tracker.Forget(deleted);

@@ -61,6 +61,12 @@ public sealed class IncidentTracker(string observer)
         foreach (var incident in _open) incident.Forget(resource);
     }
 
+    /// <summary>Notes the primitives that are disabled, so that their absence is no outage any more.</summary>
+    public void Release(IReadOnlySet<string> disabled)
+    {
+        foreach (var incident in _open) incident.Release(disabled);
+    }
+
     /// <summary>Notes that the cluster has nothing to do. Later stops are no part of an earlier failure.</summary>
     public void Rest()
     {
@@ -113,7 +119,8 @@ public sealed class IncidentTracker(string observer)
                 break;
             case "event-node-joined":
                 _absent.Remove(node);
-                if (_byNode.Remove(node, out var incident)) incident.HasNodeReturned = true;
+                if (_byNode.Remove(node, out var incident)) incident.NeedsNoFencing = true;
+                SettleFailedFencing(node);
                 break;
             case "event-quorum-lost":
                 LoseQuorum(detail);
@@ -179,6 +186,7 @@ public sealed class IncidentTracker(string observer)
         // A failed attempt to fence a member is not the cause of a loss that comes after the cluster has rested.
         if (_absent.Add(node) && _byNode.GetValueOrDefault(node) is { IsRecovering: false }) _byNode.Remove(node);
         var incident = OfNode(kind, node, cause);
+        if (kind == IncidentKinds.NodeLost && incident.HasFencingFailed) incident.AddSetback(cause);
         foreach (var place in Places.Present.Where(place => place.Node == node).ToList()) Interrupt(place, incident);
     }
 
@@ -202,6 +210,7 @@ public sealed class IncidentTracker(string observer)
                 break;
             case "event-fencing-succeeded":
                 EndFencing(node, "succeeded", detail);
+                SettleFailedFencing(node);
                 if (_byNode.ContainsKey(node)) LoseNode(IncidentKinds.Fencing, node, detail);
                 break;
             case "event-fencing-failed":
@@ -212,6 +221,15 @@ public sealed class IncidentTracker(string observer)
                 break;
             default:
                 break;
+        }
+    }
+
+    // A node that could not be fenced may get a second incident, whose end is also the end of the first one's wait.
+    private void SettleFailedFencing(string node)
+    {
+        foreach (var incident in _open.Where(open => open.Node == node && open.HasFencingFailed))
+        {
+            incident.NeedsNoFencing = true;
         }
     }
 

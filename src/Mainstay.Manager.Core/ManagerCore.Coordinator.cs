@@ -277,6 +277,7 @@ public sealed partial class ManagerCore
         if (_planRetryMs > _now.MonotonicMs || IsDelayed(state, options)) return false;
         var document = StatusView.Compose(state.Configuration, state.Version, state, forScheduler: true);
         NodeEntries.Align(document.Section("nodes"), _directory);
+        NodeQuarantine.Decorate(document, state, _now.EpochSeconds);
 
         // The scheduler shuts down only nodes that are in the node list.
         var leaving = state.Data.Nodes.Values.Where(node => node is { IsShuttingDown: true, Remote: null });

@@ -261,6 +261,7 @@ public sealed partial class ManagerCore
             NodeEntries.Complete(document.Section("nodes"), _directory.Values.Select(node => (node.NodeId, node.Name)));
         }
 
+        NodeQuarantine.Decorate(document, state, _now.EpochSeconds);
         return WatchdogView.Decorate(document, state, _selfFencer.Promises);
     }
 

@@ -45,6 +45,8 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     private readonly AgentBridge _agents;
     private readonly RemoteBridge _remotes;
     private readonly AlertDispatcher _alerts;
+    private readonly AlertOutcomes _alertOutcomes;
+    private readonly SchedulerPlanner _planner = new();
     private readonly RingSession _ring;
     private readonly IReadOnlyList<ListedNode> _firstNodes;
     private readonly WatchdogKeeper? _watchdog;
@@ -84,7 +86,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
 
         var incidentWriter = new IncidentWriter(arguments.StateDirectory, identity.Incarnation);
         _incidents = new IncidentRecorder(identity, nodes, incidentWriter.Write, logger, TimeProvider.System);
-        Loop = new ManagerLoop(new ManagerCore(identity, nodes, stored, new SchedulerPlanner()), _recorder, _incidents);
+        Loop = new ManagerLoop(new ManagerCore(identity, nodes, stored, _planner), _recorder, _incidents);
         _storing = new StoreQueue(store, Loop.Post, TimeProvider.System);
         _runtime = new AgentRuntime(agentOptions);
         var fencer = new LocalFencer(_runtime);
@@ -92,8 +94,9 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         _agents = new AgentBridge(fencer, _executor, new FenceTimes(arguments.StateDirectory), Loop, logger);
         var remoteSettings = RemoteSettings.Read(Environment.GetEnvironmentVariable);
         _remotes = new RemoteBridge(new RemoteServices(Loop, identity, remoteSettings, _runtime.Catalog, fencer, logger));
-        _alerts = new AlertDispatcher(
-            new AlertRunner(_runtime, FindAlertUser, TimeProvider.System).RunAsync, TimeProvider.System, logger);
+        var alertRunner = new AlertRunner(_runtime, FindAlertUser, TimeProvider.System);
+        _alertOutcomes = new AlertOutcomes(alertRunner.RunAsync, TimeProvider.System);
+        _alerts = new AlertDispatcher(_alertOutcomes.RunAsync, TimeProvider.System, logger);
         _ring = new RingSession(connect, arguments.RunDirectory, RingInputs.Group, new RingInputs(Loop), logger);
         NodeNames = nodes.ToDictionary(node => node.NodeId, node => node.Name);
         _firstNodes = nodes;
@@ -120,6 +123,14 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     public SecretExchange Secrets { get; }
 
     public ConfigurationStore Store => _store;
+
+    /// <summary>Adds to a status what is measured outside the core. Access control lists may hide the alerts.</summary>
+    public ManagerStatus AddMeasurements(ManagerStatus status, bool showsAlerts) => status with
+    {
+        StorageError = status.StorageError ?? _storing.Stall,
+        SlowestPlanMs = _planner.SlowestPlanMs,
+        AlertFailures = showsAlerts ? _alertOutcomes.Failures : null,
+    };
 
     /// <summary>Runs until the core ends the process, an essential task fails or the process is told to end at once.</summary>
     /// <returns>The exit code.</returns>

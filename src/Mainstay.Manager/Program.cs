@@ -138,7 +138,11 @@ try
         return ExitCodes.Usage;
     }
 
-    identity = identity with { UsesWatchdog = await RingStart.UsesWatchdogAsync(ring, starting.Token) };
+    identity = identity with
+    {
+        UsesWatchdog = await RingStart.IsChosenAsync(ring, "watchdog", starting.Token),
+        UsesQuarantine = await RingStart.IsChosenAsync(ring, "quarantine", starting.Token),
+    };
     logger.Starting(version, identity.NodeName, identity.NodeId, arguments.StateDirectory);
     await using var running = new ManagerDaemon(
         identity,

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Runtime.ExceptionServices;
 using Mainstay.Cib;
 using Mainstay.Manager.Core;
@@ -13,14 +14,23 @@ internal sealed class SchedulerPlanner : ITransitionPlanner
     // the pages that are used take memory.
     private const int StackBytes = 256 << 20;
 
+    private const int RecentPlans = 10;
+
     private static readonly BlockingCollection<Action> s_plans = StartThread();
 
     // Reading the static field here starts the thread with the manager, and not with its first plan.
     private readonly BlockingCollection<Action> _plans = s_plans;
     private readonly DirectPlanner _planner = new();
+    private readonly ConcurrentQueue<(long Began, long DurationMs)> _recent = new();
+
+    /// <summary>The longest of the last plans, unless they are older than an hour.</summary>
+    public long? SlowestPlanMs => _recent
+        .Where(plan => Stopwatch.GetElapsedTime(plan.Began) < TimeSpan.FromHours(1))
+        .Max(plan => (long?)plan.DurationMs);
 
     public TransitionGraph Plan(CibDocument cib, CibDateTime now)
     {
+        var began = Stopwatch.GetTimestamp();
         TransitionGraph? graph = null;
         ExceptionDispatchInfo? failure = null;
 
@@ -40,6 +50,8 @@ internal sealed class SchedulerPlanner : ITransitionPlanner
             done.Release();
         });
         done.Wait();
+        _recent.Enqueue((began, (long)Stopwatch.GetElapsedTime(began).TotalMilliseconds));
+        if (_recent.Count > RecentPlans) _recent.TryDequeue(out _);
         failure?.Throw();
         return graph!;
     }

@@ -19,17 +19,19 @@ internal sealed record OpenIdEndpoints(Uri Authorization, Uri Token, Uri Keys, U
 /// <summary>
 /// Talks to an OpenID Connect provider, for the authorization code flow. Every failure is an <see cref="ApiException"/>.
 /// </summary>
-internal sealed class OpenIdClient(OpenIdProvider provider, TimeProvider clock) : IDisposable
+internal sealed class OpenIdClient(OpenIdProvider provider, TimeProvider clock, HttpClient? http = null) : IDisposable
 {
     private const int AnswerSizeMax = 1 << 20;
     private const int NameLengthMax = 200;
+    private const int SubjectLengthMax = 255;
+    private const int ErrorLengthMax = 500;
     private const int GroupsMax = 1000;
     private static readonly TimeSpan s_clockSkew = TimeSpan.FromMinutes(2);
 
     // A symmetric algorithm would let anybody who knows the client's secret make tokens.
     private static readonly string[] s_algorithms = ["RS256", "RS384", "RS512", "PS256", "PS384", "PS512", "ES256", "ES384", "ES512"];
 
-    private readonly HttpClient _http = Connect(provider.Authority);
+    private readonly HttpClient _http = http ?? Connect(provider.Authority);
 
     private string UserClaim => provider.UserClaim ?? "preferred_username";
 
@@ -60,34 +62,41 @@ internal sealed class OpenIdClient(OpenIdProvider provider, TimeProvider clock) 
         var tokens = await AskAsync(TokenRequestFor(endpoints.Token, code, attempt.Verifier, returnAddress), cancellation);
         var keys = await AskAsync(new HttpRequestMessage(HttpMethod.Get, endpoints.Keys), cancellation);
         var claims = await VerifyAsync(tokens.TextAt("id_token") ?? "", keys.ToJsonString(), attempt.Nonce);
+        var name = OpenIdClaims.Find(claims, UserClaim);
+        var groups = OpenIdClaims.Find(claims, GroupsClaim);
 
         // Some providers put the profile and the groups only into the answer of their endpoint userinfo.
-        if ((claims[UserClaim] is null || claims[GroupsClaim] is null) && endpoints.UserInfo is { } userInfo)
+        if ((name is null || groups is null) && endpoints.UserInfo is { } userInfo)
         {
-            var request = new HttpRequestMessage(HttpMethod.Get, userInfo);
-            request.Headers.TryAddWithoutValidation("Authorization", "Bearer " + tokens.TextAt("access_token"));
-            var more = await AskAsync(request, cancellation);
-            if (more.TextAt("sub") != claims.TextAt("sub")) throw InvalidToken("userinfo is about another user");
-            claims[UserClaim] ??= more[UserClaim]?.DeepClone();
-            claims[GroupsClaim] ??= more[GroupsClaim]?.DeepClone();
+            var isOptional = groups is not null || OpenIdClaims.IsElsewhere(claims, GroupsClaim);
+            if (await AskUserInfoAsync(userInfo, tokens.TextAt("access_token"), isOptional, cancellation) is { } more)
+            {
+                if (more.TextAt("sub") != claims.TextAt("sub")) throw InvalidToken("userinfo is about another user");
+                name ??= OpenIdClaims.Find(more, UserClaim);
+                groups ??= OpenIdClaims.Find(more, GroupsClaim);
+            }
         }
 
-        return UserOf(claims);
+        return UserOf(claims, name, groups);
     }
 
     /// <summary>The claims of an ID token that the provider has made for this client and this attempt.</summary>
     public async Task<JsonObject> VerifyAsync(string idToken, string keySet, string nonce)
     {
-        var now = clock.GetUtcNow().UtcDateTime;
+        string? timeProblem = null;
         var result = await new JsonWebTokenHandler().ValidateTokenAsync(idToken, new TokenValidationParameters
         {
             ValidIssuer = provider.Issuer,
             ValidAudience = provider.ClientId,
             ValidAlgorithms = s_algorithms,
             IssuerSigningKeys = SigningKeys(keySet),
-            LifetimeValidator = (from, until, _, _) => until > now - s_clockSkew && !(from > now + s_clockSkew),
+            LifetimeValidator = (from, until, _, _) =>
+            {
+                timeProblem = FindTimeProblem(from, until);
+                return timeProblem is null;
+            },
         });
-        if (!result.IsValid) throw InvalidToken(result.Exception.Message);
+        if (!result.IsValid) throw InvalidToken(timeProblem ?? result.Exception.Message);
         var payload = Base64UrlEncoder.Decode(((JsonWebToken)result.SecurityToken).EncodedPayload);
         var claims = JsonReading.Parse(payload, "the ID token").MembersAt();
         if (claims.TextAt("nonce") != nonce) throw InvalidToken("it belongs to another attempt");
@@ -144,6 +153,51 @@ internal sealed class OpenIdClient(OpenIdProvider provider, TimeProvider clock) 
         throw Failure(Message.Of("openid-authority-invalid", "the authority is not a certificate: paste it in the PEM format"));
     }
 
+    private static bool IsUsableName(string name, int lengthMax) =>
+        name.Length > 0 && name.Length <= lengthMax && !name.Any(char.IsControl);
+
+    // The members are those of RFC 6749, section 5.2.
+    private static string DescribeRefusal(HttpStatusCode status, string body)
+    {
+        var summary = $"HTTP {(int)status}";
+        try
+        {
+            var error = JsonReading.Parse(body, "the answer");
+            string?[] parts = [summary, error.TextAt("error"), error.TextAt("error_description")];
+            return string.Concat(string.Join(": ", parts.OfType<string>()).Take(ErrorLengthMax));
+        }
+        catch (HostException)
+        {
+            // A proxy in front of the provider answers with a web page.
+            return summary;
+        }
+    }
+
+    private string? FindTimeProblem(DateTime? from, DateTime? until)
+    {
+        var now = clock.GetUtcNow().UtcDateTime;
+        var advice = $"and this node's time is {now:u}: check the clocks of the node and the provider";
+        if (until is null) return "it has no time of expiry";
+        if (until <= now - s_clockSkew) return $"it has expired at {until:u}, {advice}";
+        return from > now + s_clockSkew ? $"it is valid from {from:u}, {advice}" : null;
+    }
+
+    private async Task<JsonObject?> AskUserInfoAsync(
+        Uri endpoint, string? accessToken, bool isOptional, CancellationToken cancellation)
+    {
+        var request = new HttpRequestMessage(HttpMethod.Get, endpoint);
+        request.Headers.TryAddWithoutValidation("Authorization", "Bearer " + accessToken);
+        try
+        {
+            return await AskAsync(request, cancellation);
+        }
+        catch (ApiException) when (isOptional)
+        {
+            // AD FS often refuses this request. The subject then serves as the user's name.
+            return null;
+        }
+    }
+
     private HttpRequestMessage TokenRequestFor(Uri endpoint, string code, string verifier, string returnAddress)
     {
         var form = new Dictionary<string, string>(StringComparer.Ordinal)
@@ -168,12 +222,18 @@ internal sealed class OpenIdClient(OpenIdProvider provider, TimeProvider clock) 
         return request;
     }
 
-    private VouchedUser UserOf(JsonObject claims)
+    private VouchedUser UserOf(JsonObject claims, JsonNode? nameClaim, JsonNode? groupsClaim)
     {
-        var name = claims.TextAt(UserClaim) ?? claims.TextAt("sub") ?? "";
-        if (name.Length is 0 or > NameLengthMax || name.Any(char.IsControl)) throw InvalidToken("it has no usable name");
-        var groups = claims.TextAt(GroupsClaim) is { } single ? [single] : claims.TextsAt(GroupsClaim);
-        return new VouchedUser(provider.Issuer, name, [.. groups.Take(GroupsMax)]);
+        var subject = claims.TextAt("sub") ?? "";
+        if (!IsUsableName(subject, SubjectLengthMax)) throw InvalidToken("it has no usable claim 'sub'");
+        var name = nameClaim.TextAt() ?? subject;
+        if (!IsUsableName(name, NameLengthMax)) throw InvalidToken("it has no usable name");
+        var groups = groupsClaim.TextAt() is { } single ? [single] : groupsClaim.TextsAt();
+        return new VouchedUser(provider.Issuer, name, [.. groups.Take(GroupsMax)])
+        {
+            Subject = subject,
+            AreGroupsOmitted = groupsClaim is null && OpenIdClaims.IsElsewhere(claims, GroupsClaim),
+        };
     }
 
     private async Task<JsonObject> AskAsync(HttpRequestMessage request, CancellationToken cancellation)
@@ -183,7 +243,7 @@ internal sealed class OpenIdClient(OpenIdProvider provider, TimeProvider clock) 
         {
             using var answer = await _http.SendAsync(sent, cancellation);
             var text = await answer.Content.ReadAsStringAsync(cancellation);
-            if (!answer.IsSuccessStatusCode) throw Unanswered($"HTTP {(int)answer.StatusCode}");
+            if (!answer.IsSuccessStatusCode) throw Unanswered(DescribeRefusal(answer.StatusCode, text));
             return JsonReading.Parse(text, "the answer").MembersAt();
         }
         catch (Exception error) when (error is HttpRequestException or HostException or OperationCanceledException)

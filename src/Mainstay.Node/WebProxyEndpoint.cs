@@ -67,7 +67,7 @@ internal sealed class WebProxyEndpoint(
             var action = $"{context.Request.Method} {path}";
             if (gate.Refuse(isOpen ? s_signIn : s_pages, caller?.Principal, caller?.Source ?? "", action) is not null)
             {
-                context.Response.Redirect(SignIn);
+                context.Response.Redirect(SignInBefore(context.Request));
                 return;
             }
 
@@ -82,6 +82,14 @@ internal sealed class WebProxyEndpoint(
             context.Response.ContentType = "text/plain; charset=utf-8";
             await context.Response.WriteAsync(error.Message + "\n", context.RequestAborted);
         }
+    }
+
+    // Links from alerts and tickets name a page. The browser checks that name, and goes there after the sign-in.
+    private static string SignInBefore(HttpRequest request)
+    {
+        var path = request.Path.Value!;
+        if (path.Length <= Root.Length || request.Headers["Sec-Fetch-Dest"] != "document") return SignIn;
+        return $"{SignIn}?next={Uri.EscapeDataString(path[Root.Length..] + request.QueryString.Value)}";
     }
 
     private async Task ForwardAsync(HttpContext context, CancellationToken stopping)

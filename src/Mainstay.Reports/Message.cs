@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
 
@@ -10,7 +11,10 @@ namespace Mainstay.Reports;
 /// <param name="Code">What the message means, such as <c>node-not-found</c>.</param>
 /// <param name="Text">The message in English.</param>
 /// <param name="Arguments">The values that the text names.</param>
-public sealed record Message(string Code, string Text, IReadOnlyList<MessageArgument> Arguments)
+public sealed record Message(
+    [property: Description("What the message means, such as 'node-not-found'.")] string Code,
+    [property: Description("The message in English.")] string Text,
+    [property: Description("The values that the text names.")] IReadOnlyList<MessageArgument> Arguments)
 {
     /// <summary>The code of a text that comes from outside Mainstay and is never translated.</summary>
     public const string VerbatimCode = "verbatim";

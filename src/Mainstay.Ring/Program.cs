@@ -55,6 +55,7 @@ static int? Attempt(RingArguments arguments, out bool mayPass)
         return ConfigurationProblem.FileExitStatus;
     }
 
+    if (arguments.PrintsFingerprint) Console.WriteLine(JoinFingerprint.Of(configuration));
     if (arguments.ChecksOnly) return 0;
     using var log = new RingLog("mainstay-ring");
     log.Apply(configuration.Logging);

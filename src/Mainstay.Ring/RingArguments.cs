@@ -12,7 +12,7 @@ internal sealed record RingArguments
 
     public const string Usage = """
         usage: mainstay-ring [--config FILE] [--state-dir DIR] [--run-dir DIR] [--node NAME | --nodeid N] [--foreground] [--check]
-                             [--supervised]
+                             [--fingerprint] [--supervised]
 
           --config FILE     configuration (default /etc/corosync/corosync.conf)
           --state-dir DIR   where ring ids are kept (default /var/lib/mainstay/ring)
@@ -21,6 +21,7 @@ internal sealed record RingArguments
           --nodeid N        the same, by node id
           --foreground      ignored; the daemon never forks
           --check           read and check the configuration, print what is wrong, start nothing
+          --fingerprint     the same, and print a number that is equal for all files that fit the same ring
           --supervised      under a service manager: waits for names, addresses and a disk that are not ready instead of ending,
                             and ends with 100 instead of 15 if the cluster wants this node to stay down
           --version         print the version
@@ -44,6 +45,8 @@ internal sealed record RingArguments
     public uint? NodeId { get; init; }
 
     public bool ChecksOnly { get; init; }
+
+    public bool PrintsFingerprint { get; init; }
 
     public bool IsSupervised { get; init; }
 
@@ -90,6 +93,7 @@ internal sealed record RingArguments
                     : null,
                 "--foreground" or "-f" => result,
                 "--check" => result with { ChecksOnly = true },
+                "--fingerprint" => result with { ChecksOnly = true, PrintsFingerprint = true },
                 "--supervised" => result with { IsSupervised = true },
                 "--help" or "-h" => result with { ShowsHelp = true },
                 "--version" or "-v" => result with { ShowsVersion = true },

@@ -134,6 +134,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         var counters = RingViews.Counters(_node);
         RingViews.AddDetection(counters, _node, Now());
         _link.AddCounters(counters);
+        counters["config.fingerprint"] = JoinFingerprint.Of(_configuration);
         counters["loop.loopback_dropped"] = _loopback.Dropped;
         _meter.AddCounters(counters);
         counters["ipc.clients"] = _clients.Count + _libraries.Count;

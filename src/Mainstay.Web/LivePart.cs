@@ -15,6 +15,9 @@ public abstract class LivePart : Part, IDisposable
     /// <summary>How often it loads by itself, for figures that change without an event.</summary>
     protected virtual TimeSpan? Period => null;
 
+    /// <summary>Whether the <see cref="Period"/> passes without a load.</summary>
+    protected virtual bool IsPaused => false;
+
     [Inject]
     protected TimeProvider Clock { get; set; } = null!;
 
@@ -62,7 +65,10 @@ public abstract class LivePart : Part, IDisposable
     private async Task RepeatAsync(TimeSpan period, CancellationToken cancellation)
     {
         using var timer = new PeriodicTimer(period, Clock);
-        while (await timer.WaitForNextTickAsync(cancellation)) await InvokeAsync(ReloadAsync);
+        while (await timer.WaitForNextTickAsync(cancellation))
+        {
+            if (!IsPaused && !_isLoading) await InvokeAsync(ReloadAsync);
+        }
     }
 
     private void OnChanged(object? sender, EventArgs arguments) => _ = InvokeAsync(FollowAsync);

@@ -15,6 +15,11 @@ public abstract class Part : ComponentBase
 
     protected ApiClient Api => Visitor.Feed.Api;
 
+    protected Offers Offers => new(Visitor);
+
+    /// <summary>Whether the state is only the last known one.</summary>
+    protected bool IsStateOld => State.Condition == "down" || Visitor.Feed.Failure is not null;
+
     /// <summary>Why the last request failed.</summary>
     protected ApiProblem? Problem { get; set; }
 
@@ -37,6 +42,9 @@ public abstract class Part : ComponentBase
     protected bool May(string scope) => Visitor.Feed.Session.Scopes.Contains(scope, StringComparer.Ordinal);
 
     protected Task OfferAsync(string title, params ChangeStep[] steps) => Visitor.OfferAsync(ChangeForm.Of(title, steps));
+
+    protected Task OfferDangerAsync(string title, params ChangeStep[] steps) =>
+        Visitor.OfferAsync(ChangeForm.Dangerous(title, steps));
 
     /// <summary>Runs commands that only read, and shows what they print.</summary>
     protected Task ShowAsync(string title, params ChangeStep[] steps) =>

@@ -54,10 +54,35 @@ public sealed class Visitor(LiveFeeds feeds, DialogService dialogs) : IDisposabl
         }
     }
 
+    /// <summary>Asks before a dangerous act that has no preview.</summary>
+    public async Task AskBeforeAsync(string act, string consequence, Func<Task> carryOut)
+    {
+        var isAgreed = false;
+        await OpenAsync<Question>(
+            act,
+            (nameof(Question.Text), act),
+            (nameof(Question.Consequence), consequence),
+            (nameof(Question.Agreed), new Action(() => isAgreed = true)));
+        if (isAgreed) await carryOut();
+    }
+
     public Task OpenAsync<T>(string title, params (string Name, object? Value)[] parameters)
-        where T : Microsoft.AspNetCore.Components.ComponentBase => dialogs.OpenAsync<T>(
-            title, parameters.ToDictionary(one => one.Name, one => one.Value, StringComparer.Ordinal),
-            new DialogOptions { Width = "min(60rem, 100vw)", AutoFocusFirstElement = false, CloseAriaLabel = Words.T("Close") });
+        where T : Microsoft.AspNetCore.Components.ComponentBase
+    {
+        var given = parameters.ToDictionary(entry => entry.Name, entry => entry.Value, StringComparer.Ordinal);
+        var content = new Dictionary<string, object?>(StringComparer.Ordinal)
+        {
+            [nameof(Guarded.Component)] = typeof(T),
+            [nameof(Guarded.Parameters)] = given,
+        };
+        var options = new DialogOptions
+        {
+            Width = "min(60rem, 100vw)",
+            AutoFocusFirstElement = false,
+            CloseAriaLabel = Words.T("Close"),
+        };
+        return dialogs.OpenAsync<Guarded>(title, content, options);
+    }
 
     public void Dispose()
     {

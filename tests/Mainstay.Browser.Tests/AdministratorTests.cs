@@ -46,16 +46,16 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
             await page.PressAsync("Edit: " + Home);
             await page.Field("Score").FillAsync(score);
             await page.PressAsync("Preview");
-            await Expect(page.Button("Apply")).ToBeVisibleAsync();
+            await Expect(page.ApplyButton()).ToBeVisibleAsync();
         }
 
         await ann.ApplyAsync();
-        await bob.PressAsync("Apply");
-        await Expect(bob.Modal()).ToContainTextAsync("Somebody else has changed the configuration");
-        await Expect(bob.Modal().Locator(".difference")).ToContainTextAsync($"+location {Home} web 20: node1");
+        await bob.ApplyButton().ClickAsync();
+        await Expect(bob.Modal()).ToContainTextAsync("Somebody else has changed the same fields");
+        await Expect(bob.Modal().Locator("tbody")).ToContainTextAsync(new Regex(@"score\s*20\s*30"));
         await Expect(ann.GetByRole(AriaRole.Table)).ToContainTextAsync("web prefers node1 (score 20).");
 
-        await bob.PressAsync("Preview on the new version");
+        await bob.PressAsync("Preview with my values");
         await Expect(bob.Modal().Locator(".difference")).ToContainTextAsync($"-location {Home} web 20: node1");
         await bob.ApplyAsync();
         await Expect(ann.GetByRole(AriaRole.Table)).ToContainTextAsync("web prefers node1 (score 30).");
@@ -67,7 +67,7 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
         var page = await demo.SignInAsync();
         await page.PressAsync("Standby: node1");
         await page.GetByLabel("Roll back if an operation fails").CheckAsync();
-        await page.PressAsync("Apply");
+        await page.ApplyButton().ClickAsync();
         await Expect(page.Locator("[data-task=on-trial]")).ToBeVisibleAsync();
         await page.ReloadAsync();
         await Expect(page.Locator("[data-node=node1]")).ToContainTextAsync("standby");
@@ -110,6 +110,7 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
         await page.Field("Name of the token *").FillAsync("fleet");
         await page.PressAsync("Create a token");
         var token = await page.Locator(".script pre").InnerTextAsync();
+        await page.VisitAsync("audit");
         await Expect(page.GetByRole(AriaRole.Table, new() { Name = "Audit log" })).ToContainTextAsync("POST /api/v1/tokens fleet: read");
 
         await page.VisitAsync("clusters");
@@ -119,10 +120,38 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
         await page.Field("Token *").FillAsync(token);
         await page.PressAsync("Add");
         await Expect(page.Locator("[data-cluster=twin]")).ToContainTextAsync("3 / 3 nodes online");
-        await demo.Api().SendAsync(HttpMethod.Delete, "/tokens/fleet");
+        await page.VisitAsync("access");
+        await page.PressAsync("Delete: fleet");
+        await Expect(page.Modal()).ToContainTextAsync("Nobody can bring the token back.");
+        Assert.Contains(await demo.Api().GetAsync<IReadOnlyList<TokenView>>("/tokens"), kept => kept.Name == "fleet");
+        await page.PressAsync("Revoke the token fleet");
+        await page.VisitAsync("clusters");
         await Expect(page.Locator("[data-cluster=twin]")).ToContainTextAsync("unreachable");
         await page.PressAsync("Delete: twin");
+        await page.ApplyButton().ClickAsync();
         await Expect(page.Locator("[data-cluster=twin]")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task The_whole_configuration_is_edited_as_text_and_searched()
+    {
+        var page = await demo.SignInAsync();
+        await page.VisitAsync("configuration");
+        await page.PressAsync("Edit");
+        var text = await page.Field("Definition *").InputValueAsync();
+        var addition = "primitive mail ocf:mainstay:Dummy params fake=needle op monitor interval=10s";
+        await page.Field("Definition *").FillAsync(text.Replace($"location {Home} web 10: node1", addition));
+        await page.PressAsync("Preview");
+        await Expect(page.Locator("[data-deletions]")).ToHaveTextAsync($"The constraint {Home} will be deleted.");
+        await page.CheckBothWidthsAsync("deletion");
+        await page.ApplyAsync();
+
+        await page.Field("Search all objects").FillAsync("needle");
+        await page.Keyboard.PressAsync("Enter");
+        await Expect(page.Locator("mark")).ToHaveTextAsync("needle");
+        await page.CheckAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "mail" }).ClickAsync();
+        await Expect(page.Locator(".facts")).ToContainTextAsync("fake=needle");
     }
 
     [Theory]
@@ -139,9 +168,10 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
         await Expect(page.Locator("h1")).ToHaveTextAsync(overview);
         (string Path, string Loaded)[] pages =
         [
-            ("", "[data-cell]"), ("nodes", "tbody"), ("resources", "tbody"), ("constraints", "tbody"), ("fencing", "tbody"), ("network", ".rz-chart svg"),
-            ("properties", "tbody"), ("access", "td code"), ("alerts", "h1"), ("history", ".timeline"), ("simulator", "select"), ("wizards", ".panel"),
-            ("clusters", "[data-cluster]"), ("logs", "td code"), ("routines", ".panel"), ("changes", "tbody"), ("backup", "form"),
+            ("", "[data-cell]"), ("nodes", "[data-host]"), ("resources", "tbody"), ("constraints", "tbody"), ("fencing", "tbody"), ("network", ".rz-chart svg"),
+            ("properties", "tbody"), ("access", "tbody"), ("alerts", "h1"), ("history", ".timeline"), ("simulator", "select"), ("wizards", ".panel"),
+            ("clusters", "[data-cluster]"), ("logs", "td code"), ("routines", ".panel"), ("changes", "tbody"), ("backup", "main form"),
+            ("audit", "td code"), ("configuration", "pre"),
         ];
         Assert.Equal(pages.Length, await page.Locator("nav a").CountAsync());
         foreach (var (path, loaded) in pages)
@@ -159,6 +189,8 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
         await page.Locator(".graph a[href$=web]").ClickAsync();
         await page.Locator("tbody a[href$=address]").ClickAsync();
         await Expect(page.Locator(".why")).ToContainTextAsync(locale == "en-US" ? "runs on node1" : "在 node1 上运行");
+        await Expect(page.Locator("[data-lane=web]")).ToBeVisibleAsync();
+        await page.ShootAsync("resource-" + locale);
         await page.CheckAsync();
         await page.GetByRole(AriaRole.Tab).Nth(1).ClickAsync();
         await Expect(page.GetByRole(AriaRole.Tabpanel).Locator("tbody")).ToContainTextAsync("node1");
@@ -167,6 +199,9 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
         await page.VisitAsync("nodes");
         await page.GetByRole(AriaRole.Link, new() { Name = "node1" }).ClickAsync();
         await Expect(page.Locator("main")).ToContainTextAsync("<img src=x");
+        await Expect(page.Locator("[data-host]")).ToBeVisibleAsync();
+        await page.Locator(".menu summary").ClickAsync();
+        await page.ShootAsync("node-" + locale);
         await page.CheckAsync();
 
         // The pointer may rest on any kind of button.
@@ -178,9 +213,11 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
 
         Assert.Empty(faults);
 
+        if (width < 800) await page.Locator("[data-menu]").ClickAsync();
         await page.Locator("[data-switch-theme]").ClickAsync();
         await Expect(page.Locator("html")).ToHaveAttributeAsync("data-theme", scheme == ColorScheme.Dark ? "light" : "dark");
         await page.UntilLiveAsync();
+        if (width < 800) await page.Locator("[data-menu]").ClickAsync();
         await page.Locator("[data-language]").ClickAsync();
         await Expect(page.Locator("html")).ToHaveAttributeAsync("lang", locale == "en-US" ? "zh" : "en");
     }

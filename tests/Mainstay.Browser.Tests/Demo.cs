@@ -70,6 +70,9 @@ public sealed class Demo : IAsyncLifetime
         if ((await Api().GetAsync<ClusterView>("/state")).Condition != "running") await RunAsync("cluster start", "node1", "node2", "node3");
         await UntilAsync(state => state is { HasQuorum: true, IsBusy: false });
         await RunAsync("cibadmin", "--replace", "--scope", "configuration", "--xml-text", _configuration);
+
+        // The fencings of earlier tests would add up to a finding.
+        await RunAsync("stonith history cleanup");
         if ((await Api().GetAsync<ClusterView>("/state")).Problems.Count > 0) await RunAsync("resource cleanup");
         await RunAsync("status wait", "60");
         var calm = await UntilAsync(state => state is { IsBusy: false, Problems: [] } && Place(state) == "node1");

@@ -49,7 +49,8 @@ public sealed class OpenIdTests(Demo demo) : IAsyncLifetime
         await Expect(ann.Locator("[data-cell='web/node1']")).ToBeVisibleAsync();
 
         await admin.PressAsync("Remove the provider");
-        await Expect(ann).ToHaveURLAsync(new Regex("sign-in$"));
+        await admin.ApplyButton().ClickAsync();
+        await Expect(ann).ToHaveURLAsync(new Regex("/sign-in"));
         await Expect(ann.GetByText("Sign in with OpenID Connect")).ToHaveCountAsync(0);
     }
 }

@@ -14,7 +14,7 @@ public sealed class OperatorTests(Demo demo) : IAsyncLifetime
     public async Task Signing_in_is_needed_and_signing_out_ends_every_tab()
     {
         var page = await demo.OpenAsync();
-        await page.GotoAsync(new Uri(demo.AddressOf("node3"), "/").AbsoluteUri);
+        await page.GotoAsync(new Uri(demo.AddressOf("node3"), "/ui/resource?id=web").AbsoluteUri);
         await page.Field("Token").FillAsync("wrong");
         await page.PressAsync("Sign in with the token");
         await Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Wrong token or password");
@@ -22,6 +22,7 @@ public sealed class OperatorTests(Demo demo) : IAsyncLifetime
         await page.Field("Token").FillAsync(demo.Token);
         await page.SignInAsync();
         await Expect(page.Locator("header")).ToContainTextAsync("demo (admin)");
+        await Expect(page.Locator("h1")).ToHaveTextAsync("web");
         Assert.DoesNotContain(ApiOperation.Cookie, await page.EvaluateAsync<string>("document.cookie"));
 
         // As behind an address that has moved to another node.
@@ -31,7 +32,17 @@ public sealed class OperatorTests(Demo demo) : IAsyncLifetime
         await other.GotoAsync(new Uri(demo.AddressOf("node2"), "/ui/nodes").AbsoluteUri);
         await other.UntilLiveAsync();
         await page.PressAsync("Sign out");
-        await Expect(other).ToHaveURLAsync(new Regex("sign-in$"));
+        await Expect(other).ToHaveURLAsync(new Regex("/sign-in"));
+    }
+
+    [Fact]
+    public async Task A_sign_in_returns_only_to_a_page_of_the_interface()
+    {
+        var page = await demo.OpenAsync();
+        await page.GotoAsync(new Uri(demo.AddressOf("node3"), "/ui/sign-in?next=../api/v1/state").AbsoluteUri);
+        await page.Field("Token").FillAsync(demo.Token);
+        await page.SignInAsync();
+        await Expect(page.Locator("h1")).ToHaveTextAsync("Overview");
     }
 
     [Fact]
@@ -101,7 +112,7 @@ public sealed class OperatorTests(Demo demo) : IAsyncLifetime
         await page.Keyboard.PressAsync("Enter");
         await Expect(page.Button("Copy: pcs")).ToHaveTextAsync("Copied");
         Assert.Equal("pcs resource move web node3\n", await page.EvaluateAsync<string>("navigator.clipboard.readText()"));
-        await TabToAsync(page, page.Button("Apply"));
+        await TabToAsync(page, page.ApplyButton());
         await page.Keyboard.PressAsync("Enter");
         await Expect(page.Locator("[data-task=succeeded]")).ToBeVisibleAsync();
         await Expect(page.Locator("[data-plan=web][data-outcome=Done]")).ToBeVisibleAsync();
@@ -124,14 +135,14 @@ public sealed class OperatorTests(Demo demo) : IAsyncLifetime
 
         isCut = true;
         foreach (var line in lines.ToList()) await line.CloseAsync(new() { Code = 4000 });
-        await Expect(page.GetByText("The connection to this node is lost")).ToBeVisibleAsync();
+        await Expect(page.GetByText("The connection to node")).ToBeVisibleAsync();
         await demo.RunAsync("node standby", "node1");
         var place = Demo.Place(await demo.UntilAsync(state => Demo.Place(state) is "node2" or "node3"))!;
         await Expect(page.Locator("[data-place=server]")).ToHaveTextAsync("node1");
 
         isCut = false;
         await Expect(page.Locator("[data-place=server]")).ToHaveTextAsync(place);
-        await Expect(page.GetByText("The connection to this node is lost")).ToBeHiddenAsync();
+        await Expect(page.GetByText("The connection to node")).ToBeHiddenAsync();
         await Expect(page.Field("Filter")).ToHaveValueAsync("server");
     }
 
@@ -140,10 +151,15 @@ public sealed class OperatorTests(Demo demo) : IAsyncLifetime
     {
         var page = await demo.SignInAsync("node2");
         await demo.TypeAsync("off node2");
-        await Expect(page.GetByText("The connection to this node is lost")).ToBeVisibleAsync();
+        await Expect(page.GetByText("The connection to node")).ToBeVisibleAsync();
+        await Expect(page.Locator("#lost")).ToContainTextAsync(new Regex(@"\d\d:\d\d:\d\d\s*The connection to node2"));
+        await Expect(page.Answer("running")).ToBeHiddenAsync();
+        var elsewhere = new Uri(demo.AddressOf("node3"), "/ui/").AbsoluteUri;
+        await Expect(page.GetByText("Open this page on node3")).ToHaveAttributeAsync("href", elsewhere);
+        await page.CheckBothWidthsAsync("8-serving-node-lost");
         await demo.UntilAsync(state => state.Nodes[1].State == "offline");
         await demo.TypeAsync("on node2");
-        await Expect(page.GetByText("The connection to this node is lost")).ToBeHiddenAsync();
+        await Expect(page.GetByText("The connection to node")).ToBeHiddenAsync();
         await page.UntilLiveAsync();
         await Expect(page.Locator("header")).ToContainTextAsync("healthy");
     }

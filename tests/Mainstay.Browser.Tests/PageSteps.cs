@@ -17,6 +17,9 @@ internal static class PageSteps
 
     public static async Task VisitAsync(this IPage page, string path)
     {
+        if (!await page.Locator("nav[aria-label]").First.IsVisibleAsync()) await page.Locator("[data-menu]").ClickAsync();
+        var closedGroup = page.Locator($"nav details:not([open]):has(a[href='{path}']) summary");
+        if (await closedGroup.CountAsync() > 0) await closedGroup.ClickAsync();
         await page.Locator($"nav a[href='{path}']").ClickAsync();
         await Expect(page.Locator($"nav a[href='{path}']")).ToHaveAttributeAsync("aria-current", "page");
     }
@@ -24,6 +27,9 @@ internal static class PageSteps
     public static ILocator Button(this IPage page, string name) => page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
 
     public static Task PressAsync(this IPage page, string button) => page.Button(button).Last.ClickAsync();
+
+    /// <summary>The button that carries out the act of a dialog.</summary>
+    public static ILocator ApplyButton(this IPage page) => page.Locator("[data-apply] button");
 
     public static ILocator Modal(this IPage page) => page.GetByRole(AriaRole.Dialog);
 
@@ -50,7 +56,7 @@ internal static class PageSteps
     /// <summary>Applies what is previewed, and closes the dialog.</summary>
     public static async Task ApplyAsync(this IPage page)
     {
-        await page.PressAsync("Apply");
+        await page.ApplyButton().ClickAsync();
         await Expect(page.Modal().Locator("[data-task=succeeded]")).ToBeVisibleAsync();
         await page.CloseDialogAsync();
     }

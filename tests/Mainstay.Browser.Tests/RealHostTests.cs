@@ -65,7 +65,7 @@ public sealed class RealHostTests : IAsyncLifetime
         await _page.VisitAsync("routines");
         await _page.PressAsync("Begin: Rolling restart");
         await _page.PressAsync("Preview");
-        await _page.PressAsync("Apply");
+        await _page.ApplyButton().ClickAsync();
         await _page.CloseDialogAsync();
         await Expect(_page.Locator("[data-routine=running]")).ToBeVisibleAsync();
         await Expect(_page.Locator(".checks")).ToContainTextAsync(new Regex(@"n\d:\s*step \d+ of \d+"));
@@ -148,7 +148,7 @@ public sealed class RealHostTests : IAsyncLifetime
 
     private async Task ApplyAsync()
     {
-        await _page.PressAsync("Apply");
+        await _page.ApplyButton().ClickAsync();
         var task = _page.Modal().Locator("[data-task=succeeded], [data-task=failed]");
         await Expect(task).ToBeVisibleAsync();
         Assert.True(await task.GetAttributeAsync("data-task") == "succeeded", await _page.Modal().InnerTextAsync());

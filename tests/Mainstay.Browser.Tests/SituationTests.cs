@@ -13,15 +13,15 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
 
     // With the demo's own three, these are 40 primitives.
     private static string Definitions => string.Concat(s_groups.Select(Group)) + """
-        primitive db ocf:test:Database
+        primitive db ocf:test:Database op monitor interval=1h op monitor interval=2h role=Promoted
         clone db-clone db meta promotable=true
-        primitive ping ocf:mainstay:Dummy
+        primitive ping ocf:mainstay:Dummy op monitor interval=1h
         clone ping-clone ping
-        primitive backup ocf:mainstay:Dummy
-        primitive cache ocf:mainstay:Dummy
-        primitive dns ocf:mainstay:Dummy
-        primitive ntp ocf:mainstay:Dummy
-        primitive proxy ocf:mainstay:Dummy
+        primitive backup ocf:mainstay:Dummy op monitor interval=1h
+        primitive cache ocf:mainstay:Dummy op monitor interval=1h
+        primitive dns ocf:mainstay:Dummy op monitor interval=1h
+        primitive ntp ocf:mainstay:Dummy op monitor interval=1h
+        primitive proxy ocf:mainstay:Dummy op monitor interval=1h
         location db-home db-clone role=Promoted rule 1000: #uname eq node2
         location ldap-home ldap 100: node1
         colocation shop-with-db inf: shop db-clone:Promoted
@@ -47,7 +47,7 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
         var page = await demo.SignInAsync();
         await Expect(page.Answer("running")).ToContainTextAsync(new Regex(@"Yes\s*40 running"));
         await Expect(page.Answer("resilience")).ToContainTextAsync("Yes");
-        await Expect(page.Answer("lately")).ToContainTextAsync("Nothing new");
+        await Expect(page.Answer("lately")).ToContainTextAsync("No new incident");
         await page.CheckBothWidthsAsync("0-sound");
         await Expect(page.Locator("[data-node=node3]")).ToBeInViewportAsync(new() { Ratio = 1 });
         await page.PressAsync("What if it dies?: node2");
@@ -77,6 +77,11 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
         await page.VisitAsync("history");
         await Expect(page.Locator("[data-lane=shop] .break").First).ToBeAttachedAsync();
         await page.CheckBothWidthsAsync("6-time-line");
+        await Expect(page.Locator("[data-cause=node2] .was-lost").Last).ToBeAttachedAsync();
+        await Expect(page.Locator("[data-cause=node2] .fencing").Last).ToBeAttachedAsync();
+        var lane = page.Locator("[data-lane=shop]");
+        await lane.DragToAsync(lane, new() { TargetPosition = new() { X = 900, Y = 5 } });
+        await Expect(page.Button("Zoom out")).ToBeEnabledAsync();
         await page.VisitAsync("resources");
         await page.Field("View").SelectOptionAsync("graph");
         await Expect(page.Locator("[data-graph] > .Order")).ToHaveCountAsync(5);
@@ -93,18 +98,69 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
         await demo.TypeAsync("off node1\noff node2");
         try
         {
-            await Expect(page.Locator("[data-finding=no-quorum]")).ToBeVisibleAsync();
+            await Expect(page.Locator("[data-emergency] [data-finding=no-quorum]")).ToBeAttachedAsync();
             await Expect(page.Locator("[data-cell='web/node1']")).ToHaveAttributeAsync("data-condition", "unknown");
             await Expect(page.Answer("running")).ToContainTextAsync(new Regex(@"\d+ unknown, \d+ stopped"));
             await Expect(page.Locator("[data-question] [data-verdict=good]")).ToHaveCountAsync(0);
             await Expect(page.Answer("lately")).ToContainTextAsync("incident");
             await page.CheckBothWidthsAsync("1-two-hosts-off");
+
+            await page.PressAsync("Continue with node3 alone");
+            await Expect(page.Modal()).ToContainTextAsync("node3 will get quorum without node1 and node2.");
+            await Expect(page.ApplyButton()).ToBeDisabledAsync();
+            await page.Field("Type node1 node2 to confirm").FillAsync("node1 node2");
+            await Expect(page.ApplyButton()).ToBeEnabledAsync();
+            await page.CheckBothWidthsAsync("1-continue-alone");
+            await page.ApplyAsync();
+            await Expect(page.Locator("[data-node=node2]")).ToContainTextAsync("offline");
+            await Expect(page.Button("Confirm that it is off: node1")).ToBeVisibleAsync();
         }
         finally
         {
-            // With node1 the cluster has its quorum again, and fences node2.
+            // With node1 the cluster has its quorum in any case, and fences node2.
             await demo.TypeAsync("on node1");
             await PowerOnAfterFencingAsync("node2");
+        }
+    }
+
+    [Fact]
+    public async Task A_lost_node_that_cannot_be_fenced_is_confirmed_from_the_band_and_the_incident_says_so()
+    {
+        await demo.RunAsync("stonith update", "fence", "pcmk_reboot_action=broken");
+        var page = await demo.SignInAsync(options: new() { ViewportSize = new() { Width = 390, Height = 844 } });
+        await demo.TypeAsync("off node1");
+        try
+        {
+            var card = page.Locator("[data-incident=node1]");
+            await Expect(card).ToContainTextAsync(new Regex(@"Fencing of node1.* failed \d+ times"));
+            await Expect(page.Button("Confirm that it is off: node1")).ToBeInViewportAsync(new() { Ratio = 1 });
+            await Expect(page.Answer("running")).ToHaveAttributeAsync("data-verdict", "error");
+            await page.CheckBothWidthsAsync("3-lost-and-unfenced");
+            await page.VisitAsync("nodes");
+            await Expect(page.Locator("main")).ToContainTextAsync("The host does not answer.");
+            await page.CheckBothWidthsAsync("3-nodes");
+
+            await page.Locator(".ways").GetByText("Confirm that it is off").ClickAsync();
+            await Expect(page.Modal().Locator(".verdict")).ToContainTextAsync("Nobody will switch node1 off.");
+            await Expect(page.Locator("[data-plan=node1]")).ToHaveCountAsync(0);
+            await Expect(page.Button("Declare node1 off")).ToBeDisabledAsync();
+            await page.Field("Type node1 to confirm").FillAsync("node1");
+            await Expect(page.ApplyButton()).ToBeEnabledAsync();
+            await page.CheckBothWidthsAsync("3-confirm");
+            await page.ApplyAsync();
+
+            await page.VisitAsync("");
+            await Expect(card).ToContainTextAsync(
+                new Regex(@"failed \d+ times.*demo confirmed at \S+ that node1 was off"));
+            await Expect(card).Not.ToContainTextAsync("The cluster fenced");
+            await Expect(page.Locator("[data-emergency]")).ToHaveCountAsync(0);
+            await page.CheckBothWidthsAsync("3-confirmed");
+        }
+        finally
+        {
+            var repair = ChangeStep.Of("stonith update", "fence", "pcmk_reboot_action=");
+            await demo.Api().RunAsync(new ChangeRequest { Version = "*", Steps = [repair] });
+            await PowerOnAfterFencingAsync("node1");
         }
     }
 
@@ -120,7 +176,7 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
             await Expect(page.Locator("[data-finding=node-unclean]")).ToContainTextAsync(new Regex("node1 is up, but it must be fenced.*stop of stuck", RegexOptions.Singleline));
             await Expect(page.Locator("[data-cell='db-clone/node2']")).ToHaveAttributeAsync("data-condition", "promoted");
             await Expect(page.Locator("[data-cell='web/node1']")).ToHaveAttributeAsync("data-condition", "running");
-            await Expect(page.Locator("[data-incident=node1]")).ToContainTextAsync(new Regex("The stop operation failed: timed out.*could not fence node1", RegexOptions.Singleline));
+            await Expect(page.Locator("[data-incident=node1]")).ToContainTextAsync(new Regex("The stop operation failed: timed out.*Fencing of node1.* failed", RegexOptions.Singleline));
             await Expect(page.Button("Start: node1")).ToHaveCountAsync(0);
             await Expect(page.Button("Confirm that it is off: node1")).ToHaveCountAsync(0);
             await page.CheckBothWidthsAsync("2-stop-and-fencing-failed");
@@ -142,7 +198,7 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
         await page.CheckBothWidthsAsync("4-colocation");
 
         await demo.DefineAsync("""
-            primitive smtp-disk ocf:mainstay:Dummy params fail_start_on=node1
+            primitive smtp-disk ocf:mainstay:Dummy params fail_start_on=node1 op monitor interval=1h
             location smtp-only smtp rule -inf: #uname ne node1
             order ldap-after-smtp Mandatory: smtp ldap
             """);
@@ -172,9 +228,9 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
     }
 
     private static string Group(string name) => $"""
-        primitive {name}-disk ocf:mainstay:Dummy
-        primitive {name}-ip ocf:mainstay:Dummy
-        primitive {name}-app ocf:mainstay:Dummy
+        primitive {name}-disk ocf:mainstay:Dummy op monitor interval=1h
+        primitive {name}-ip ocf:mainstay:Dummy op monitor interval=1h
+        primitive {name}-app ocf:mainstay:Dummy op monitor interval=1h
         group {name} {name}-disk {name}-ip {name}-app
 
         """;

@@ -31,7 +31,7 @@ public sealed class UpkeepTests(Demo demo) : IAsyncLifetime
         Assert.Equal(before, await demo.Api().GetAsync<ConfigurationExport>("/configuration/export"));
 
         await page.PressAsync("Preview all");
-        await Expect(page.Button("Apply")).ToBeInViewportAsync();
+        await Expect(page.ApplyButton()).ToBeInViewportAsync();
         await page.CheckBothWidthsAsync("preview");
         await page.ApplyAsync();
         await Expect(page.Button("Preview all")).ToHaveCountAsync(0);
@@ -58,7 +58,7 @@ public sealed class UpkeepTests(Demo demo) : IAsyncLifetime
         await page.ShootAsync("add-resource");
         await page.PressAsync("Preview");
         await Expect(page.Modal().Locator(".verdict")).ToContainTextAsync("The cluster will start mail.");
-        await page.PressAsync("Apply");
+        await page.ApplyButton().ClickAsync();
         await Expect(page.Locator("[data-task=failed]")).ToBeVisibleAsync();
         await Expect(page.Locator("[data-plan=mail][data-outcome=Failed]")).ToBeVisibleAsync();
         await page.ShootAsync("failed-task");
@@ -95,7 +95,7 @@ public sealed class UpkeepTests(Demo demo) : IAsyncLifetime
         await SortByEachColumnAsync(page);
         foreach (var node in new[] { "node1", "node2", "node3" })
         {
-            await Expect(page.Locator("tbody tr").Filter(new() { HasTextRegex = new Regex($@"\d\s*{node}\s*mainstay-manager") }).First).ToBeVisibleAsync();
+            await Expect(page.Locator("tbody tr").Filter(new() { HasTextRegex = new Regex($@"{node}(, node\d)*\s*mainstay-manager") }).First).ToBeVisibleAsync();
         }
     }
 
@@ -109,8 +109,6 @@ public sealed class UpkeepTests(Demo demo) : IAsyncLifetime
         await page.Field("Group").FillAsync("web");
         await page.Field("Agent *").FillAsync("mainstay:Dummy");
         await demo.RunAsync("resource meta", "server", "owner=other");
-        await page.PressAsync("Collect");
-        await Expect(page.Button("Preview on the new version")).ToBeVisibleAsync();
         await page.PressAsync("Collect");
         await page.PressAsync("Preview all");
         await Expect(page.Modal().Locator(".verdict")).ToContainTextAsync("The cluster will start mail.");
@@ -142,6 +140,43 @@ public sealed class UpkeepTests(Demo demo) : IAsyncLifetime
         await Expect(card).ToContainTextAsync("closed");
         await card.GetByRole(AriaRole.Link, new() { Name = "Time line" }).ClickAsync();
         await Expect(page.Locator("[data-lane=web] [data-node-bar]").First).ToBeAttachedAsync();
+    }
+
+    [Fact]
+    public async Task The_incident_of_a_disabled_resource_is_closed_and_leads_to_its_log()
+    {
+        await demo.RunAsync("node standby", "node2", "node3");
+        var page = await demo.SignInAsync();
+        await Expect(page.Locator(".change").First).ToContainTextAsync("demo: node2 was put into standby");
+        await demo.DefineAsync("primitive bad ocf:mainstay:Dummy params fail_start_on=node1");
+        await demo.RunAsync("resource disable", "bad");
+        var card = page.Locator("[data-incident]");
+        await Expect(card).ToContainTextAsync("bad was disabled before it ran again.");
+        await Expect(card).ToContainTextAsync("closed");
+        await card.GetByRole(AriaRole.Link, new() { Name = "Logs" }).ClickAsync();
+        await Expect(page.Field("Period")).ToHaveValueAsync("incident");
+        await page.Field("Severity").SelectOptionAsync("warning");
+        await page.PressAsync("Search");
+        await Expect(page.Locator(".logs tbody")).ToContainTextAsync("start operation for bad");
+        await Expect(page.Locator(".logs tbody tr:not(:has(.rz-badge))")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task A_finding_is_accepted_with_a_reason_until_somebody_ends_that()
+    {
+        await demo.DefineAsync("primitive blind ocf:mainstay:Dummy");
+        var page = await demo.SignInAsync();
+        var finding = page.Locator("[data-finding=service-unmonitored]");
+        await finding.GetByText("Accept", new() { Exact = true }).ClickAsync();
+        await page.Field("Reason *").FillAsync("It is <only> a test");
+        await page.PressAsync("Preview");
+        await page.ApplyAsync();
+        await Expect(finding).ToContainTextAsync(new Regex("Accepted until .*: It is <only> a test"));
+        await Expect(page.Locator("header")).ToContainTextAsync("healthy");
+        await page.CheckBothWidthsAsync("accepted");
+        await finding.GetByText("End the acceptance").ClickAsync();
+        await page.ApplyAsync();
+        await Expect(page.Locator("header")).ToContainTextAsync("warning");
     }
 
     [Fact]
@@ -186,7 +221,7 @@ public sealed class UpkeepTests(Demo demo) : IAsyncLifetime
         await page.PressAsync("Begin: Failover drill");
         await page.Field("Service *").SelectOptionAsync("web");
         await page.PressAsync("Preview");
-        await page.PressAsync("Apply");
+        await page.ApplyButton().ClickAsync();
         await Expect(page.Modal().Locator("[data-task=failed]")).ToBeVisibleAsync();
         await Expect(page.Modal()).ToContainTextAsync("systemd does not run the node agent");
         await page.PressAsync("Back to the form");

@@ -16,6 +16,11 @@ public sealed class ApiEndpointTests : IAsyncLifetime
         read -r order
         case $order in
           *'"operation":"preview"'*) read -r never ;;
+          *question*)
+            error='{"severity":"error","code":"not-found","message":"unset","parameters":{}}'
+            echo 'task {"state":"failed","isNegativeAnswer":true,"reports":['"$error"']}' ;;
+          *'"name":"orphan"'*) echo 'problem {"code":"not-found","message":"no node","reports":[]}' ;;
+          *'"operation":"getResource"'*) echo 'result {"version":"7"}' ;;
           *garbled*) echo 'task [' ;;
           *'"operation":"start"'*)
             echo 'task {"state":"running"}'
@@ -95,10 +100,41 @@ public sealed class ApiEndpointTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task An_object_answers_to_HEAD_and_names_its_methods()
+    {
+        var head = await _node.SendAsync("HEAD", "/api/v1/configuration/resources/a", null, Bearer);
+        Assert.Equal((HttpStatusCode.OK, "", "\"7\""), (head.Status, head.Body, head.Headers["ETag"]));
+
+        using var http = ApiClient.Connect(_node.Address, [_node.Fingerprint]);
+        using var patch = await http.PatchAsync("/api/v1/configuration/resources/a", content: null);
+        Assert.Equal(HttpStatusCode.MethodNotAllowed, patch.StatusCode);
+        Assert.Equal(["GET", "HEAD", "PUT", "DELETE"], patch.Content.Headers.Allow);
+    }
+
+    [Theory]
+    [InlineData("PUT", "constraints/locations/orphan", 422)]
+    [InlineData("DELETE", "constraints/locations/orphan", 404)]
+    [InlineData("PUT", "nodes/n9/attributes/orphan", 404)]
+    public async Task Only_a_missing_part_of_the_path_gives_404(string method, string path, int status)
+    {
+        var answer = await _node.SendAsync(method, "/api/v1/configuration/" + path, "{}", Bearer);
+        Assert.Equal(status, (int)answer.Status);
+        Assert.Equal(ApiCodes.NotFound, ContractJson.Read<ApiProblem>(answer.Body).Code);
+    }
+
+    [Fact]
+    public async Task A_query_that_answers_no_is_accepted()
+    {
+        var answer = await _node.SendAsync("POST", "/api/v1/tasks?wait=60", """{"version":"question"}""", Bearer);
+        Assert.Equal(HttpStatusCode.Accepted, answer.Status);
+        Assert.Equal(TaskStates.Failed, ContractJson.Read<TaskView>(answer.Body).State);
+    }
+
+    [Fact]
     public async Task A_task_that_cannot_be_followed_names_the_cause()
     {
         var answer = await _node.SendAsync("POST", "/api/v1/tasks", """{"version":"garbled"}""", Bearer);
-        Assert.Contains("TaskView", ContractJson.Read<ApiProblem>(answer.Body).Message);
+        Assert.Contains("the syntax is wrong", ContractJson.Read<ApiProblem>(answer.Body).Message);
         Assert.Contains("Broken pipe", Worker.FailureOf(new IOException("Broken pipe")).Problem.Message);
     }
 

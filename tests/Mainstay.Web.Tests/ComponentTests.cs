@@ -1,30 +1,13 @@
-using AngleSharp.Dom;
 using Bunit;
 using Mainstay.Web.Forms;
 using Mainstay.Web.Frame;
 using Mainstay.Web.Pages;
-using Mainstay.Web.Parts;
 using Microsoft.AspNetCore.Components;
-using Microsoft.Extensions.DependencyInjection;
-using Radzen;
 
 namespace Mainstay.Web.Tests;
 
-public sealed class ComponentTests : BunitContext
+public sealed class ComponentTests : RenderingTests
 {
-    private readonly FileCluster _cluster = new();
-
-    public ComponentTests()
-    {
-        DefaultWaitTimeout = TimeSpan.FromMinutes(1);
-        JSInterop.Mode = JSRuntimeMode.Loose;
-        Services.AddScoped<DialogService>().AddScoped<Visitor>().AddSingleton(TimeProvider.System).AddSingleton<LiveFeeds>();
-        Services.AddSingleton(_ => new HttpClient(_cluster) { BaseAddress = new Uri("http://node") });
-        SetRendererInfo(new RendererInfo("Server", isInteractive: true));
-    }
-
-    private Visitor Visitor => Services.GetRequiredService<Visitor>();
-
     [Theory]
     [InlineData(typeof(TopBar), "")]
     [InlineData(typeof(OverviewPage), "")]
@@ -32,6 +15,8 @@ public sealed class ComponentTests : BunitContext
     [InlineData(typeof(NodePage), "node?name=%3Cimg%20src%3Dx%20onerror%3Dalert(1)%3E")]
     [InlineData(typeof(ResourcePage), "resource?id=a")]
     [InlineData(typeof(ConstraintsPage), "")]
+    [InlineData(typeof(ConfigurationPage), "")]
+    [InlineData(typeof(SearchPage), "search?words=onerror")]
     [InlineData(typeof(PropertiesPage), "")]
     [InlineData(typeof(AlertsPage), "")]
     [InlineData(typeof(AccessPage), "")]
@@ -49,7 +34,7 @@ public sealed class ComponentTests : BunitContext
             },
             Fencing = [new FencingView("fencing:1", "n1", "reboot", "failed", Markup, Markup, Markup, Markup, 1, 2)],
         });
-        Services.GetRequiredService<NavigationManager>().NavigateTo(address);
+        Visit(address);
         var page = Render<DynamicComponent>(parameters => parameters.Add(one => one.Type, type));
         page.WaitForAssertion(() => Assert.Contains(Markup, string.Concat(page.Nodes.Select(node => node.TextContent))));
         Assert.Empty(page.FindAll("[onerror]"));
@@ -59,7 +44,7 @@ public sealed class ComponentTests : BunitContext
     public async Task A_remote_node_shows_its_owner_and_cannot_be_stopped_like_a_member()
     {
         await BeginAsync(state => state with { Nodes = [state.Nodes[0] with { IsRemote = true, Kind = "guest", Owner = "n2" }] });
-        Services.GetRequiredService<NavigationManager>().NavigateTo("node?name=n1");
+        Visit("node?name=n1");
         var page = Render<NodePage>();
         page.WaitForAssertion(() => Assert.Matches(@"guest node\s*via n2", page.Find("[data-node]").TextContent));
         Assert.Empty(page.FindAll("[aria-label='Stop: n1'], [aria-label='Start: n1']"));
@@ -72,7 +57,7 @@ public sealed class ComponentTests : BunitContext
     [InlineData("admin", "Add a resource, Define as text, Start, Stop, Clean up, Move, Make a group, Delete, Why, Edit")]
     public async Task A_role_sees_the_buttons_that_it_may_use(string role, string buttons)
     {
-        _cluster.Role = role;
+        Cluster.Role = role;
         await BeginAsync();
         var labels = Render<ResourcesPage>().FindAll(".rz-button").Select(button => button.GetAttribute("aria-label")!.Split(':')[0]);
         Assert.Equal(buttons, string.Join(", ", labels.Distinct()));
@@ -98,33 +83,33 @@ public sealed class ComponentTests : BunitContext
     {
         await BeginAsync();
         var (page, banners) = (Render<NodesPage>(), Render<Banners>());
-        _cluster.Do("node", "standby", "n1");
-        await _cluster.PublishAsync();
+        Cluster.Do("node", "standby", "n1");
+        await Cluster.PublishAsync();
         page.WaitForAssertion(() => Assert.Contains("standby", page.Find("[data-node=n1]").TextContent));
 
-        await _cluster.PublishAsync(state => state with { Condition = "down", Problems = [ApiReport.Error(ApiCodes.ClusterDown, "no ring")] });
+        await Cluster.PublishAsync(state => state with { Condition = "down", Problems = [ApiReport.Error(ApiCodes.ClusterDown, "no ring")] });
         banners.WaitForAssertion(() => Assert.Matches("(?s)no ring.*last known state.*Start all nodes", banners.Markup));
         page.WaitForAssertion(() => Assert.Empty(page.FindAll("tbody button")));
     }
 
     [Fact]
-    public async Task A_change_is_applied_only_after_its_preview_and_on_that_version()
+    public async Task A_change_is_applied_only_after_its_preview_and_only_with_the_previewed_effects()
     {
         await BeginAsync();
         var dialog = Dialog(ChangeForm.Of("", ChangeStep.Of("node standby", "n2")));
         dialog.WaitForAssertion(() => Assert.Contains("n2 → n1", dialog.Markup));
         Assert.Equal("pcs node standby n2\n", dialog.Find("[data-script=pcs] pre").TextContent);
-        Assert.DoesNotContain("standby", _cluster.Text);
+        Assert.DoesNotContain("standby", Cluster.Text);
 
-        _cluster.Do("node", "attribute", "n1", "x=1");
-        await Button(dialog, "Apply").ClickAsync();
-        Assert.NotNull(dialog.Find("[data-code=version-conflict]"));
-        Assert.DoesNotContain("standby", _cluster.Text);
+        Cluster.Do("resource", "disable", "b");
+        await ApplyButton(dialog).ClickAsync();
+        Assert.NotNull(dialog.Find("[data-overtaken]"));
+        Assert.DoesNotContain("standby", Cluster.Text);
 
-        await dialog.Find("form").SubmitAsync();
-        await Button(dialog, "Apply").ClickAsync();
+        Cluster.Do("node", "attribute", "n1", "x=1");
+        await ApplyButton(dialog).ClickAsync();
         Assert.NotNull(dialog.Find("[data-task=succeeded]"));
-        Assert.Contains("standby=on", _cluster.Text);
+        Assert.Contains("standby=on", Cluster.Text);
     }
 
     [Fact]
@@ -199,14 +184,14 @@ public sealed class ComponentTests : BunitContext
     public async Task The_simulator_plans_a_failure_together_with_new_definitions()
     {
         await BeginAsync();
-        var (page, before) = (Render<SimulatorPage>(), _cluster.Text);
+        var (page, before) = (Render<SimulatorPage>(), Cluster.Text);
         await Input(page, "What *").InputAsync("n2");
         await page.Find("form").SubmitAsync();
         Assert.Matches(@"g\s*move\s*n2 → n1", page.Find("[data-plan=g] summary").TextContent);
         await page.Find("textarea").ChangeAsync("location never g -inf: n1");
         await Button(page, "Simulate").ClickAsync();
         Assert.Contains("a would not run", page.Find("[data-code=would-not-run]").TextContent);
-        Assert.Equal(before, _cluster.Text);
+        Assert.Equal(before, Cluster.Text);
     }
 
     [Fact]
@@ -219,19 +204,4 @@ public sealed class ComponentTests : BunitContext
         var summaries = Render<OverviewPage>().FindAll("[data-finding] > div > span:not(.unseen)");
         Assert.Equal(["n2 离线。", "as it is"], summaries.Select(summary => summary.TextContent));
     }
-
-    private static HealthFinding Finding(string code, HealthSeverity severity, Message summary) =>
-        new(code, severity, HealthArea.Cluster, summary) { Command = "mainstay health", Node = "n2" };
-
-    private Editors Editors() => new(_cluster.Client, Visitor.Words, Visitor.Feed.State, Visitor.Collected);
-
-    private static IElement Button(IRenderedComponent<IComponent> part, string text) => part.FindAll("button").First(button => button.TextContent.Trim() == text);
-
-    private static IElement Input(IRenderedComponent<IComponent> part, string label) =>
-        part.Find("#" + part.FindAll("label").First(one => one.TextContent == label).GetAttribute("for"));
-
-    private IRenderedComponent<ChangeDialog> Dialog(ChangeForm form) =>
-        Render<ChangeDialog>(parameters => parameters.Add(one => one.Form, form).Add(one => one.Version, Visitor.Feed.State.Version));
-
-    private async Task BeginAsync(Func<ClusterView, ClusterView>? change = null) => await Task.WhenAll(Visitor.BeginAsync("secret"), _cluster.PublishAsync(change));
 }

@@ -49,6 +49,9 @@ internal sealed class FileCluster : HttpMessageHandler
 
     public string Role { get; set; } = "admin";
 
+    /// <summary>Answers for operations that a file cannot give, as JSON.</summary>
+    public Dictionary<string, string> Answers { get; } = [];
+
     public string Text => Do("crm", "configure", "save", "-");
 
     private string CibPath => Path.Combine(_folder.FullName, "cib.xml");
@@ -78,6 +81,7 @@ internal sealed class FileCluster : HttpMessageHandler
         var order = new WorkOrder(operation.Name, arguments, "hacluster", ApiScopes.Of(Role), change) { Body = body };
         var answer = operation.Name switch
         {
+            var name when Answers.TryGetValue(name, out var json) => "result " + json,
             "session" => "result " + ContractJson.Write(new SessionView("ann", "ann", Role, ApiScopes.Of(Role), null)),
             "tasks" or "roles" or "tokens" or "audit" or "clusters" or "openId" or "acknowledgements" => "result []",
             _ => Run(["api", "serve"], ContractJson.Write(order)).Output,

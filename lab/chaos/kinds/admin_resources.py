@@ -89,7 +89,9 @@ class Templates(ScratchJob):
         Step(redefine(_TEMPLATE % ("blue", 2)), then=[agent_gets("b", "level", "2")], calls="reload a, reload b"),
         Step(pcs("resource update try-b colour="),
              put("resources/try-b", template="try-template"),
-             then=[agent_gets("b", "colour", "blue")], calls="restart b")]
+             then=[agent_gets("b", "colour", "blue")], calls="restart b"),
+        Step(put("templates/try-spare", agent=AGENT), then=[element("try-spare")]),
+        Step(delete("templates/try-spare"), then=[no(element("try-spare"))])]
 
 
 class Assistants(ScratchJob):

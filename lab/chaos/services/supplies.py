@@ -34,10 +34,10 @@ def make_shared_disk(lab: Lab) -> int:
 
 
 def redis_packages() -> list[Path]:
-    return [_find_package(name) for name in _REDIS_PACKAGES]
+    return [find_package(name) for name in _REDIS_PACKAGES]
 
 
-def _find_package(name: str) -> Path:
+def find_package(name: str) -> Path:
     """Takes the file that eng/install-lab-packages.sh has left, or else downloads it once."""
     for folder in (_INSTALLED_PACKAGES, _DOWNLOADED_PACKAGES):
         if (folder / f"{name}.deb").exists():

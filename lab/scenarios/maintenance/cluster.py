@@ -63,6 +63,7 @@ def install(hosts: list[str], package: Path) -> None:
     """After a reboot only the node agent starts, so that each case decides when a node returns."""
     packaged.install(lab, hosts, package)
     lab.run_on(hosts, "systemctl enable --now mainstay-node")
+    lab.run_on(hosts, "rm -f /etc/systemd/system/multi-user.target.wants/nginx.service")
     for host in hosts:
         lab.set_boot_script(host, "systemctl start --no-block mainstay-node")
         lab.until(host, "ss -ltn | grep -q :2224")

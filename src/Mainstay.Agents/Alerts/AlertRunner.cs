@@ -1,5 +1,6 @@
 using System.Globalization;
 using Mainstay.Agents.Processes;
+using Mainstay.Cib.Secrets;
 
 namespace Mainstay.Agents.Alerts;
 
@@ -62,7 +63,7 @@ public sealed class AlertRunner(AgentRuntime runtime, Func<AlertUser?> findUser,
         try
         {
             var exit = await child.Exited.WaitAsync(call.Timeout, time).ConfigureAwait(false);
-            runtime.LogLines(AgentLogLevel.Information, $"alert {call.Id}", exit.StandardError);
+            runtime.LogLines(AgentLogLevel.Information, $"alert {call.Id}", WithoutSecrets(call, exit.StandardError));
             return Describe(call.Path, exit);
         }
         catch (TimeoutException)
@@ -72,6 +73,18 @@ public sealed class AlertRunner(AgentRuntime runtime, Func<AlertUser?> findUser,
             var seconds = call.Timeout.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture);
             return $"{call.Path} did not end within {seconds} s and was killed";
         }
+    }
+
+    private static string WithoutSecrets(AlertCall call, string text)
+    {
+        if (text.Length == 0) return text;
+        var mask = new SecretMask();
+        foreach (var (name, value) in call.Variables) mask.Learn(name, value);
+        mask.LearnRecipient(Variable("recipient"));
+        mask.Learn(Variable("attribute_name"), Variable("attribute_value"));
+        return mask.Apply(text);
+
+        string Variable(string name) => call.Variables.GetValueOrDefault("CRM_alert_" + name, "");
     }
 
     private static string? Describe(string path, ProcessExit exit)

@@ -48,6 +48,9 @@ public sealed record DeviceCall
     /// <summary>Milliseconds for all attempts together, unless the device has its own (<c>pcmk_ACTION_timeout</c>).</summary>
     public int TimeoutMs { get; init; } = 60_000;
 
+    /// <summary>Whether a failure is final. Each try with a wrong password brings the account closer to a lock.</summary>
+    public bool TriesOnce { get; init; }
+
     /// <summary>Milliseconds to wait before acting, added to the device's own delay; -1 switches that off as well.</summary>
     public int DelayMs { get; init; }
 

@@ -46,6 +46,9 @@ public sealed class LocalFencer
         _agents = new FenceAgentRunner(runtime);
     }
 
+    /// <summary>Whether this fencer only checks devices. It then tries each call once, and makes none by itself.</summary>
+    public bool OnlyChecks { get; init; }
+
     /// <summary>Ids of registered devices, in ordinal order.</summary>
     public IReadOnlyList<string> Devices
     {
@@ -210,11 +213,11 @@ public sealed class LocalFencer
     private async Task WarmUpAsync(FenceDevice device)
     {
         var metadata = await MetadataAsync(device, CancellationToken.None);
-        if (device.CheckWith(metadata) != FenceTargetCheck.DynamicList) return;
+        if (OnlyChecks || device.CheckWith(metadata) != FenceTargetCheck.DynamicList) return;
         await Task.Delay(WarmUpDelay, _runtime.Time);
         while (EntryOf(device) is { } entry)
         {
-            await ListTargetsAsync(entry, (int)ListLifetime.TotalMilliseconds);
+            await ListTargetsAsync(entry, (int)ListLifetime.TotalMilliseconds, triesOnce: true);
             await Task.Delay(ListRenewal, _runtime.Time);
         }
     }
@@ -279,13 +282,19 @@ public sealed class LocalFencer
         var veil = SecretVeil.Of(device.Parameters, parameters);
         if (!ReferenceEquals(parameters, device.Parameters)) device = FenceDevice.Parse(device.Id, device.Agent, parameters, []);
         var lines = device.LinesFor(command, request.Target, metadata);
+        var attemptsMax = OnlyChecks || request.TriesOnce ? 1 : device.AttemptsFor(request.Action);
         for (var attempts = 1; ; attempts++)
         {
             var remaining = timeout - (_runtime.Elapsed() - begin);
-            var result = veil.Hide(await _agents.RunAsync(device.Agent, request.Action, lines, remaining, timeout, cancellationToken));
+            var raw = await _agents.RunAsync(
+                device.Agent, request.Action, lines, remaining, timeout, cancellationToken);
+            var result = veil.Hide(raw);
+
+            // A mask in the list would keep the device from fencing a node whose name contains the password.
+            if (request.Action == "list" && raw.IsSuccess) result = result with { Output = raw.Output };
             var elapsed = _runtime.Elapsed() - begin;
             var isRetryable = result.Status is ExecutionStatus.Error && !cancellationToken.IsCancellationRequested;
-            if (!isRetryable || !FenceRetry.IsDue(attempts, device.AttemptsFor(request.Action), result.Status, elapsed, timeout))
+            if (!isRetryable || !FenceRetry.IsDue(attempts, attemptsMax, result.Status, elapsed, timeout))
             {
                 return result with { Attempts = attempts, ExecTimeMs = (int)elapsed.TotalMilliseconds };
             }
@@ -384,7 +393,7 @@ public sealed class LocalFencer
     /// Returns the agent's target list, which is cached for a minute. If the agent fails, the result is the previous
     /// list, or null if there is none. Concurrent callers share one run of the agent.
     /// </summary>
-    private Task<IReadOnlyList<string>?> ListTargetsAsync(RegisteredDevice entry, int timeoutMs)
+    private Task<IReadOnlyList<string>?> ListTargetsAsync(RegisteredDevice entry, int timeoutMs, bool triesOnce = false)
     {
         lock (_gate)
         {
@@ -393,17 +402,28 @@ public sealed class LocalFencer
                 return Task.FromResult<IReadOnlyList<string>?>(entry.Targets);
             }
 
-            if (entry.Listing is not { IsCompleted: false }) entry.Listing = FetchTargetsAsync(entry, timeoutMs);
+            if (entry.Listing is { IsCompleted: false } running)
+            {
+                return entry.ListingTriesOnce && !triesOnce ? RepeatIfFailedAsync(running) : running;
+            }
+
+            entry.ListingTriesOnce = triesOnce;
+            entry.Listing = FetchTargetsAsync(entry, timeoutMs, triesOnce);
             return entry.Listing;
+        }
+
+        async Task<IReadOnlyList<string>?> RepeatIfFailedAsync(Task<IReadOnlyList<string>?> first)
+        {
+            return await first ?? await ListTargetsAsync(entry, timeoutMs);
         }
     }
 
-    private async Task<IReadOnlyList<string>?> FetchTargetsAsync(RegisteredDevice entry, int timeoutMs)
+    private async Task<IReadOnlyList<string>?> FetchTargetsAsync(RegisteredDevice entry, int timeoutMs, bool triesOnce)
     {
         // The caller holds the table's lock. Yield, so that the rest runs outside it.
         await Task.Yield();
-        var result = await RunAsync(
-            new DeviceCall { DeviceId = entry.Device.Id, Action = "list", TimeoutMs = timeoutMs }, CancellationToken.None);
+        var call = new DeviceCall { DeviceId = entry.Device.Id, Action = "list", TimeoutMs = timeoutMs };
+        var result = await RunAsync(call with { TriesOnce = triesOnce }, CancellationToken.None);
         if (!result.IsSuccess) return entry.Targets;
         entry.SetTargets(FenceDevice.ParseTargets(result.Output), _runtime.Elapsed());
         return entry.Targets;

@@ -26,6 +26,9 @@ internal sealed class RegisteredDevice(FenceDevice device)
     /// <summary>The <c>list</c> in progress, or the last one.</summary>
     public Task<IReadOnlyList<string>?>? Listing { get; set; }
 
+    /// <summary>Whether that run gives up after one try. A fencing needs its retries.</summary>
+    public bool ListingTriesOnce { get; set; }
+
     /// <summary>Waits until another run is allowed (<c>pcmk_action_limit</c>), in order of arrival.</summary>
     public Task EnterAsync(CancellationToken cancellationToken) => _slots?.WaitAsync(cancellationToken) ?? Task.CompletedTask;
 

@@ -12,6 +12,9 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
 
     private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(100);
 
+    /// <summary>The end of a unit triggers its monitor, so its last lines are at most this old.</summary>
+    private static readonly TimeSpan LastWordsTime = TimeSpan.FromSeconds(5);
+
     private readonly SystemdManager _systemd = runtime.Systemd;
     private readonly string _unit = SystemdManager.UnitName(action.Agent.Type);
     private readonly UnitLife _life = runtime.Systemd.LifeOf(action.ResourceId);
@@ -19,6 +22,7 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         runtime.Time, ActionQueue.EffectiveTimeout(action, action.Parameters) ?? DefaultWait, cancellationToken);
 
     private ProcessIdentity? _mainProcess;
+    private bool _hasCrashed;
 
     /// <summary>
     /// Runs the action, and retries it if systemd or the bus disconnects, as during an update. The actions are
@@ -26,13 +30,24 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
     /// </summary>
     public async Task<RunOutcome> RunAsync()
     {
+        var began = runtime.Time.GetUtcNow();
         while (true)
         {
             var outcome = await TryAsync();
-            if (outcome.Status != ExecutionStatus.NotConnected) return outcome;
+            if (outcome.Status != ExecutionStatus.NotConnected) return await WithJournalLineAsync(outcome, began);
             if (_time.IsNearlyOver) return outcome with { Status = ExecutionStatus.Error };
             await _time.PauseAsync();
         }
+    }
+
+    /// <summary>Adds the reason of a failure. A crash is recovered at once, so its result does not wait for the journal.</summary>
+    private async Task<RunOutcome> WithJournalLineAsync(RunOutcome outcome, DateTimeOffset began)
+    {
+        var hasEnded = action.IsRecurring && !_hasCrashed && outcome is { ExitCode: OcfExitCode.NotRunning, ExitReason: "failed" };
+        var hasNotStarted = action.Name == "start" && outcome is { ExitCode: OcfExitCode.Generic, Status: ExecutionStatus.Done };
+        if (!(hasEnded || hasNotStarted) || _time.IsNearlyOver) return outcome;
+        var line = await UnitJournal.ReadReasonAsync(runtime, _unit, hasEnded ? began - LastWordsTime : began);
+        return line.Length == 0 ? outcome : outcome with { ExitReason = $"{line} ({outcome.ExitReason})" };
     }
 
     private async Task<RunOutcome> TryAsync()
@@ -237,8 +252,8 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         if (!_life.IsRunning) return true;
         var reply = await _systemd.GetServicePropertyAsync(unitPath, "Result", ReplyShape.VariantString, cancellationToken);
         var result = reply.IsError ? string.Empty : reply.Values[0];
-        var hasCrashed = result is "signal" or "core-dump" or "oom-kill" or "watchdog";
-        if (!hasCrashed && runtime.Elapsed() - downSince < runtime.ToleratedPause && !_time.IsNearlyOver) return false;
+        _hasCrashed = result is "signal" or "core-dump" or "oom-kill" or "watchdog";
+        if (!_hasCrashed && runtime.Elapsed() - downSince < runtime.ToleratedPause && !_time.IsNearlyOver) return false;
         _life.NoteEnd(downSince, result);
         return true;
     }

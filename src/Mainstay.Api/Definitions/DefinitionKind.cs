@@ -50,4 +50,7 @@ public enum DefinitionKind
 
     /// <summary>A tag.</summary>
     Tag,
+
+    /// <summary>A resource template.</summary>
+    Template,
 }

@@ -26,6 +26,7 @@ internal static class DefinitionOperations
             DefinitionKind.NodeAttribute, "NodeAttributes", "nodes/{node}/attributes", "node attribute"),
         .. Of<AlertDefinition>(DefinitionKind.Alert, "Alerts", "alerts", "alert"),
         .. Of<TagDefinition>(DefinitionKind.Tag, "Tags", "tags", "tag"),
+        .. Of<ResourceDefinition>(DefinitionKind.Template, "Templates", "templates", "resource template"),
     ];
 
     private static ApiOperation[] Of<T>(DefinitionKind kind, string plural, string collection, string noun)

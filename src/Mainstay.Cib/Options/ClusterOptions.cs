@@ -9,6 +9,9 @@ public static class ClusterOptions
     /// <summary>The option that says what the tools of remote and guest nodes may do. Pacemaker does not have it.</summary>
     public const string RemoteNodeAccess = "remote-node-access";
 
+    /// <summary>The option that says how long a node that keeps failing is avoided. Pacemaker does not have it.</summary>
+    public const string QuarantineTime = "node-quarantine-time";
+
     /// <summary>All options.</summary>
     public static readonly IReadOnlyList<ClusterOption> All =
     [
@@ -43,6 +46,7 @@ public static class ClusterOptions
         Boolean("fence-remote-without-quorum", false),
         new(RemoteNodeAccess, ClusterOptionType.Choice, "full", null, ["full", "limited"]),
         Duration("node-pending-timeout", "0"),
+        Duration(QuarantineTime, "0"),
         Boolean("node-state-times", false),
         Duration("cluster-delay", "60s"),
         new("load-threshold", ClusterOptionType.Percentage, "80%"),

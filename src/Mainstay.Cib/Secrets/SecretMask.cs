@@ -1,5 +1,8 @@
+using System.Buffers;
+using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using System.Xml;
 using System.Xml.Linq;
 
 namespace Mainstay.Cib.Secrets;
@@ -11,11 +14,13 @@ public sealed partial class SecretMask
     public const string Mask = "******";
 
     private const int ValueLengthMin = 4;
-    private static readonly string[] s_names = ["pass", "secret", "token", "key", "community", "credential", "pwd"];
+    private static readonly string[] s_names =
+        ["pass", "secret", "token", "key", "community", "credential", "pwd", "cookie", "webhook", "hexadecimal_kg"];
 
     // The cluster names these attributes after resources, which may be called keydb or keycloak.
     private static readonly string[] s_ownAttributes = ["master-", "fail-count-", "last-failure-"];
     private readonly HashSet<string> _values = new(StringComparer.Ordinal);
+    private SearchValues<string>? _search;
 
     /// <summary>Whether a pair is named like a secret, and is no switch.</summary>
     public static bool IsSecret(string name, string value) =>
@@ -24,16 +29,17 @@ public sealed partial class SecretMask
     /// <summary>A value as it may be shown: a mask for a secret, else without the secrets inside it.</summary>
     public static string Hide(string name, string value) => IsSecret(name, value) ? Mask : EmbeddedSecrets.Hide(value);
 
-    /// <summary>A copy of a CIB whose node attributes show no secrets.</summary>
+    /// <summary>A copy of a CIB whose node attributes and exit reasons show no secrets.</summary>
     public static XDocument WithoutSecretAttributes(XDocument cib)
     {
         var copy = new XDocument(cib);
+        HideInExitReasons(copy);
         var owners = copy.Descendants("nodes").Concat(copy.Descendants("transient_attributes"));
         var ids = IdIndex.OnDemand(copy.Root!);
         foreach (var (pair, name) in owners.SelectMany(owner => NamedValues(owner, ids)))
         {
-            if (Array.Exists(s_ownAttributes, prefix => name.StartsWith(prefix, StringComparison.Ordinal))) continue;
-            if (pair.Value("value") is { } value) pair.SetAttributeValue("value", Hide(name, value));
+            if (pair.Value("value") is not { } value || IsOwnAttribute(name, value)) continue;
+            pair.SetAttributeValue("value", Hide(name, value));
         }
 
         return copy;
@@ -46,6 +52,7 @@ public sealed partial class SecretMask
     /// <summary>Masks a CIB, and notes what it had.</summary>
     public XDocument Apply(XDocument cib)
     {
+        Learn(cib);
         var ids = IdIndex.OnDemand(cib.Root!);
         foreach (var entry in cib.Descendants("nvpair"))
         {
@@ -54,16 +61,14 @@ public sealed partial class SecretMask
             var name = entry.Value("name") ?? "";
             var value = pair.Value("value") ?? "";
             if (name.StartsWith("#digests", StringComparison.Ordinal)) pair.SetAttributeValue("value", Mask);
-            if (!IsSecret(name, value)) continue;
-            pair.SetAttributeValue("value", Mask);
-            Note(value);
+            if (IsSecret(name, value)) pair.SetAttributeValue("value", Mask);
         }
 
         foreach (var attribute in FreeTexts(cib))
         {
-            if (EmbeddedSecrets.Find(attribute.Value) is not [_, ..] secrets) continue;
-            secrets.ForEach(secret => Note(secret.Text));
-            attribute.Value = EmbeddedSecrets.Hide(attribute.Value);
+            var isRecipient = attribute.Name == "value" && attribute.Parent!.Is("recipient");
+            var shown = isRecipient ? RecipientUrl.Hide(attribute.Value) : EmbeddedSecrets.Hide(attribute.Value);
+            if (shown != attribute.Value) attribute.Value = shown;
         }
 
         // A digest of parameters lets a password be guessed at leisure.
@@ -71,9 +76,87 @@ public sealed partial class SecretMask
         return cib;
     }
 
-    /// <summary>A text without the values that were noted, and without the passwords of URLs.</summary>
-    public string Apply(string text) => _values.OrderByDescending(value => value.Length)
-        .Aggregate(Login().Replace(text, "${user}" + Mask + "@"), (masked, value) => masked.Replace(value, Mask, StringComparison.Ordinal));
+    /// <summary>
+    /// A text without the noted values, the passwords of URLs, and values after words such as <c>password=</c>. The
+    /// quotes and brackets around a secret stay, so XML and JSON keep their form.
+    /// </summary>
+    public string Apply(string text)
+    {
+        text = WithoutNotedValues(text);
+        if (text.Contains('@', StringComparison.Ordinal)) text = Login().Replace(text, "${user}" + Mask + "@");
+        return text.Contains('=', StringComparison.Ordinal) ? Assignment().Replace(text, HideAssignment) : text;
+    }
+
+    /// <summary>Masks a sentence of an agent. It has no form to keep, so each value with a secret name goes.</summary>
+    public string ApplyToReason(string reason) => EmbeddedSecrets.Hide(Apply(reason));
+
+    /// <summary>Notes the secrets of a CIB, which is not changed.</summary>
+    public void Learn(XDocument cib)
+    {
+        var ids = IdIndex.OnDemand(cib.Root!);
+        foreach (var entry in cib.Descendants("nvpair"))
+        {
+            var name = entry.Value("name") ?? "";
+            var value = ids.Resolve(entry)?.Value("value") ?? "";
+            var isOwn = IsOwnAttribute(name, value) && !entry.Ancestors("resources").Any();
+            if (IsSecret(name, value) && !isOwn) Note(value);
+        }
+
+        foreach (var text in FreeTexts(cib)) Learn(name: "", text.Value);
+        foreach (var recipient in cib.Descendants("recipient").Attributes("value")) LearnRecipient(recipient.Value);
+    }
+
+    /// <summary>Notes the secrets of one parameter.</summary>
+    public void Learn(string name, string value)
+    {
+        if (IsSecret(name, value)) Note(value);
+        foreach (var secret in EmbeddedSecrets.Find(value)) Note(secret.Text);
+    }
+
+    /// <summary>Notes the path of a recipient's URL. A plain word such as <c>alert</c> is left in texts.</summary>
+    public void LearnRecipient(string recipient)
+    {
+        var path = RecipientUrl.SecretPart(recipient);
+        if (!path.All(char.IsAsciiLetterLower)) Note(path);
+    }
+
+    /// <summary>A mask that knows only some of the noted values.</summary>
+    public SecretMask Only(Func<string, bool> isKept)
+    {
+        var mask = new SecretMask();
+        mask._values.UnionWith(_values.Where(isKept));
+        return mask;
+    }
+
+    private static bool IsOwnAttribute(string name, string value) =>
+        Array.Exists(s_ownAttributes, prefix => name.StartsWith(prefix, StringComparison.Ordinal))
+        && Score.TryParse(value, out _);
+
+    // Pacemaker and earlier releases have recorded an agent's words as they were.
+    private static void HideInExitReasons(XDocument cib)
+    {
+        var reasons = cib.Descendants("lrm_rsc_op").Attributes("exit-reason")
+            .Where(reason => reason.Value.Length > 0)
+            .ToList();
+        if (reasons.Count == 0) return;
+        var mask = new SecretMask();
+        mask.Learn(cib);
+        foreach (var reason in reasons) reason.Value = mask.ApplyToReason(reason.Value);
+    }
+
+    // Advice and usage lines write a word in capitals where the reader is to put a value.
+    private static string HideAssignment(Match assignment)
+    {
+        var value = assignment.Groups["value"].Value;
+        var isHarmless = value is "PASSWORD" or "SECRET" or "VALUE" || CibBoolean.Parse(value) is not null;
+        var isMasked = value.StartsWith("***", StringComparison.Ordinal);
+        return isHarmless || isMasked ? assignment.Value : assignment.Value[..^value.Length] + Mask;
+    }
+
+    private static bool IsFilePath(string value) =>
+        value.Split('/', 3) is ["", { Length: >= 3 } folder, _]
+        && folder.All(char.IsAsciiLetterLower)
+        && !value.Contains(' ', StringComparison.Ordinal);
 
     // A value that is reached by a reference is returned under both of its names.
     private static IEnumerable<(XElement Pair, string Name)> NamedValues(XElement owner, IdIndex ids) =>
@@ -82,13 +165,54 @@ public sealed partial class SecretMask
         from named in new[] { entry, pair }.Distinct()
         select (pair, named.Value("name") ?? "");
 
+    private string WithoutNotedValues(string text)
+    {
+        if (_values.Count == 0) return text;
+        _search ??= SearchValues.Create([.. _values], StringComparison.Ordinal);
+        StringBuilder? masked = null;
+        var position = 0;
+        while (text.AsSpan(position).IndexOfAny(_search) is >= 0 and var distance)
+        {
+            masked ??= new StringBuilder();
+            masked.Append(text, position, distance).Append(Mask);
+            var start = position + distance;
+            var found = _values.Where(value => text.AsSpan(start).StartsWith(value, StringComparison.Ordinal));
+            position = start + found.Max(value => value.Length);
+        }
+
+        return masked?.Append(text.AsSpan(position)).ToString() ?? text;
+    }
+
     private void Note(string value)
     {
         // Shorter ones would be found everywhere.
         if (value.Length < ValueLengthMin) return;
-        _values.UnionWith([value, JsonEncodedText.Encode(value).Value, new XAttribute("v", value).ToString()[3..^1]]);
+
+        // A parameter such as 'key_file' names a file, and an error about that file is useless without the name.
+        if (IsFilePath(value)) return;
+        _search = null;
+        _values.Add(value);
+
+        // A secret from a file may hold characters that XML and JSON cannot encode.
+        if (value.EnumerateRunes().All(IsEncodable))
+        {
+            _values.UnionWith([JsonEncodedText.Encode(value).Value, new XAttribute("v", value).ToString()[3..^1]]);
+        }
+
+        static bool IsEncodable(Rune rune) =>
+            rune != Rune.ReplacementChar && (!rune.IsBmp || XmlConvert.IsXmlChar((char)rune.Value));
     }
 
     [GeneratedRegex("""(?<user>://[^\s/:@"]*:)[^\s/"]+@""", RegexOptions.NonBacktracking)]
     private static partial Regex Login();
+
+    // The names are fewer than those of parameters, because 'op_key=' and the ring's 'token=' are no secrets.
+    [GeneratedRegex(
+        """
+        (pass(word|wd|phrase)|pwd|secret|api_?key|[?&_]token)=
+        (('|&quot;|\\")?(?<value>[^\s"'<>&\\]+) | "(?<value>\w[^\s"]*))
+        """,
+        RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace,
+        matchTimeoutMilliseconds: -1)]
+    private static partial Regex Assignment();
 }

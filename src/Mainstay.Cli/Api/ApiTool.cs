@@ -15,6 +15,7 @@ internal sealed class ApiTool(Toolbox toolbox) : ITool
                mainstay api token list | delete NAME
                mainstay api role set user:NAME|group:NAME viewer|operator|admin
                mainstay api role list | delete user:NAME|group:NAME
+               mainstay api openid forget NAME   frees a user's name for another account at the provider
                mainstay api run COMMAND...       any command, also of crm or cibadmin, as a task there; files are that node's
                mainstay api preview COMMAND...   what it would do
                mainstay api get PATH             a resource as JSON: /state, /nodes/node1/what-if ...
@@ -34,7 +35,8 @@ internal sealed class ApiTool(Toolbox toolbox) : ITool
         {
             ["roll-back-trials"] => RollBackTrials(context),
             ["openapi"] => Print(context, [OpenApiText.Make(ProductVersion.Text)]),
-            ["token" or "role", ..] and var words => Administer(context, words) ?? Explain(context, isAsked: false),
+            ["token" or "role" or "openid", ..] and var words =>
+                Administer(context, words) ?? Explain(context, isAsked: false),
             ["get", ['/', ..] path] =>
                 Ask(context, async api => Print(context, [Json.Print(JsonNode.Parse(await api.SendAsync(HttpMethod.Get, path))!)])),
             ["run", _, ..] and var words =>
@@ -100,6 +102,7 @@ internal sealed class ApiTool(Toolbox toolbox) : ITool
             case ["token", "delete", var name]: credentials.RemoveToken(name); break;
             case ["role", "set", var holder, var role]: credentials.SetRole(holder, role); break;
             case ["role", "delete", var holder]: credentials.SetRole(holder, role: null); break;
+            case ["openid", "forget", var name]: new OpenIdSettings(paths, context.Clock).Unbind(name); break;
             default: return null;
         }
 

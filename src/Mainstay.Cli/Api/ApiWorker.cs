@@ -15,6 +15,7 @@ internal sealed class ApiWorker(TextWriter output) : IAnswerSink
 {
     // A command may report from several threads, and their lines must not mix.
     private readonly Lock _gate = new();
+    private AnswerMask? _mask;
     private bool _hasTaskBegun;
 
     /// <summary>Reads the order and prints the answers.</summary>
@@ -31,6 +32,7 @@ internal sealed class ApiWorker(TextWriter output) : IAnswerSink
             var authored = context.With(name => name == StopNote.CallerVariable ? order.Caller : context.Environment(name), author);
             var commands = new ChangeCommands(toolbox, order.WantsProgress ? worker.SendProgress : null);
             var session = new ApiSession(authored, commands, order.User, order.Scopes);
+            worker._mask = new AnswerMask(session, order);
             new OrderHandler(session, order, context, worker).Serve();
             return 0;
         }
@@ -66,7 +68,7 @@ internal sealed class ApiWorker(TextWriter output) : IAnswerSink
         if (!_hasTaskBegun) return;
         try
         {
-            lock (_gate) WriteLine(WorkOrder.Progress, news);
+            WriteLine(WorkOrder.Progress, news);
         }
         catch (IOException)
         {
@@ -74,5 +76,9 @@ internal sealed class ApiWorker(TextWriter output) : IAnswerSink
         }
     }
 
-    private void WriteLine<T>(string word, T value) => output.Write($"{word} {ContractJson.Write(value)}\n");
+    // Only the refusal of an unreadable order has no mask.
+    private void WriteLine<T>(string word, T value)
+    {
+        lock (_gate) output.Write($"{word} {_mask?.Write(value) ?? ContractJson.Write(value)}\n");
+    }
 }

@@ -76,6 +76,7 @@ internal static class CommandCatalog
             Hints = [.. notices, .. PastedCharacters.Find(arguments)],
             IsGroupWithOperands = declaration is PcsCommand { Pattern.Length: 1 } && arguments.Count > 0,
             HasMask = arguments.Exists(word => word.Contains(SecretMask.Mask, StringComparison.Ordinal)),
+            IsQuery = declaration.Effect == CommandEffect.Reads || NativeQueries.IsQuery(declaration.Name, arguments),
             HasRequest = declaration is PcsCommand { Handler: not null },
         };
         CheckOptions(resolved);

@@ -39,7 +39,8 @@ internal static class IncidentText
         var last = alike[^1];
         if (last.Ended is not { } ended) return $"no result recorded: {last.Detail}";
         var repeats = alike.Count > 1 ? $" {alike.Count} times, last" : "";
-        return $"{last.Outcome}{repeats} after {Seconds(ended - detected)}: {last.Detail}";
+        var outcome = last.ConfirmedBy is null ? last.Outcome : "confirmed by hand";
+        return $"{outcome}{repeats} after {Seconds(ended - detected)}: {last.Detail}";
     }
 
     private static string Outage(ServiceOutage outage, string state)
@@ -50,6 +51,7 @@ internal static class IncidentText
             { DurationMs: { } duration } => $"{outage.To}, without service for {Seconds(duration)} after detection",
             { To: not null } => $"{outage.To}, time without service unknown",
             { IsDeleted: true } => "deleted before it ran again",
+            { IsDisabled: true } => "disabled before it ran again",
             _ when state == IncidentStates.Unknown => "unknown, because this node did not see the end",
             _ => "not seen running again",
         };

@@ -39,10 +39,15 @@ internal static class StepLines
     {
         if (word.Split('=', 2) is not [var name, var value] || name.Contains("://", StringComparison.Ordinal))
         {
-            return EmbeddedSecrets.Hide(word);
+            return RecipientUrl.Hide(word);
         }
 
-        var masked = name == "invitation" ? SecretMask.Mask : SecretMask.Hide(name, value);
+        var masked = name switch
+        {
+            "invitation" => SecretMask.Mask,
+            "value" => RecipientUrl.Hide(value),
+            _ => SecretMask.Hide(name, value),
+        };
         return $"{name}={masked}";
     }
 

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using System.Text;
+using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Tools;
 
@@ -151,6 +152,7 @@ internal sealed class ToolContext : OperationContext
             SignalledToken)
         {
             DeferCollections = GarbageCollection.Defer,
+            HidesSecrets = System.Environment.GetEnvironmentVariable(HostProgram.HideSecretsVariable) is not null,
         };
     }
 

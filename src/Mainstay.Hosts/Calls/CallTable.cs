@@ -24,6 +24,7 @@ public sealed class CallTable
             .. new BackupCalls(host, clock).All(),
             RelayedCommands.Kind(host),
             LogCall.Kind(host, clock),
+            VitalsCall.Kind(host),
             NeedsCall.Kind(host.Paths),
             Changing(OwnCalls.SetMetricsToken, Full, token =>
             {

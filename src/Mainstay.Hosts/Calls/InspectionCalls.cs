@@ -32,6 +32,9 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
     // A ring daemon that hangs must not hold up the command that is to stop it.
     private static readonly TimeSpan s_ringTimeout = TimeSpan.FromSeconds(30);
 
+    // The check keeps a shorter limit by itself, but a dead disk can keep its process from ending.
+    private static readonly TimeSpan s_readinessTimeout = TimeSpan.FromSeconds(22);
+
     internal static JsonObject State(HostService service) =>
         new() { ["installed"] = service.IsInstalled, ["enabled"] = service.IsEnabled, ["running"] = service.IsRunning };
 
@@ -53,6 +56,7 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
         Reading("cluster_status_plaintext", Read, call => PlainStatus(call.Caller, call.Data)),
         Reading(OwnCalls.Facts, Full, Facts),
         Forwarding(OwnCalls.Health, Full, Inspect),
+        Forwarding(OwnCalls.Readiness, Full, CheckReadiness),
         Forwarding(OwnCalls.Ring, Full, _ => RingStatus()),
         Coordinating(OwnCalls.Probe, Full, request => [.. LinkProbe.Unheard(request.Own, request.Peers)]),
     ];
@@ -79,9 +83,14 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
     private string Inspect(InspectionRequest request)
     {
         var timeout = TimeSpan.FromMinutes(request.Devices == "none" ? 1 : 10);
-        return host.ToolWithin(timeout, ["health", "inspect", "--", request.Devices, .. request.Agents])
+        string[] options = request.Spared is null ? [] : [$"--spare={request.Spared}"];
+        return host.ToolWithin(timeout, ["health", "inspect", .. options, "--", request.Devices, .. request.Agents])
             .OrFail("'mainstay health inspect'");
     }
+
+    private string CheckReadiness(string request) =>
+        HostProgram.Run("mainstay", ["health", "probe"], host.Paths, input: request, limit: s_readinessTimeout)
+            .OrFail("'mainstay health probe'");
 
     private string RingStatus()
     {

@@ -15,7 +15,7 @@ public static partial class LogCall
     private const int LineLengthMax = 2000;
 
     internal static CallKind Kind(LocalHost host, TimeProvider clock) =>
-        CallKind.Reading(OwnCalls.Log, RoutePermission.Full, words => Search(host, words, clock.GetLocalNow()));
+        CallKind.Reading(OwnCalls.Log, RoutePermission.Full, search => Search(host, search, clock.GetLocalNow()));
 
     /// <summary>The lines of a log, the oldest first. A line without a time has that of the line before it.</summary>
     public static IEnumerable<LogEntry> Parse(string log, string node, string daemon, DateTimeOffset now)
@@ -31,18 +31,47 @@ public static partial class LogCall
                 text = line[stamp.Length..];
             }
 
-            yield return new LogEntry(time, node, daemon, text.Length > LineLengthMax ? text[..LineLengthMax] : text);
+            if (text.Length > LineLengthMax) text = text[..LineLengthMax];
+            var prefix = Prefix().Match(text);
+            yield return new LogEntry(time, node, daemon, text)
+            {
+                Severity = SeverityOf(prefix.Groups["level"].Value),
+                Body = prefix.Length > 0 ? text[prefix.Length..] : null,
+            };
         }
     }
 
-    private static IReadOnlyList<LogEntry> Search(LocalHost host, string search, DateTimeOffset now)
+    private static IReadOnlyList<LogEntry> Search(LocalHost host, LogSearch search, DateTimeOffset now)
     {
-        var words = search.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var words = search.Words.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var lines = new[] { host.Ring, host.Manager, host.Agent, host.Qdevice }
-            .SelectMany(daemon => Parse(daemon.Log(SearchedLinesMax), host.Paths.Name, daemon.Name, now))
+            .SelectMany(daemon => Read(daemon, host.Paths.Name, now))
+            .Where(search.Admits)
             .Where(line => Array.TrueForAll(words, word => Mentions(line, word)));
         return [.. lines.OrderBy(line => line.Time).TakeLast(LinesMax + 1)];
     }
+
+    // The text of the journal has no priorities, so the lines of the two graver ones are read separately.
+    private static IEnumerable<LogEntry> Read(HostService daemon, string node, DateTimeOffset now)
+    {
+        IEnumerable<LogEntry> Lines(string log) => Parse(log, node, daemon.Name, now);
+        var all = Lines(daemon.Log(SearchedLinesMax));
+        var errors = Lines(daemon.LogOfPriority("err", SearchedLinesMax)).ToHashSet();
+        var warnings = Lines(daemon.LogOfPriority("warning..warning", SearchedLinesMax)).ToHashSet();
+        foreach (var line in all)
+        {
+            if (errors.Contains(line)) yield return line with { Severity = "error" };
+            else if (warnings.Contains(line)) yield return line with { Severity = "warning" };
+            else yield return line;
+        }
+    }
+
+    private static string SeverityOf(string level) => level switch
+    {
+        "fail" or "crit" or "error" or "critical" => "error",
+        "warn" or "warning" => "warning",
+        _ => "info",
+    };
 
     private static bool Mentions(LogEntry line, string word) =>
         line.Text.Contains(word, StringComparison.OrdinalIgnoreCase) || line.Daemon == word;
@@ -66,4 +95,12 @@ public static partial class LogCall
         RegexOptions.None,
         matchTimeoutMilliseconds: 1000)]
     private static partial Regex Stamp();
+
+    // The ring writes its program before the level, and the manager writes its category after it.
+    [GeneratedRegex(
+        @"^(?:\d{4}-\d\d-\d\d[T ][\d:.+Z-]+ )?(?:[\w.-]+\[\d+\] )?"
+        + @"(?:(?<level>trce|dbug|debug|info|notice|warn|warning|fail|error|crit|critical): )?(?:[\w.-]+\[\d+\] )?",
+        RegexOptions.None,
+        matchTimeoutMilliseconds: 1000)]
+    private static partial Regex Prefix();
 }

@@ -25,9 +25,17 @@ public static class OwnCalls
     public static OwnCall<InspectionRequest, string> Health =>
         new("mainstay_get_health", RequestFormats.Inspection, AnswerFormats.Text);
 
-    /// <summary>Returns the log lines that contain all the given words.</summary>
-    public static OwnCall<string, IReadOnlyList<LogEntry>> Log =>
-        new("mainstay_get_log", RequestFormats.Optional("search"), AnswerFormats.Contract<IReadOnlyList<LogEntry>>());
+    /// <summary>Checks whether the host could run services. The node agent passes the JSON on in both directions.</summary>
+    public static OwnCall<string, string> Readiness =>
+        new("mainstay_get_readiness", RequestFormats.Required("request"), AnswerFormats.Text);
+
+    /// <summary>Returns the log lines that a search selects. Earlier releases heed only its words.</summary>
+    public static OwnCall<LogSearch, IReadOnlyList<LogEntry>> Log =>
+        new("mainstay_get_log", RequestFormats.Log, AnswerFormats.Contract<IReadOnlyList<LogEntry>>());
+
+    /// <summary>Returns the version, the uptime, the load and the daemons of the host.</summary>
+    public static OwnCall<NoData, HostVitals> Vitals =>
+        new("mainstay_get_vitals", RequestFormats.None, AnswerFormats.Contract<HostVitals>());
 
     /// <summary>Checks whether the host has what a planned service needs.</summary>
     public static OwnCall<HostCheckRequest, IReadOnlyList<HostCheckResult>> Needs =>

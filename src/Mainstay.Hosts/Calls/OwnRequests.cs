@@ -12,7 +12,11 @@ public sealed record ProbeRequest(string Own, IReadOnlyList<string> Peers);
 /// <summary>What an inspection covers.</summary>
 /// <param name="Devices">Which fence devices are checked: <c>none</c>, <c>due</c> or <c>all</c>.</param>
 /// <param name="Agents">Agents to look for besides those of the configuration.</param>
-public sealed record InspectionRequest(string Devices, IReadOnlyList<string> Agents);
+public sealed record InspectionRequest(string Devices, IReadOnlyList<string> Agents)
+{
+    /// <summary>The ids of the fence devices that are left out, with commas between them; null for none.</summary>
+    public string? Spared { get; init; }
+}
 
 /// <summary>What a report covers.</summary>
 /// <param name="From">The beginning, as <c>mainstay report --from</c> takes it.</param>

@@ -15,12 +15,19 @@ internal static class RequestFormats
         call => new(call.Data.TextAt("own") ?? "", call.Data.TextsAt("peers")));
 
     public static RequestFormat<InspectionRequest> Inspection => new(
-        request => [("devices", request.Devices), ("agents", string.Join('\n', request.Agents))],
-        call => new(call["devices"] ?? "none", (call["agents"] ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries)));
+        request => [("devices", request.Devices), ("agents", string.Join('\n', request.Agents)), .. IfGiven("spared", request.Spared)],
+        call => new(call["devices"] ?? "none", (call["agents"] ?? "").Split('\n', StringSplitOptions.RemoveEmptyEntries))
+        {
+            Spared = call["spared"],
+        });
 
     public static RequestFormat<HostCheckRequest> Needs => new(
         request => [("request", ContractJson.Write(request))],
         call => ContractJson.Read<HostCheckRequest>(call.Required("request")));
+
+    public static RequestFormat<LogSearch> Log => new(
+        log => [("search", log.Words), .. Limits(log).Where(limit => limit.Value.Length > 0)],
+        call => new(call["search"] ?? "", NumberOf(call["from"]), NumberOf(call["to"]), call["severity"]));
 
     public static RequestFormat<ReportPartRequest> ReportPart => new(
         request => [("from", request.From), ("to", request.To), ("secrets", request.KeepsSecrets ? "1" : "")],
@@ -58,7 +65,14 @@ internal static class RequestFormats
         items => [Data(new() { [name] = items.ToJson() })],
         call => call.Data.TextsAt(name));
 
+    private static (string Name, string Value)[] IfGiven(string name, string? value) => value is null ? [] : [(name, value)];
+
     private static (string Name, string Value) Data(JsonObject data) => ("data_json", data.ToJsonString());
+
+    private static (string Name, string Value)[] Limits(LogSearch log) =>
+        [("from", $"{log.From}"), ("to", $"{log.To}"), ("severity", log.Severity ?? "")];
+
+    private static long? NumberOf(string? text) => long.TryParse(text, out var number) ? number : null;
 
     private static UnixFileMode ModeOf(string? text) =>
         ushort.TryParse(text, out var mode) && mode < 1 << 12 ? (UnixFileMode)mode : HostFile.Private;

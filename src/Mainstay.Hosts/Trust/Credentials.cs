@@ -11,7 +11,14 @@ public sealed record Credential(string Digest, TokenView Grant, bool IsSession, 
 }
 
 /// <summary>What an OpenID Connect provider has said of a user when the user signed in.</summary>
-public sealed record VouchedUser(string Issuer, string Name, IReadOnlyList<string> Groups);
+public sealed record VouchedUser(string Issuer, string Name, IReadOnlyList<string> Groups)
+{
+    /// <summary>The claim <c>sub</c>, which the provider never gives to another user. A session lacks it.</summary>
+    public string Subject { get; init; } = "";
+
+    /// <summary>Whether the provider has left the groups out, because they are too many for a token.</summary>
+    public bool AreGroupsOmitted { get; init; }
+}
 
 /// <summary>The sessions, tokens and roles in the <see cref="AccessBook"/>. Of secrets only digests are stored.</summary>
 public sealed class Credentials(HostPaths paths, TimeProvider clock)

@@ -14,6 +14,9 @@ public sealed record Principal(string Name, IReadOnlyList<string> Scopes, HostRi
     /// <summary>The holder of the metrics token.</summary>
     public static Principal Scraper { get; } = new("metrics", [], HostRights.None) { Kind = RouteAudience.Scraper };
 
+    /// <summary>Whether the caller may read passwords.</summary>
+    public bool SeesSecrets => Scopes.Contains(ApiScopes.Configure, StringComparer.Ordinal);
+
     /// <summary>The kind of caller.</summary>
     public RouteAudience Kind { get; init; } = RouteAudience.User;
 

@@ -74,8 +74,17 @@ internal static class BootstrapChanges
         var hasName = section?.Descendants("nvpair").Any(pair => pair.Value("name") == "cluster-name") == true;
         if (identity.ClusterName.Length > 0 && !hasName) wanted.Add(("cluster-name", identity.ClusterName));
 
-        // The option is set only once, so that an administrator can delete it.
-        if (identity.UsesWatchdog && IsFirstWrite(state, section)) wanted.Add(("stonith-watchdog-timeout", "-1"));
+        // These options are set only once, so that an administrator can delete them.
+        if (identity.UsesWatchdog && IsFirstWrite(state, section, "stonith-watchdog-timeout", "fencing-watchdog-timeout"))
+        {
+            wanted.Add(("stonith-watchdog-timeout", "-1"));
+        }
+
+        if (identity.UsesQuarantine && IsFirstWrite(state, section, ClusterOptions.QuarantineTime))
+        {
+            wanted.Add((ClusterOptions.QuarantineTime, $"{NodeQuarantine.UsualSeconds / 3600}h"));
+        }
+
         var missing = wanted.FindAll(option =>
             values?.Elements("nvpair").Any(pair => pair.Value("name") == option.Name && pair.Value("value") == option.Value) != true);
         if (missing.Count == 0) return null;
@@ -90,11 +99,11 @@ internal static class BootstrapChanges
     }
 
     /// <summary>On the first node of a new cluster, an administrator's properties come before the manager's own.</summary>
-    private static bool IsFirstWrite(ReplicatedState state, XElement? section)
+    private static bool IsFirstWrite(ReplicatedState state, XElement? section, params string?[] option)
     {
         var names = section?.Descendants("nvpair").Select(pair => pair.Value("name")).ToList() ?? [];
         if (!state.IsProvisional) return names.Count == 0;
-        return !names.Exists(name => name is "dc-version" or "stonith-watchdog-timeout" or "fencing-watchdog-timeout");
+        return !names.Exists(name => name == "dc-version" || option.Contains(name, StringComparer.Ordinal));
     }
 
     private static CibChange Modify(string scope, XElement element) => new()

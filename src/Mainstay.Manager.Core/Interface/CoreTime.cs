@@ -26,6 +26,10 @@ public sealed record ManagerIdentity(uint NodeId, string NodeName, string Incarn
     /// <summary>A new cluster begins with <c>stonith-watchdog-timeout</c> set.</summary>
     public bool UsesWatchdog { get; init; }
 
+    /// <summary>A new cluster begins with <c>node-quarantine-time</c> set.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool UsesQuarantine { get; init; }
+
     /// <summary>The number of the host's processors; null if it is not known.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public int? Processors { get; init; }

@@ -323,6 +323,9 @@ internal sealed partial class ReplicatedState
         if (RefusesLimited(command, command.Request, effects)) return;
         Data.FencingHistory.RemoveAll(IsForgotten);
         Data.MergedFencingHistory?.RemoveAll(IsForgotten);
+
+        // This may end a quarantine.
+        if (HasNoEarlierRelease && NodeQuarantine.LengthSeconds(this) > 0) Trigger();
         effects.Add(new Noted(TraceTopic.Fencing, FencingEventText.HistoryCleaned(command.Target), command.Target));
         Answer(command.Request, new Accepted(), effects);
 

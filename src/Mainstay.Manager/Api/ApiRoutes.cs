@@ -177,7 +177,8 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
     {
         var (status, notices) = await daemon.Loop.QueryAsync(core => (core.GetStatus(), StorageNotices.Read(core))).ConfigureAwait(false);
         if (Caller(context).User is not null) status = (await ViewAsync(context).ConfigureAwait(false)).Filter(status);
-        return StorageNotices.AddTo(ApiViews.Status(status, daemon.Identity), notices, daemon.Store.Forks.All);
+        var view = daemon.AddMeasurements(ApiViews.Status(status, daemon.Identity), showsAlerts: Caller(context).User is null);
+        return StorageNotices.AddTo(view, notices, daemon.Store.Forks.All);
     }
 
     private async Task SettleForkAsync(HttpContext context, string name)

@@ -32,9 +32,9 @@ internal static class RingStart
         }
     }
 
-    /// <summary>Whether <c>cluster setup</c> found watchdogs. If so, a new cluster uses them.</summary>
-    public static async Task<bool> UsesWatchdogAsync(IRing ring, CancellationToken cancellationToken) =>
-        await ring.GetSettingAsync("mainstay.watchdog", cancellationToken).ConfigureAwait(false) == "yes";
+    /// <summary>Whether <c>cluster setup</c> has chosen a feature for the new cluster.</summary>
+    public static async Task<bool> IsChosenAsync(IRing ring, string feature, CancellationToken cancellationToken) =>
+        await ring.GetSettingAsync($"mainstay.{feature}", cancellationToken).ConfigureAwait(false) == "yes";
 
     /// <summary>
     /// Gets this node's identity from the ring. Returns null and a reason if <c>--node</c> names another node.

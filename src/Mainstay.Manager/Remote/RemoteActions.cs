@@ -84,6 +84,10 @@ internal sealed class RemoteActions(RemoteSession session, RemoteServices servic
 
         var metadata = action is null ? null : await FindMetadataAsync(action.Agent).ConfigureAwait(false);
         var parameters = action is null ? result.Parameters : null;
+
+        // Pacemaker's daemon and those of earlier releases pass an agent's words on as they are.
+        var known = action?.Parameters ?? result.Parameters;
+        result = result with { ExitReason = SecretVeil.Of(known, known).HideReason(result.ExitReason) };
         var outcome = ExecutorActions.OutcomeOf(result, metadata);
         if (action?.Name == "meta-data" && ExecutorMessages.ReadReloadAction(notification) is { } reload)
         {

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Mainstay.Manager.Core;
 
@@ -11,7 +12,15 @@ internal sealed class StoreQueue(ConfigurationStore store, Action<StoredInput> r
     /// <summary>The export takes longer than the revision itself, so the changes of this period share one.</summary>
     public static readonly TimeSpan ExportDelay = TimeSpan.FromSeconds(5);
 
+    private static readonly TimeSpan s_writeLimit = TimeSpan.FromSeconds(10);
+
     private readonly Channel<CoreOutput> _waiting = Channel.CreateUnbounded<CoreOutput>();
+    private volatile StrongBox<long>? _writingSince;
+
+    /// <summary>Says that the disk hangs; null while it does not. The core learns only of writes that have ended.</summary>
+    public string? Stall => _writingSince is { } since && clock.GetElapsedTime(since.Value) is var waited && waited >= s_writeLimit
+        ? $"the disk has not finished a write for {(long)waited.TotalSeconds} s"
+        : null;
 
     public void Enqueue(StoreRevision revision) => _waiting.Writer.TryWrite(revision);
 
@@ -25,9 +34,16 @@ internal sealed class StoreQueue(ConfigurationStore store, Action<StoredInput> r
             using var exportDue = new CancellationTokenSource(ExportDelay, clock);
             using var period = CancellationTokenSource.CreateLinkedTokenSource(stopping, exportDue.Token);
             await WriteUntilAsync(period.Token).ConfigureAwait(false);
-            store.Export();
+            Timed(store.Export);
         }
         while (await _waiting.Reader.WaitToReadAsync(stopping).ConfigureAwait(false));
+    }
+
+    private void Timed(Action write)
+    {
+        _writingSince = new StrongBox<long>(clock.GetTimestamp());
+        write();
+        _writingSince = null;
     }
 
     private void WriteWaiting()
@@ -44,7 +60,7 @@ internal sealed class StoreQueue(ConfigurationStore store, Action<StoredInput> r
         {
             while (await _waiting.Reader.WaitToReadAsync(end).ConfigureAwait(false))
             {
-                WriteWaiting();
+                Timed(WriteWaiting);
             }
         }
         catch (OperationCanceledException)

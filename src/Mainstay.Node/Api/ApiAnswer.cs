@@ -32,7 +32,7 @@ internal sealed record ApiAnswer(string? Json, int Status = StatusCodes.Status20
         var body = JsonNode.Parse(ContractJson.Write(task))!;
         body["code"] = error.Code;
         body["message"] = error.Message;
-        return new ApiAnswer(body.ToJsonString(), ApiCodes.StatusOf(error.Code));
+        return new ApiAnswer(body.ToJsonString(), task.IsNegativeAnswer ? status : ApiCodes.StatusOf(error.Code));
     }
 
     /// <summary>Sends the response.</summary>

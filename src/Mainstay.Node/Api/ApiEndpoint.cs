@@ -36,15 +36,19 @@ internal sealed class ApiEndpoint(
     {
         context.Response.Headers.CacheControl = "no-store";
         context.Response.Headers.XContentTypeOptions = "nosniff";
+        ApiOperation? operation = null;
         try
         {
-            await RouteAsync(context);
+            operation = Find(context.Request);
+            await RouteAsync(context, operation);
         }
         catch (Exception error) when (!context.RequestAborted.IsCancellationRequested)
         {
             var problem = RefusalOf(error, context).Problem;
             if (problem.Code == ApiCodes.Internal) auditor.Log($"{context.Request.Path}: {error}");
-            if (!context.Response.HasStarted) await ApiAnswer.Of(problem).WriteAsync(context);
+            var answer = ApiAnswer.Of(problem);
+            if (operation is not null) answer = answer with { Status = operation.StatusOf(problem.Code) };
+            if (!context.Response.HasStarted) await answer.WriteAsync(context);
         }
     }
 
@@ -70,18 +74,29 @@ internal sealed class ApiEndpoint(
     private static ApiOperation Find(HttpRequest request)
     {
         var segments = ApiRequest.Segments(request.Path.Value!);
-        return ApiOperation.All.FirstOrDefault(
-            operation => operation.Method == request.Method && operation.Matches(segments))
-            ?? throw new ApiException(ApiCodes.NotFound, Message.Of(
+        var ofPath = ApiOperation.All.Where(operation => operation.Matches(segments)).ToList();
+        if (ofPath.Count == 0)
+        {
+            throw new ApiException(ApiCodes.NotFound, Message.Of(
                 "api-operation-unknown",
                 $"there is no {request.Method:method} {request.Path:path}: {ApiOperation.Root:root}/openapi.json lists "
                 + $"the operations"));
+        }
+
+        if (ofPath.Find(operation => MethodsOf(operation).Contains(request.Method)) is { } found) return found;
+        var allowed = string.Join(", ", ofPath.SelectMany(MethodsOf));
+        request.HttpContext.Response.Headers.Allow = allowed;
+        throw new ApiException(ApiCodes.MethodNotAllowed, Message.Of(
+            "api-method-not-allowed",
+            $"{request.Path:path} does not take {request.Method:method}: use {allowed:allowed}"));
     }
 
-    private async Task RouteAsync(HttpContext context)
-    {
-        var operation = Find(context.Request);
+    // The server drops the body of an answer to HEAD. Such an answer would never end for a stream of events.
+    private static List<string> MethodsOf(ApiOperation operation) =>
+        operation is { Method: "GET", Execution: not ApiExecution.Events } ? ["GET", "HEAD"] : [operation.Method];
 
+    private async Task RouteAsync(HttpContext context, ApiOperation operation)
+    {
         // The server stops reading at this limit if the request does not announce its length.
         BodyLimit(context).MaxRequestBodySize = operation.BodyLimit;
         if (operation.Method != "GET") Callers.RefuseOtherSites(context);

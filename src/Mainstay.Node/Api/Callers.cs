@@ -96,21 +96,35 @@ internal sealed class Callers(
 
     /// <summary>Begins a session for a user of the OpenID Connect provider.</summary>
     /// <returns>The session's secret; null if none of the user's groups has a role.</returns>
+    /// <exception cref="ApiException">The user's name belongs to another account at the provider.</exception>
     public async Task<string?> SignInAsync(VouchedUser user, string source)
     {
-        const string Action = "sign in by openid";
+        var action = $"sign in by openid (sub {user.Subject})";
         await CaughtUp;
 
         // The prefix keeps the provider from naming a user of the hosts, such as hacluster.
         var name = OpenIdProvider.Prefix + user.Name;
         if (_credentials.RoleOf(user) is not { } role)
         {
-            auditor.Add(name, source, $"{Action}: none of these groups has a role: {string.Join(", ", user.Groups)}", ApiCodes.NotSignedIn);
+            var cause = user.AreGroupsOmitted
+                ? "the provider has left the groups out, because the user has too many: use app roles instead"
+                : $"none of these groups has a role: {string.Join(", ", user.Groups)}";
+            auditor.Add(name, source, $"{action}: {cause}", ApiCodes.NotSignedIn);
             return null;
         }
 
+        if (!new OpenIdSettings(paths, clock).TryBind(user))
+        {
+            var taken = Message.Of(
+                "openid-name-taken",
+                $"the name '{user.Name:name}' belongs to another account at the provider: if that account was "
+                + $"replaced, free the name with 'mainstay api openid forget'");
+            auditor.Add(name, source, $"{action}: {taken}", ApiCodes.NotSignedIn);
+            throw new ApiException(SignInReasons.ProviderFailed, taken);
+        }
+
         var session = _credentials.AddSession(new TokenView(name, name, role, ApiScopes.Of(role), SessionEnd()), user, source);
-        auditor.Add(name, source, Action, TaskStates.Succeeded);
+        auditor.Add(name, source, action, TaskStates.Succeeded);
         await Background.RunAsync(_credentials.Book.Share);
         return session.Secret;
     }

@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Api.Views;
 using Mainstay.Operations.Changes;
 using Mainstay.Operations.Health;
@@ -45,7 +46,8 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
         ["revision"] = Answering(handler => RevisionViews.One(handler.Session, handler.Name)),
         ["incidents"] = Answering(handler => RecordedIncidents.Read(handler.Session, handler["from"], handler["to"])),
         ["placements"] = Answering(handler => RecordedIncidents.ReadPlacements(handler.Session, handler["from"], handler["to"])),
-        ["logs"] = Answering(handler => MemberViews.Logs(handler.Session, handler["search"], handler["node"])),
+        ["logs"] = Answering(handler => MemberViews.Logs(handler.Session, handler.SearchOfLogs(), handler["node"])),
+        ["hosts"] = Answering(handler => MemberViews.Vitals(handler.Session)),
         ["checkHosts"] = Answering(handler => MemberViews.Check(handler.Session, handler.Body<HostCheckRequest>())),
         ["routines"] = Answering(handler => UpkeepViews.Routines(handler.Session)),
         ["makeReport"] = Answering(handler => UpkeepViews.MakeReport(handler.Session, handler["from"], handler["to"])),
@@ -64,6 +66,9 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
 
     private WorkOrder Order => order;
 
+    // The tools send steps and texts, and print the answer. Their users need the hint about --force.
+    private bool HasNoCommandLine => order.Change is null or { Edits.Count: > 0 };
+
     private string Name => this["name"] ?? "";
 
     private string? this[string argument] => order.Arguments.GetValueOrDefault(argument);
@@ -71,6 +76,22 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
     /// <summary>Carries the request out, and sends its answers.</summary>
     /// <exception cref="ApiException">The request is refused.</exception>
     public void Serve()
+    {
+        try
+        {
+            Dispatch();
+        }
+        catch (Exception error) when (error is ApiException or CommandFailure && HasNoCommandLine)
+        {
+            throw new ApiException([.. ToolReports.Of(error).Problem.Reports.Select(WithForceOfApi)]);
+        }
+    }
+
+    private static ApiReport WithForceOfApi(ApiReport report) => report is { CanForce: true, Detail: { } detail }
+        ? report with { Message = detail.Text + ", set 'force' to true to override" }
+        : report;
+
+    private void Dispatch()
     {
         if (s_operations.TryGetValue(order.Operation, out var handling))
         {
@@ -92,6 +113,10 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
         new(typeof(T), handler => handler.Answer(read(handler)));
 
     private T Body<T>() => ContractJson.Read<T>(order.Body ?? "");
+
+    private LogSearch SearchOfLogs() => new(this["search"] ?? "", TimeOf("from"), TimeOf("to"), this["severity"]);
+
+    private long? TimeOf(string argument) => this[argument] is { } moment ? RecordedPast.TimeOf(moment) : null;
 
     private void Answer<T>(T value) => sink.SendResult(value);
 

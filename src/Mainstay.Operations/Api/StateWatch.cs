@@ -38,11 +38,15 @@ internal sealed class StateWatch(ApiSession session, OperationContext process, I
         using var trimmer = new MemoryTrimmer(TimeProvider.System);
         var published = "";
         var survey = new BackgroundSurvey(session.Context, MarkStale);
+
+        // A replay of the recording can take longer than a restart of the manager, and would report it too late.
+        ClusterView? lastSeen = null;
         while (!end.IsCompleted)
         {
             var begun = session.Context.Clock.GetTimestamp();
             _stale.Reader.TryRead(out _);
-            var view = ClusterViews.At(session, moment: null);
+            var view = ClusterViews.At(session, moment: null, lastSeen);
+            if (view.Condition != "down") lastSeen = view.Condition == "running" ? view : null;
             var text = ContractJson.Write(view with { Time = 0 });
             if (text != published)
             {
@@ -57,7 +61,7 @@ internal sealed class StateWatch(ApiSession session, OperationContext process, I
 
             // During many events the manager needs its time for the recovery, so publishing takes at most half of it.
             var spent = session.Context.Clock.GetElapsedTime(begun);
-            var pause = Task.Delay(spent > s_pauseMin ? spent : s_pauseMin);
+            var pause = Task.Delay(view.Condition == "running" && spent > s_pauseMin ? spent : s_pauseMin);
             using var limit = new CancellationTokenSource(s_refresh);
             var change = _stale.Reader.WaitToReadAsync(limit.Token).AsTask();
 
@@ -81,7 +85,7 @@ internal sealed class StateWatch(ApiSession session, OperationContext process, I
             }
             catch (Exception error) when (error is ManagerException or IOException)
             {
-                // The last known state needs a replay, so it is read again only if the kind of outage has changed.
+                // The last known state may need a replay, so it is read again only for another kind of outage.
                 var ringSocket = LocalRing.SocketPath(session.Context, option: null);
                 var outage = (File.Exists(session.Paths.CorosyncConf), File.Exists(ringSocket), new StopNote(session.Paths).Read());
                 if (outage != knownOutage) MarkStale();

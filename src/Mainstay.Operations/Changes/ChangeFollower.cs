@@ -216,11 +216,17 @@ internal sealed class ChangeFollower
         if (_standIn is not null) return [];
         var history = LocalManager.Ask(_session.Context, (client, token) => client.GetFencingHistoryAsync(token));
         return history.Where(entry => entry.Action != "on" && entry.Requested >= _begunSeconds)
-            .Select(entry => entry.Target)
-            .Distinct(StringComparer.Ordinal)
-            .Where(node => !nodes.Fences(node))
-            .Where(node => _reach?.StateBefore.FindNode(node) is { Online: true, Unclean: false })
-            .Select(node => ApiReport.Of(
-                "warning", "node-fenced", Message.Of("change-node-fenced", $"{node:node} had to be fenced")));
+            .Where(entry => !nodes.Fences(entry.Target))
+            .Where(entry => _reach?.StateBefore.FindNode(entry.Target) is { Online: true, Unclean: false })
+            .GroupBy(entry => entry.Target, entry => entry.State == "success", StringComparer.Ordinal)
+            .Select(successes => Fencing(successes.Key, isDone: successes.Contains(value: true)));
+    }
+
+    private static ApiReport Fencing(string node, bool isDone)
+    {
+        var message = isDone
+            ? Message.Of("change-node-fenced", $"{node:node} had to be fenced")
+            : Message.Of("change-node-unfenced", $"{node:node} must be fenced, and that has not succeeded yet");
+        return ApiReport.Of("warning", "node-fenced", message);
     }
 }

@@ -41,10 +41,13 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
 
         _script.CheckVersion(before);
         var draft = new DraftCib(before);
-        var future = new PlannedFuture(session, _script.Reports, before, request.Assumptions ?? []);
+        var future = new PlannedFuture(session, _script.Reports, before, request.Assumptions ?? [])
+        {
+            MarksNeedlessMoves = request.CompareSafety,
+        };
         var start = Shown(before);
         _script.Edit(draft);
-        if (_script.HasEdits) pcs = ChangeWords.Pcs(session, start, Shown(draft.Cib), andThen: pcs);
+        if (_script.HasEdits) pcs = WordEdits(start, Shown(draft.Cib), andThen: pcs);
         var worded = ModelSteps(draft, future, start);
         var edited = Shown(draft.Cib);
         var beforeRemovals = _script.HasEdits ? before : draft.Cib;
@@ -65,8 +68,17 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
             Difference: DifferenceViews.Lines(session, start, after),
             pcs,
             _crm.ToString(),
-            File: _script.IsOneEdit ? ChangeWords.File(session, start, after) : null);
+            File: _script.IsOneEdit ? ChangeWords.File(session, start, after) : null)
+        {
+            ConfirmedOff = future.Confirmed,
+            Safety = request.CompareSafety ? future.CompareSafety() : null,
+        };
     }
+
+    private string WordEdits(XDocument before, XDocument after, string andThen) =>
+        UpdateWords.Pcs(session, before, after) is { } updates
+            ? updates + andThen
+            : ChangeWords.Pcs(session, before, after, andThen: andThen);
 
     // A resource that the change deletes is only in the earlier configuration.
     private static List<PlannedMove> WithServices(IEnumerable<PlannedMove> moves, params XDocument[] configurations)

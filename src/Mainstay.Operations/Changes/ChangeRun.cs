@@ -361,6 +361,7 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
         _script.Reports.AddRange(failure.Problem.Reports.Except(_script.Reports).ToList());
         if (_stop.LeftDisabled is { } disabled) _script.Reports.Add(disabled);
         _task.State = TaskStates.Failed;
+        _task.IsNegativeAnswer = _script.IsNegativeAnswer;
         if (request.Version != AnyVersion) return;
 
         // A step that cannot be repeated was overtaken. The caller has named no version that could be out of date.

@@ -61,6 +61,9 @@ internal sealed class ChangeScript
     /// <summary>The reports until now.</summary>
     public List<ApiReport> Reports { get; } = [];
 
+    /// <summary>Whether a query has ended the script by answering "no", and no change was left out for that.</summary>
+    public bool IsNegativeAnswer { get; private set; }
+
     /// <summary>What was printed until now.</summary>
     public string Output => _output.ToString();
 
@@ -135,6 +138,9 @@ internal sealed class ChangeScript
         var run = instead ?? step;
         var before = draft?.Cib;
         var result = _session.Commands.Run(_session.CommandContext(draft), run);
+        IsNegativeAnswer = ToolReports.IsNegativeAnswer(result)
+            && !HasDefinitions
+            && Steps.Skip(PositionOf(step)).All(remaining => remaining.IsQuery);
         Record(step, run.Hints, result);
         if (result.Request is { } request) Done.Add(request);
         if (before is not null && run.HasMask) MaskedValues.Restore(before, draft!.Cib);

@@ -25,6 +25,9 @@ public sealed record CheckedStep(
     /// <summary>Whether the command parses its words into a <see cref="StepRequest"/>.</summary>
     public bool HasRequest { get; init; }
 
+    /// <summary>Whether the step only asks something, so that its exit code may be its answer.</summary>
+    public bool IsQuery { get; init; }
+
     /// <summary>The command's words.</summary>
     public string Name => Command.Command;
 

@@ -20,19 +20,25 @@ internal sealed class MoveList
         new ResourceAnswers(cluster).Explain(resource, node: null, triesChanges: false).WhyDetail;
 
     /// <summary>Adds the actions of all transitions.</summary>
-    public void Add(ClusterForecast forecast, PlannerOptions options)
+    /// <param name="forecast">The transitions.</param>
+    /// <param name="options">The circumstances of the plan.</param>
+    /// <param name="confirmed">The nodes that a person declares to be off, so that nobody fences them.</param>
+    /// <param name="needless">The resources that a default stickiness would keep in place.</param>
+    public void Add(ClusterForecast forecast, PlannerOptions options, List<string> confirmed, HashSet<string> needless)
     {
         foreach (var (input, changes) in forecast.Transitions)
         {
             foreach (var change in changes.Nodes)
             {
+                if (confirmed.Contains(change.Node, StringComparer.OrdinalIgnoreCase)) continue;
                 Add(Fencing(change, isBlocked: forecast.Unfenced.Contains(change.Node, StringComparer.Ordinal)));
             }
 
             var cluster = new Lazy<PlannedCluster>(() => new PlannedCluster(input, options, showsLines: false));
             foreach (var change in changes.Resources)
             {
-                Add(Move(change, Why(Moves.Count < ExplainedMax ? cluster.Value : null, change)));
+                var move = Move(change, Why(Moves.Count < ExplainedMax ? cluster.Value : null, change));
+                Add(move with { IsNeedless = needless.Contains(change.Resource) });
             }
         }
     }

@@ -26,6 +26,7 @@ internal sealed class PlannedFuture
     private readonly HashSet<string> _gone = new(StringComparer.Ordinal);
     private readonly XDocument _present;
     private readonly PreviewFacts? _hosts;
+    private ClusterForecast? _end;
 
     /// <summary>Begins with the present CIB. The assumptions come true together with the first step.</summary>
     public PlannedFuture(
@@ -50,6 +51,9 @@ internal sealed class PlannedFuture
 
     /// <summary>The nodes that a step confirms to be down, so that they need no fence device.</summary>
     public List<string> Confirmed { get; } = [];
+
+    /// <summary>Whether to mark the moves that a default stickiness would prevent. That takes a second plan.</summary>
+    public bool MarksNeedlessMoves { get; init; }
 
     /// <summary>A copy of a CIB in the form that the scheduler reads.</summary>
     public static CibDocument Upgraded(XDocument cib) =>
@@ -127,6 +131,7 @@ internal sealed class PlannedFuture
     public List<PlannedMove> Finish(XDocument draft)
     {
         var end = Forecast(draft);
+        _end = end;
         if (_hosts?.NewNeeds(end.Cib) is var (missing, doubts))
         {
             missing.ForEach(_warnings.WouldLack);
@@ -143,6 +148,16 @@ internal sealed class PlannedFuture
         }
 
         return _moves.Moves;
+    }
+
+    /// <summary>Compares the present cluster with the one that <see cref="Finish"/> has reached.</summary>
+    public SafetyComparison CompareSafety()
+    {
+        // The change may be the repair of a configuration that the scheduler cannot read.
+        var before = PlanningInput.Prepare(CibDocument.FromRoot(new XElement(_present.Root!)), out _);
+        if (before is null) return new SafetyComparison([], [], IsComplete: false);
+        var after = _end!.Cib;
+        return new SafetyCheck(before, after, _options).Compare(() => _hosts?.For(before), () => FactsFor(after));
     }
 
     private static ApiException NotFound(string id) =>
@@ -174,8 +189,9 @@ internal sealed class PlannedFuture
     {
         var cib = Upgraded(draft);
         if (_assumed.Count > 0) cib = ApplyAssumptions(cib);
-        var forecast = ClusterForecast.Of(cib, new ForecastOptions(_options, FactsFor(cib)) { KnownDown = Confirmed });
-        _moves.Add(forecast, _options);
+        var options = new ForecastOptions(_options, FactsFor(cib)) { KnownDown = Confirmed };
+        var forecast = ClusterForecast.Of(cib, options);
+        _moves.Add(forecast, _options, Confirmed, MarksNeedlessMoves ? NeedlessMoves.Find(cib, options, forecast) : []);
         _warnings.Add(forecast);
         return forecast;
     }
@@ -238,7 +254,10 @@ internal sealed class PlannedFuture
         {
             var cluster = ClusterFacts.ReadLive(_session.Context, isBrief: true);
             return new PreviewFacts(
-                cluster, agents => ClusterHealth.Inspect(_session.Context, cluster, DeviceCheckScope.None, agents));
+                cluster, agents => ClusterHealth.Inspect(_session.Context, cluster, DeviceCheckScope.None, agents))
+            {
+                Readiness = Health.Readiness.ReadinessSurvey.Of(_session.Context, cluster),
+            };
         }
         catch (CommandFailure failure)
         {

@@ -2,6 +2,7 @@ using Mainstay.Agents;
 using Mainstay.Cib;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Health.Rules;
 using Mainstay.Scheduler;
 
@@ -15,6 +16,9 @@ public sealed class PreviewFacts(ClusterFacts present, Func<IReadOnlyList<AgentI
     private readonly List<AgentId> _furtherAgents = [];
     private List<InspectedHost>? _hosts;
 
+    /// <summary>Asks the nodes whether they could run the services of a draft; null if they are not asked.</summary>
+    public ReadinessSurvey? Readiness { get; init; }
+
     /// <summary>The facts for planning a draft.</summary>
     public LiveFacts For(CibDocument cib)
     {
@@ -25,7 +29,8 @@ public sealed class PreviewFacts(ClusterFacts present, Func<IReadOnlyList<AgentI
         // A resource that the draft disables or deletes still needs its agent for the stop.
         var wanted = draft.Prerequisites.Select(needed => needed.Resource).ToHashSet(StringComparer.Ordinal);
         var leaving = PredictionFacts.Of(present, hosts).Unrunnable.Where(defect => !wanted.Contains(defect.Resource));
-        return facts with { Unrunnable = [.. facts.Unrunnable, .. leaving] };
+        facts = facts with { Unrunnable = [.. facts.Unrunnable, .. leaving] };
+        return Readiness?.Run(draft, hosts).AddTo(facts, draft) ?? facts;
     }
 
     /// <summary>What the nodes lack for the resources that a draft creates or enables, and what is unknown.</summary>

@@ -29,6 +29,7 @@ internal static class StrictChecks
         [
             .. ConfigurationChecks.Check(before, draft, host, policy),
             .. PastedValues(before, draft),
+            .. RiskySettings.FindHarmfulClones(before, draft).Select(risk => new Report(ReportSeverity.Warning, risk)),
             .. PresentSituation.CheckDrbdFences(before, draft, isForced),
         ];
 

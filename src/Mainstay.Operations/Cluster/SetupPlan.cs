@@ -41,6 +41,9 @@ public sealed class SetupPlan
     /// </summary>
     public bool UsesWatchdog { get; set; }
 
+    /// <summary>Whether the new cluster quarantines a node that keeps failing.</summary>
+    public bool UsesQuarantine { get; set; }
+
     /// <summary>The goal from which the timers are derived; null for the default timers.</summary>
     public SetupGoal? Goal { get; set; }
 
@@ -100,6 +103,7 @@ public sealed class SetupPlan
         }
 
         if (UsesWatchdog && quorum["two_node"] != "1") conf.Add("mainstay").Set("watchdog", "yes");
+        if (UsesQuarantine) conf.Require("mainstay").Set("quarantine", "yes");
         if (Goal is { } goal)
         {
             var timers = goal.DeriveTimers(Nodes.Count, quorum["two_node"] == "1");

@@ -227,6 +227,10 @@ public sealed class PrimitiveAnswers(PlannedCluster cluster)
                     + $"{rivalScore:rivalScore}."));
                 AddDifference(trace, node, why.Node!, answer, reasons);
                 break;
+            case ReasonKind.Quarantine:
+                answer.WhyDetail.Add(Message.Of(
+                    "why-rival-quarantined", $"{why.Node:rival} is quarantined, and {node:node} is the best other node."));
+                break;
             case ReasonKind.OnlyNode:
                 answer.WhyDetail.Add(Message.Of(
                     "why-only-node", $"{node:node} is the only node where {trace.Resource:resource} can run."));

@@ -56,6 +56,7 @@ public sealed partial class ReasonText
     private static Message? ChoiceFact(Reason reason) => reason.Kind switch
     {
         ReasonKind.NoNode => Message.Of("why-no-node", "no node can run it"),
+        ReasonKind.Quarantine => Message.Of("why-quarantined", $"{reason.Node:node} is quarantined"),
         ReasonKind.HighestScore =>
             Message.Of("why-higher-score", $"the score is higher than that of {reason.Node:node}"),
         ReasonKind.TieCurrentNode =>
@@ -139,7 +140,7 @@ public sealed partial class ReasonText
             : Message.Verbatim(reason.Value ?? "");
         return string.IsNullOrEmpty(reason.Detail)
             ? status
-            : Message.Of("why-exit-reason", $"{status:status}: {reason.Detail:exitReason}");
+            : Message.Of("why-exit-reason", $"{status:status}: {Message.Verbatim(reason.Detail):exitReason}");
     }
 
     private static Message? ExitName(string? status) => status switch

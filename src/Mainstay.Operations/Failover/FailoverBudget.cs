@@ -128,6 +128,12 @@ public sealed class FailoverBudget(FailoverFacts facts)
             parts.Add(new FailoverPart(FailoverStep.FencingDelay, cost.ConfiguredDelayMs, waiting));
         }
 
+        if (cost.CrashDumpWaitMs > 0)
+        {
+            var waiting = Message.Of("failover-part-kdump", $"fence_kdump waits in vain for a crash dump of {cost.Node:node}");
+            parts.Add(new FailoverPart(FailoverStep.FencingDelay, cost.CrashDumpWaitMs, waiting));
+        }
+
         parts.Add(cost.Watchdog is { } watchdog ? WatchdogPart(cost, watchdog, timers) : DevicePart(cost));
         return parts;
     }

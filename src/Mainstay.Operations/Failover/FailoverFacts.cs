@@ -28,6 +28,9 @@ public sealed record FencingCost(string Node)
     /// <summary>The longest delay that the administrator has configured, in milliseconds.</summary>
     public long ConfiguredDelayMs { get; init; }
 
+    /// <summary>How long the cluster first waits for a crash dump that does not come, in milliseconds.</summary>
+    public long CrashDumpWaitMs { get; init; }
+
     /// <summary>Whether only its watchdog can fence the node. A remote node does not report the timing of that.</summary>
     public bool ResetsItself { get; init; }
 
@@ -43,6 +46,8 @@ public sealed record FailoverFacts
 {
     /// <summary>A reboot switches the power off, asks for it and switches it on.</summary>
     private const int CallsPerFencing = 3;
+
+    private const long UsualCrashDumpWaitMs = 60_000;
 
     /// <summary>The number of configured nodes.</summary>
     public required int Nodes { get; init; }
@@ -83,9 +88,26 @@ public sealed record FailoverFacts
             RotationMs = hosts.Max(host => TimingOf(host).RotationMs),
             StallMs = TimingOf(slowest).StallMs,
             StalledNode = slowest.Node,
-            Fencing = [.. fencing.Select(target => CostOf(cluster, hosts, target))],
+            Fencing = [.. fencing.Select(target => CostOf(cluster, hosts, target) with
+            {
+                CrashDumpWaitMs = CrashDumpWaitMs(cluster, target),
+            })],
             Options = cluster.State.Options.Values,
         };
+    }
+
+    /// <summary>Without levels, a device that waits for a crash dump may be tried before any other.</summary>
+    private static long CrashDumpWaitMs(ClusterFacts cluster, NodeFencingView target)
+    {
+        var levels = FencingTopology.LevelsFor(cluster.Cib, target.Node);
+        var earlier = levels.TakeWhile(level => !level.Devices.SequenceEqual(target.Means, StringComparer.Ordinal))
+            .SelectMany(level => level.Devices)
+            .ToList();
+        return cluster.Means.Devices.Where(device => device.AwaitsCrashDump && device.Covers(target.Node) != false)
+            .Where(device => levels.Count == 0 || earlier.Contains(device.Id))
+            .Sum(device => ushort.TryParse(device.Parameters.GetValueOrDefault("timeout"), out var seconds)
+                ? seconds * 1000L
+                : UsualCrashDumpWaitMs);
     }
 
     private static HostTiming TimingOf(InspectedHost host) => host.Inspection!.Timing!;

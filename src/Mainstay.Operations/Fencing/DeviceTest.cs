@@ -39,10 +39,13 @@ public sealed record DeviceTestResult(
 /// <param name="isOnline">Whether a node is known to run.</param>
 public sealed class DeviceTest(OperationContext context, EnabledFenceDevice device, Func<string, bool> isOnline)
 {
-    private const int TimeoutMs = 30_000;
+    private const int LeastTimeoutMs = 30_000;
     private const int PoweredOff = 2;
 
     private readonly List<Report> _failures = [];
+
+    /// <summary>The time for each question, in milliseconds.</summary>
+    public int TimeoutMs { get; init; } = LeastTimeoutMs;
 
     /// <summary>Whether the device has to cover each of the nodes. Otherwise one of them is enough.</summary>
     public bool RequiresAllNodes { get; init; }
@@ -55,6 +58,14 @@ public sealed class DeviceTest(OperationContext context, EnabledFenceDevice devi
 
     /// <summary>The longest time that a successful call of the test has taken, in milliseconds; null if there was none.</summary>
     public int? SlowestAnswerMs { get; private set; }
+
+    /// <summary>The time that the cluster gives a device for its start or its monitor, which both log in.</summary>
+    public static int TimeoutOf(Cib.EffectiveResource definition)
+    {
+        var timeouts = definition.Operations.Where(operation => operation.Text("name") is "start" or "monitor")
+            .Select(operation => (long)Cib.Interval.Parse(operation.Text("timeout") ?? "0"));
+        return (int)Math.Clamp(timeouts.DefaultIfEmpty().Max(), LeastTimeoutMs, int.MaxValue);
+    }
 
     /// <summary>Runs the test.</summary>
     /// <exception cref="CommandFailure">A secret of the device cannot be read.</exception>

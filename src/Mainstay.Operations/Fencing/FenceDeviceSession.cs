@@ -27,7 +27,10 @@ public sealed class FenceDeviceSession : IAsyncDisposable
         _context = context;
         _id = device.Id;
         _timeoutMs = timeoutMs;
-        var options = InstalledAgents.Options(context);
+
+        // Agents for clouds take proxies and credentials from their environment, and a real fencing has the manager's.
+        var manager = new LocalHost(HostPaths.Of(context.Environment)).Manager;
+        var options = InstalledAgents.Options(context) with { InheritedEnvironment = manager.ReadEnvironment() };
         var parameters = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var (name, configured) in device.Parameters)
         {
@@ -39,7 +42,7 @@ public sealed class FenceDeviceSession : IAsyncDisposable
 
         _veil = SecretVeil.Of(device.Parameters, parameters);
         _runtime = new AgentRuntime(options);
-        _fencer = new LocalFencer(_runtime);
+        _fencer = new LocalFencer(_runtime) { OnlyChecks = true };
         Doubts = [.. _fencer.Register(device.Id, device.Agent, parameters, FenceDeviceOrigin.Api)];
     }
 

@@ -54,6 +54,12 @@ public sealed class ClusterFacts(CibDocument cib, long time)
 
     internal List<Prerequisite> Prerequisites => field ??= Prerequisite.AllOf(this);
 
+    internal AllowedNodes AllowedNodes => field ??= new AllowedNodes(State);
+
+    internal ResourceDefinitionReader Definitions => field ??= new ResourceDefinitionReader(cib, Planning);
+
+    internal AcceptedFindings Acceptances => field ??= new AcceptedFindings(cib.Section("crm_config"), time);
+
     /// <summary>The cluster nodes that are online.</summary>
     internal List<ClusterNode> Members =>
         field ??= [.. State.Nodes.Where(node => node is { Kind: NodeKind.Cluster, Online: true, Unclean: false })];
@@ -115,12 +121,12 @@ public sealed class ClusterFacts(CibDocument cib, long time)
     private IEnumerable<string> SituationParts()
     {
         var version = CibVersion.Of(cib.PackedRoot);
-        yield return $"{version.AdminEpoch}.{version.Epoch} {State.HasQuorum}";
+        yield return $"{version.AdminEpoch}.{version.Epoch} {State.HasQuorum} {Acceptances.Keys.Count()}";
         yield return $"{Ring.Votes?.Needed} {Ring.Votes?.Members.Values.Sum()} {Ring.Votes?.DeviceVotesFor.Count}";
         foreach (var node in State.Nodes)
         {
             yield return $"{node.Name} {node.Online} {node.Unclean} {node.Standby} {node.Maintenance} {node.Health}";
-            yield return $"{node.Name} {Means.ResetsItself(node.Name)}";
+            yield return $"{node.Name} {Means.ResetsItself(node.Name)} {node.QuarantinedUntil}";
 
             // Only the sign of a promotion score decides whether an instance can take over.
             var promotable = node.Attributes.Where(pair => pair.Key.StartsWith("master-", StringComparison.Ordinal));

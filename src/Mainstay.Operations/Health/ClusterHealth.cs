@@ -1,6 +1,7 @@
 using Mainstay.Agents;
 using Mainstay.Api;
 using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
@@ -16,7 +17,7 @@ public static class ClusterHealth
         {
             var cluster = ClusterFacts.ReadLive(context, isBrief: false);
             if (cluster.IsSeenFromRemoteNode) return HealthRules.Evaluate(cluster, HealthMemory.Empty);
-            return Judge(context, cluster, HealthSurvey.Of(cluster, Inspect(context, cluster, devices)));
+            return Judge(context, cluster, Survey(context, cluster, devices));
         });
 
     /// <summary>Like <see cref="Check"/>, but it keeps a recent survey of an unchanged cluster.</summary>
@@ -47,7 +48,33 @@ public static class ClusterHealth
     public static LiveFacts KnownFacts(OperationContext context, DeviceCheckScope devices = DeviceCheckScope.None)
     {
         var cluster = ClusterFacts.ReadLive(context, isBrief: true);
-        return PredictionFacts.Of(cluster, Inspect(context, cluster, devices));
+        var hosts = Inspect(context, cluster, devices);
+        return ReadinessSurvey.Of(context, cluster).Run(cluster, hosts).AddTo(PredictionFacts.Of(cluster, hosts), cluster);
+    }
+
+    /// <summary>The starts that would fail, or that are in doubt. Only the readiness of the nodes is checked.</summary>
+    /// <exception cref="CommandFailure">The manager does not answer.</exception>
+    public static LiveFacts ReadinessFacts(OperationContext context)
+    {
+        var cluster = ClusterFacts.ReadLive(context, isBrief: true);
+        return ReadinessSurvey.Of(context, cluster).Run(cluster, hosts: []).AddTo(new LiveFacts(), cluster);
+    }
+
+    private static HealthSurvey Survey(OperationContext context, ClusterFacts cluster, DeviceCheckScope devices)
+    {
+        var hosts = Inspect(context, cluster, devices);
+        var readiness = ReadinessSurvey.Of(context, cluster, includesHosts: true).Run(cluster, hosts);
+
+        // A service that has moved meanwhile looks like a second copy, and seems to hold its own port.
+        if (readiness.Issues.Any(issue => issue.Kind is ReadinessIssueKind.Stray or ReadinessIssueKind.Defect)
+            && ClusterFacts.ReadLive(context, isBrief: true) is var later
+            && later.Status!.Transition.Id != cluster.Status!.Transition.Id)
+        {
+            readiness = ReadinessSurvey.Of(context, later, includesHosts: true).Run(later, hosts);
+        }
+
+        var lastRuns = cluster.IsLimitedByAcls ? [] : LastRun.ReadAll(HostPaths.Of(context.Environment), cluster.Time);
+        return HealthSurvey.Of(cluster, hosts, readiness) with { LastRuns = lastRuns };
     }
 
     private static HealthReport OfRunningCluster(OperationContext context, Func<HealthReport> judge)
@@ -87,10 +114,11 @@ public static class ClusterHealth
     private static HealthSurvey? RecentSurvey(OperationContext context, ClusterFacts cluster)
     {
         if (MemoryFor(context, cluster).Survey is not { } survey) return null;
-        if (!survey.IsYoungerThan(HealthSurvey.RefreshAge, cluster.Time)) return null;
 
         // During a recovery, the processors belong to the recovery.
-        if (cluster.Status is { Transition.IsRunning: true }) return survey;
+        var isBusy = cluster.Status is { Transition.IsRunning: true };
+        if (!survey.IsYoungerThan(HealthSurvey.RefreshAge * (isBusy ? 2 : 1), cluster.Time)) return null;
+        if (isBusy) return survey;
         if (survey.Situation != cluster.Situation) return null;
 
         // The death of a routine's driver changes nothing in the cluster, so only an inspection finds it.

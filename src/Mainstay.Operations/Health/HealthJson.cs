@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Health.Readiness;
 
 namespace Mainstay.Operations.Health;
 
@@ -34,5 +35,8 @@ public static class HealthJson
     RespectRequiredConstructorParameters = true,
     GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(HealthMemory))]
+[JsonSerializable(typeof(ReadinessRequest))]
+[JsonSerializable(typeof(ReadinessAnswer))]
+[JsonSerializable(typeof(AcceptedFinding))]
 [JsonSerializable(typeof(List<DeviceCheck>))]
 internal sealed partial class HealthJsonContext : JsonSerializerContext;

@@ -17,7 +17,7 @@ internal static class PredictionFacts
         Unrunnable = [.. hosts.SelectMany(host => Unrunnable(cluster, host))],
         UncheckedNodes = hosts.Where(host => host.Problem is not null)
             .ToDictionary(host => host.Node, host => host.Problem!, StringComparer.Ordinal),
-        FailingDevices = [.. hosts.SelectMany(host => DoubtfulDevices(cluster, host))],
+        FailingDevices = [.. hosts.SelectMany(host => DoubtfulDevices(cluster, host, RefusalsOf(hosts)))],
     };
 
     /// <summary>The votes. With <c>lms</c>, the ring still counts the vote of a device that has lost its arbiter.</summary>
@@ -40,15 +40,20 @@ internal static class PredictionFacts
         }
 
         var best = checks.Find(check => check.Problem is null) ?? checks[0];
-        return new DeviceTargets(best.Covered, best.Problem);
+        return new DeviceTargets(best.Covered, best.Problem) { RefusesLogins = checks[0].RefusedLogins > 0 };
     }
 
     private static IEnumerable<UnrunnableResource> Unrunnable(ClusterFacts cluster, InspectedHost host) =>
         cluster.Prerequisites.Where(needed => PrerequisiteRules.IsMissing(needed, host)).Select(needed =>
             new UnrunnableResource(needed.Resource, host.Node, PrerequisiteRules.DescribeMissing(needed, host.Node)));
 
+    // After a refused login, the other nodes wait with theirs. Their earlier successes say nothing meanwhile.
+    private static List<DeviceCheck> RefusalsOf(IReadOnlyList<InspectedHost> hosts) =>
+        [.. DeviceLoginPolicy.Refusals(hosts.SelectMany(host => host.Inspection?.Devices ?? []))];
+
     // A list of hosts says what a device should cover. Only a login shows that a node can use the device.
-    private static IEnumerable<DeviceFailure> DoubtfulDevices(ClusterFacts cluster, InspectedHost host)
+    private static IEnumerable<DeviceFailure> DoubtfulDevices(
+        ClusterFacts cluster, InspectedHost host, List<DeviceCheck> refusals)
     {
         if (host.Inspection is not { } inspection) yield break;
         foreach (var device in cluster.DevicesOf(host.Node))
@@ -56,7 +61,7 @@ internal static class PredictionFacts
             var check = inspection.Devices.FirstOrDefault(check => check.Device == device.Id);
             var reason = check is null
                 ? Message.Of("health-device-unasked-on", $"{host.Node:node} has not checked the device yet")
-                : check.Problem;
+                : check.Problem ?? refusals.Find(refusal => refusal.Device == device.Id)?.Problem;
             if (reason is not null) yield return new DeviceFailure(device.Id, host.Node, reason);
         }
     }

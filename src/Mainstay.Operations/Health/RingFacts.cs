@@ -5,6 +5,9 @@ using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Health;
 
+/// <summary>A node that the ring does not let in for a while, because it has disturbed the ring repeatedly.</summary>
+public sealed record RingHoldOut(string Node, long SecondsLeft);
+
 /// <summary>What the ring daemon of this host knows. All parts are null for a file.</summary>
 /// <param name="Votes">The votes that are present.</param>
 /// <param name="BrokenLinks">The links that do not reach a member.</param>
@@ -13,6 +16,9 @@ public sealed record RingFacts(PresentVotes? Votes, IReadOnlyList<BrokenLink>? B
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(5);
 
+    /// <summary>The nodes that this daemon holds out.</summary>
+    public IReadOnlyList<RingHoldOut> HeldOut { get; init; } = [];
+
     /// <summary>Asks the daemon.</summary>
     public static RingFacts Read(OperationContext context)
     {
@@ -20,7 +26,7 @@ public sealed record RingFacts(PresentVotes? Votes, IReadOnlyList<BrokenLink>? B
         if (live.Votes is not { } votes) return new RingFacts(Votes: null, BrokenLinks: null, live.VotesProblem);
         try
         {
-            return new RingFacts(votes, ReadLinksAsync(context).GetAwaiter().GetResult(), Problem: null);
+            return ReadAsync(context, votes).GetAwaiter().GetResult();
         }
         catch (Exception error) when (error is RingException or IOException or OperationCanceledException)
         {
@@ -28,7 +34,7 @@ public sealed record RingFacts(PresentVotes? Votes, IReadOnlyList<BrokenLink>? B
         }
     }
 
-    private static async Task<List<BrokenLink>> ReadLinksAsync(OperationContext context)
+    private static async Task<RingFacts> ReadAsync(OperationContext context, PresentVotes votes)
     {
         using var timeout = new CancellationTokenSource(s_timeout);
         await using var ring = await RingClient.ConnectAsync(LocalRing.SocketPath(context, option: null), timeout.Token);
@@ -38,7 +44,11 @@ public sealed record RingFacts(PresentVotes? Votes, IReadOnlyList<BrokenLink>? B
         // A node that is off is no fault of a link. A node can join through one link while its other links are coming up.
         var broken = links.Links
             .Where(link => !link.IsConnected && !link.IsComingUp && link.NodeId != facts.Identity.LocalNodeId)
-            .Where(link => facts.Quorum.Members.Contains(link.NodeId));
-        return [.. broken.Select(link => new BrokenLink(link.Link, facts.NameOf(link.NodeId), link.RemoteAddress))];
+            .Where(link => facts.Quorum.Members.Contains(link.NodeId))
+            .Select(link => new BrokenLink(link.Link, facts.NameOf(link.NodeId), link.RemoteAddress));
+        var heldOut = (await ring.GetStatusAsync(timeout.Token)).HeldOut
+            .Where(held => !facts.Quorum.Members.Contains(held.NodeId))
+            .Select(held => new RingHoldOut(facts.NameOf(held.NodeId), (held.MillisecondsLeft + 999) / 1000));
+        return new RingFacts(votes, [.. broken], Problem: null) { HeldOut = [.. heldOut] };
     }
 }

@@ -84,10 +84,30 @@ public static class RevisionViews
         var earlier = CibTree.Configuration(before);
         var later = CibTree.Configuration(after);
         if (Progress(earlier)?.Value is not { } oldValue || Progress(later)?.Value is not { } newValue) return false;
-        if (oldValue == newValue) return false;
+        if (oldValue == newValue || RoutineOf(before, after) is { IsFirst: true }) return false;
         var advanced = new XElement(earlier);
         Progress(advanced)!.Value = newValue;
         return XNode.DeepEquals(advanced, later);
+    }
+
+    private static RoutineMark? RoutineOf(XDocument before, XDocument after)
+    {
+        if (Progress(CibTree.Configuration(before))?.Value == Progress(CibTree.Configuration(after))?.Value)
+        {
+            return null;
+        }
+
+        try
+        {
+            if (RoutineStore.Read(after) is not { } routine) return null;
+            var isFirst = RoutineStore.Read(before)?.Id != routine.Id;
+            return new RoutineMark(routine.Id.ToString(), RoutinePlan.Command(routine.Kind), isFirst);
+        }
+        catch (CommandFailure)
+        {
+            // A damaged record is listed like any other property.
+            return null;
+        }
     }
 
     private static XAttribute? Progress(XElement configuration) => configuration.Elements("crm_config")
@@ -114,7 +134,10 @@ public static class RevisionViews
             root.Text("update-client"),
             revision.Previous?.Name,
             revision.IsSingleChange,
-            before is null ? [] : Objects(before, after));
+            before is null ? [] : Objects(before, after))
+        {
+            Routine = before is null ? null : RoutineOf(before, after),
+        };
 
         // A write that only raises the version keeps the author and the time of the change before it.
         var hasOldStamp = before is not null
@@ -129,9 +152,33 @@ public static class RevisionViews
         return
         [
             .. changes.Added.Select(element => Changed("created", element, [])),
-            .. changes.Altered.Select(element => Changed("changed", element, Settings(changes.Old(element)!, element))),
+            .. changes.Altered.Select(element => Altered(changes.Old(element)!, element)),
             .. changes.Removed.Select(element => Changed("deleted", element, [])),
         ];
+    }
+
+    private static ChangedObject Altered(XElement before, XElement after)
+    {
+        var changed = Changed("changed", after, Settings(before, after));
+        if (changed.Settings is not [var name]) return changed;
+        var value = Pairs(after).FirstOrDefault(pair => pair.Name == name).Value;
+        var isOn = CibBoolean.Parse(value) == true;
+        var isStopped = string.Equals(value, "Stopped", StringComparison.OrdinalIgnoreCase);
+        var id = changed.Id;
+        var summary = (changed.Kind, name) switch
+        {
+            ("node", "standby") when isOn => Message.Of("revision-standby", $"{id:node} was put into standby"),
+            ("node", "standby") => Message.Of("revision-unstandby", $"the standby of {id:node} was ended"),
+            ("node", "maintenance") when isOn =>
+                Message.Of("revision-maintenance", $"{id:node} was put into maintenance"),
+            ("node", "maintenance") => Message.Of("revision-unmaintenance", $"the maintenance of {id:node} was ended"),
+            (_, "target-role") when isStopped && CibTree.IsResource(after) =>
+                Message.Of("revision-disabled", $"{id:resource} was disabled"),
+            (_, "target-role") when value is null or "Started" && CibTree.IsResource(after) =>
+                Message.Of("revision-enabled", $"{id:resource} was enabled"),
+            _ => null,
+        };
+        return changed with { Summary = summary };
     }
 
     private static ChangedObject Changed(string action, XElement element, IReadOnlyList<string> settings)

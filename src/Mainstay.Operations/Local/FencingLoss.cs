@@ -20,13 +20,18 @@ public sealed record FencingLoss(Report Report, bool NeedsForce)
     /// </summary>
     public static FencingLoss? Of(XDocument before, XDocument after, DateTimeOffset now)
     {
-        var will = Means(after, now);
+        var planned = WithoutOperations(after);
+        var will = new FencingMeans(planned, now.ToUnixTimeSeconds());
         if (!will.IsEnabled) return null;
-        var was = Means(before, now);
+        var present = WithoutOperations(before);
+        var was = new FencingMeans(present, now.ToUnixTimeSeconds());
+        var plannedUse = new DeviceUse(planned, now);
+        var presentUse = new DeviceUse(present, now);
         var nodes = Nodes(after);
-        var bare = nodes.FindAll(node => !HasDevice(will, node) && !HasWatchdog(will, node));
+        var bare = nodes.FindAll(node => !HasDevice(will, node, plannedUse) && !HasWatchdog(will, node));
         var hasWatchdogs = nodes.Count > 0 && bare.Count == 0;
-        var losesLastDevice = was.Devices.Count > 0 && will.Devices.Count == 0;
+        var losesLastDevice = !will.Devices.Any(device => device.IsMeans && plannedUse.HasUser(device, lost: null))
+            && was.Devices.Any(device => device.IsMeans && presentUse.HasUser(device, lost: null));
         if (losesLastDevice && !hasWatchdogs) return new FencingLoss(s_noMeans, NeedsForce: true);
         if (bare.FindAll(node => HasWatchdog(was, node)) is { Count: > 0 } unwatched)
         {
@@ -38,7 +43,7 @@ public sealed record FencingLoss(Report Report, bool NeedsForce)
                 NeedsForce: true);
         }
 
-        var uncovered = bare.FindAll(node => HasDevice(was, node));
+        var uncovered = bare.FindAll(node => HasDevice(was, node, presentUse));
         if (uncovered.Count == 0) return null;
         return new FencingLoss(
             Report.Error(
@@ -55,10 +60,12 @@ public sealed record FencingLoss(Report Report, bool NeedsForce)
     /// <param name="now">The time.</param>
     public static FencingLoss? OfTwoNode(XDocument cib, bool isRunning, IEnumerable<string> nodes, DateTimeOffset now)
     {
-        var means = Means(cib, now);
+        var present = WithoutOperations(cib);
+        var means = new FencingMeans(present, now.ToUnixTimeSeconds());
         if (!means.IsEnabled || !means.AllowsWatchdogs) return null;
         var all = nodes.ToList();
-        var bare = all.FindAll(node => !HasDevice(means, node));
+        var use = new DeviceUse(present, now);
+        var bare = all.FindAll(node => !HasDevice(means, node, use));
         if (bare.Count == 0 || (isRunning && !all.Exists(means.ResetsItself))) return null;
         return new FencingLoss(
             Report.Error(
@@ -68,14 +75,15 @@ public sealed record FencingLoss(Report Report, bool NeedsForce)
             NeedsForce: true);
     }
 
-    private static FencingMeans Means(XDocument cib, DateTimeOffset now)
+    /// <summary>The parts of a CIB that decide about fencing.</summary>
+    internal static CibDocument WithoutOperations(XDocument cib)
     {
         // The recorded operations are most of a large CIB, and say nothing about fencing.
         var states = cib.Root!.Elements("status").Elements("node_state")
             .Select(node => new XElement(node.Name, node.Attributes()));
         var root = new XElement(
             "cib", cib.Root.Attributes(), cib.Root.Element("configuration"), new XElement("status", states));
-        return new FencingMeans(CibDocument.FromRoot(root), now.ToUnixTimeSeconds());
+        return CibDocument.FromRoot(root);
     }
 
     /// <summary>The members where the CIB has any, because a node that is stopped has disarmed its watchdog.</summary>
@@ -87,8 +95,8 @@ public sealed record FencingLoss(Report Report, bool NeedsForce)
         return [.. nodes.Select(node => node.Text("uname")).OfType<string>()];
     }
 
-    private static bool HasDevice(FencingMeans means, string node) =>
-        means.Devices.Any(device => device.Covers(node) != false);
+    private static bool HasDevice(FencingMeans means, string node, DeviceUse use) =>
+        means.Devices.Any(device => device.IsMeans && device.Covers(node) != false && use.HasUser(device, lost: node));
 
     private static bool HasWatchdog(FencingMeans means, string node) =>
         means.AllowsWatchdogs && means.ResetsItself(node);

@@ -45,7 +45,7 @@ public sealed record NodeWatchdog(string Node, string Status, Message? Reason, l
         var status = (string?)entry?.Attribute("watchdog") ?? "unknown";
         var hasWait =
             long.TryParse((string?)entry?.Attribute("watchdog-wait"), CultureInfo.InvariantCulture, out var waitMs);
-        var hasDevice = means.Devices.Any(device => device.Covers(node) != false);
+        var hasDevice = means.Devices.Any(device => device.IsMeans && device.Covers(node) != false);
         var canBeFenced = !means.IsEnabled || hasDevice || status == "armed";
         return new NodeWatchdog(node, status, ReasonIn(entry), hasWait ? waitMs : null, canBeFenced);
     }

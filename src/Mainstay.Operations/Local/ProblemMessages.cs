@@ -16,7 +16,9 @@ public static class ProblemMessages
     {
         var what = problem.Action == "on"
             ? Message.Of("status-unfencing-fails", $"{problem.Node:node} cannot be unfenced")
-            : Message.Of("status-fencing-fails", $"{problem.Node:node} cannot be fenced ({problem.Action:action})");
+            : Message.Of(
+                "status-fencing-fails",
+                $"{problem.Node:node} cannot be fenced ({Scheduler.OperationName.Of(problem.Action):action})");
         var next = problem.NextTry is { } time
             ? Message.Of("status-next-attempt-at", $"the next is at {LocalTime.Text(time):time}")
             : Message.Of("status-next-attempt-runs", "the next is under way");

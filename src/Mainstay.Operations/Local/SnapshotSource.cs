@@ -6,11 +6,16 @@ namespace Mainstay.Operations.Local;
 public static class SnapshotSource
 {
     /// <summary>The present state.</summary>
-    public static ClusterSnapshot Read(OperationContext context, string? file, DateTimeOffset now, bool withConstraints = true)
+    public static ClusterSnapshot Read(
+        OperationContext context,
+        string? file,
+        DateTimeOffset now,
+        bool withConstraints = true,
+        bool hidesSecrets = false)
     {
         var store = CibSource.Of(context, file);
         var cib = store.Read();
-        if (context.HidesSecrets) cib = SecretMask.WithoutSecretAttributes(cib);
+        if (hidesSecrets || context.HidesSecrets) cib = SecretMask.WithoutSecretAttributes(cib);
         if (!store.IsLive)
         {
             return ClusterSnapshot.Read(cib, now.ToUnixTimeSeconds(), withConstraints: withConstraints);

@@ -171,7 +171,10 @@ public sealed class HostLogins(HostSession session)
             var earlier = session.Peers.Known.Find(host.Name)?.Fingerprint ?? host.Fingerprint;
             session.Peers.Known.Change([host]);
             OnAuthorized?.Invoke(host);
-            session.Emit(Report.Info("host-fingerprint", $"  certificate fingerprint {host.Fingerprint:fingerprint}"));
+            // A terminal has the name of the host in the line above. A client of the API needs it as an argument.
+            var line = Message.Of("host-fingerprint", $"  certificate fingerprint {host.Fingerprint:fingerprint}");
+            var owner = new MessageArgument("host", host.Name, null);
+            session.Emit(new Report(ReportSeverity.Info, line with { Arguments = [.. line.Arguments, owner] }));
             if (earlier != host.Fingerprint)
             {
                 session.Emit(Report.Warning(

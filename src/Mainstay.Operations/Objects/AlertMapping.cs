@@ -57,7 +57,9 @@ internal sealed class AlertMapping : ObjectMapping<AlertDefinition>
     {
         if (wanted.Id is not null) return recipient.Id() == wanted.Id;
         var value = recipient.Text("value") ?? "";
-        return value == wanted.Value || EmbeddedSecrets.Hide(value) == wanted.Value;
+        return value == wanted.Value
+            || RecipientUrl.Hide(value) == wanted.Value
+            || EmbeddedSecrets.Hide(value) == wanted.Value;
     }
 
     private static XElement AddRecipient(ObjectDraft draft, XElement alert, string? id)

@@ -30,6 +30,7 @@ public abstract class ObjectRequest
         DefinitionKind.NodeAttribute => Using(SettingMapping.NodeAttributes(node)),
         DefinitionKind.Alert => Using(new AlertMapping()),
         DefinitionKind.Tag => Using(new TagMapping()),
+        DefinitionKind.Template => Using(new TemplateMapping()),
         _ => throw new ArgumentOutOfRangeException(nameof(kind)),
     };
 

@@ -24,12 +24,23 @@ internal static class ReservedRecords
     /// <summary>The node attribute in which a drill records its success, in seconds since 1970.</summary>
     public const string ProofAttribute = "mainstay-fence-proven";
 
+    /// <summary>The node attribute with the time of that drill, a dash, and a digest of the node's fence devices.</summary>
+    public const string ProofSettingsAttribute = "mainstay-fence-settings";
+
+    /// <summary>The node attribute that a drill sets before it fences, and removes when it has passed.</summary>
+    public const string UnprovenAttribute = "mainstay-drill-not-passed";
+
+    /// <summary>How the property of an accepted health finding is named.</summary>
+    public const string AcceptedPrefix = "mainstay-accepted-";
+
     /// <summary>The node attribute that says when a reinstalled host came back, in seconds since 1970.</summary>
     public const string ReinstalledAttribute = "mainstay-reinstalled";
 
     /// <summary>Whether a cluster property is one of these records. An export leaves it out, and pruning keeps it.</summary>
     public static bool IsProperty(string name) =>
-        name is RoutineProperty or ScheduleProperty || name.StartsWith(TrialPrefix, StringComparison.Ordinal);
+        name is RoutineProperty or ScheduleProperty
+        || name.StartsWith(TrialPrefix, StringComparison.Ordinal)
+        || name.StartsWith(AcceptedPrefix, StringComparison.Ordinal);
 
     /// <summary>The temporary constraints of a routine.</summary>
     public static IEnumerable<XElement> Constraints(XDocument cib) => CibTree.Configuration(cib).Elements("constraints").Elements()
@@ -40,7 +51,7 @@ internal static class ReservedRecords
 
     /// <summary>The attributes in which drills have recorded a fencing of some nodes.</summary>
     public static IEnumerable<XElement> Proofs(IEnumerable<XElement> nodes) =>
-        nodes.Descendants("nvpair").Where(pair => pair.Text("name") == ProofAttribute);
+        nodes.Descendants("nvpair").Where(pair => pair.Text("name") is ProofAttribute or ProofSettingsAttribute);
 
     /// <summary>Whether a change has touched the routine, the schedule or the temporary constraints.</summary>
     public static bool AreRoutinesTouched(XDocument before, XDocument after) =>

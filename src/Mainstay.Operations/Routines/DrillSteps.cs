@@ -1,3 +1,4 @@
+using Mainstay.Operations.Health;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Records;
 
@@ -15,6 +16,8 @@ internal sealed class DrillSteps(RoutineSession session)
 
     private TimeProvider Clock => session.Context.Clock;
 
+    private long Now => session.Context.Now.ToUnixTimeSeconds();
+
     /// <summary>Fences the drained node.</summary>
     public void Fence()
     {
@@ -22,12 +25,15 @@ internal sealed class DrillSteps(RoutineSession session)
         if (!session.Cluster.View().IsOnline(Node)) new RollingSteps(session).Start();
         RememberBoot();
         session.Refuse(session.Guards.BeforeStop(session.Record));
-
-        // The old proof goes first, because two nodes cannot store a change while one has survived its fencing.
-        SetProof("");
+        var hasFailedBefore = false;
+        session.Edit(cib =>
+        {
+            hasFailedBefore = FencingProof.Read(cib, Node, Now).UnfinishedSince is not null;
+            FencingProof.Begin(cib, Node, Now);
+        });
 
         // That write can wait for a long time, and it does so just when another node is in trouble.
-        session.Refuse(session.Guards.BeforeStop(session.Record));
+        RefuseBeforeFencing(() => session.Guards.BeforeStop(session.Record), removesMark: !hasFailedBefore);
         var result = RequestFencing();
         RefuseSurvivor();
         Keep(result);
@@ -40,7 +46,8 @@ internal sealed class DrillSteps(RoutineSession session)
 
         // A device that also hits another node has not passed.
         session.Refuse(RoutineGuards.LostMembers(session.Record, session.Cluster.View()));
-        if (session.Record.Kind == RoutineKind.Drill) SetProof($"{session.Context.Now.ToUnixTimeSeconds()}");
+        if (session.Record.Kind == RoutineKind.Drill) session.Edit(cib => FencingProof.Pass(cib, Node, Now));
+        else TryRemove(ReservedRecords.UnprovenAttribute);
     }
 
     /// <summary>Bans the service from its node until it runs elsewhere.</summary>
@@ -67,7 +74,12 @@ internal sealed class DrillSteps(RoutineSession session)
         {
             // This check comes last, because a call to a dead host would delay the measurement. A survivor can be the
             // reason why the measurement has failed, and is the worse news.
-            if (fencing is not null) RefuseSurvivor();
+            if (fencing is not null)
+            {
+                RefuseSurvivor();
+                var hasHitOthers = RoutineGuards.LostMembers(session.Record, session.Cluster.View()).Any();
+                if (!hasHitOthers) TryRemove(ReservedRecords.UnprovenAttribute);
+            }
         }
     }
 
@@ -90,12 +102,14 @@ internal sealed class DrillSteps(RoutineSession session)
         }
 
         session.Refuse(session.Guards.BeforeTurn(Node));
-        if (session.Record.Kind == RoutineKind.FailoverByFencing) new Drills(session.Context).RequireProof(Node, id);
+        var fences = session.Record.Kind == RoutineKind.FailoverByFencing;
+        if (fences) new Drills(session.Context).RequireProof(Node, id);
         using var probe = session.Record.Probe is { } target ? new ConnectionProbe(target, Clock) : null;
         RememberBoot();
+        if (fences) session.Edit(cib => RoutineEdits.SetAttribute(cib, Node, ReservedRecords.UnprovenAttribute, $"{Now}"));
 
         // Another node may have left while the probe connected or the write waited.
-        session.Refuse(session.Guards.BeforeTurn(Node));
+        RefuseBeforeFencing(() => session.Guards.BeforeTurn(Node), removesMark: fences);
         var began = Clock.GetTimestamp();
         var result = causeFault(place);
         var successor = AwaitSuccessor(place);
@@ -180,11 +194,27 @@ internal sealed class DrillSteps(RoutineSession session)
         session.Save((record, _) => record with { Boot = boot });
     }
 
-    private void WithdrawProof()
+    /// <summary>A drill that stops before its fencing has not failed.</summary>
+    private void RefuseBeforeFencing(Func<IEnumerable<Surprise>> find, bool removesMark)
     {
         try
         {
-            SetProof("");
+            session.Refuse(find());
+        }
+        catch (Exception error) when (removesMark && error is UnexpectedStateException or CommandFailure)
+        {
+            TryRemove(ReservedRecords.UnprovenAttribute);
+            throw;
+        }
+    }
+
+    private void WithdrawProof() => TryRemove(ReservedRecords.ProofAttribute);
+
+    private void TryRemove(string attribute)
+    {
+        try
+        {
+            session.Edit(cib => RoutineEdits.SetAttribute(cib, Node, attribute, ""));
         }
         catch (CommandFailure failure)
         {
@@ -192,9 +222,6 @@ internal sealed class DrillSteps(RoutineSession session)
             foreach (var report in failure.Reports) session.Context.Emit(report.AsWarning());
         }
     }
-
-    private void SetProof(string time) =>
-        session.Edit(cib => RoutineEdits.SetAttribute(cib, Node, ReservedRecords.ProofAttribute, time));
 
     private void Keep(DrillResult result)
     {

@@ -1,5 +1,5 @@
-using System.Globalization;
 using System.Xml.Linq;
+using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Nodes;
 using Mainstay.Operations.Records;
@@ -59,10 +59,5 @@ public sealed class Drills(OperationContext context)
             + $"name that resource. 'mainstay explain {service:_}' shows what holds it");
     }
 
-    private long ProvenAt(string node)
-    {
-        var entry = CibTree.Nodes(_cib).FirstOrDefault(element => element.Text("uname") == node);
-        var text = entry is null ? null : NvSetEditor.Value(entry, "instance_attributes", ReservedRecords.ProofAttribute);
-        return long.TryParse(text, CultureInfo.InvariantCulture, out var seconds) ? seconds : 0;
-    }
+    private long ProvenAt(string node) => FencingProof.Read(_cib, node, context.Now.ToUnixTimeSeconds()).PassedAt ?? 0;
 }

@@ -90,6 +90,10 @@ internal sealed class RollingSteps(RoutineSession session)
             () => session.Cluster.View().IsOnline(Node),
             Message.Of("routine-not-joined", $"{Node:node} has not joined: 'mainstay doctor' looks for the reason"));
         session.Settle();
+
+        // The node is still in standby. Afterwards, a service that prefers it would stop elsewhere and fail there.
+        if (session.Record.Step != RoutineStep.Start) return;
+        session.RefuseLasting(() => session.Guards.OfHealth().Where(surprise => surprise.UnfitNode == Node));
     }
 
     public void Release()

@@ -221,7 +221,9 @@ public sealed class RoutineControl(OperationContext context, HostSession session
         if (errors.Count > 0) throw new CommandFailure(errors);
 
         // A host that cannot be inspected after its upgrade gives the same key as before it, and has to stop the work.
-        return [.. found.Where(surprise => !surprise.IsOfUpgrade).Select(surprise => surprise.Key!)];
+        List<string> keys = [.. found.Where(surprise => !surprise.IsOfUpgrade).Select(surprise => surprise.Key!)];
+        if (!found.Exists(surprise => surprise.IsOfUpgrade)) keys.Add(Surprise.ServicesCheckedKey);
+        return keys;
     }
 
     private void Drive(RoutineRecord record) =>

@@ -131,7 +131,12 @@ internal sealed class RoutineSession(
     }
 
     private List<Surprise> Unaccepted(IEnumerable<Surprise> surprises) =>
-        [.. surprises.Where(found => found.Key is null || !Record.Accepted.Any(key => key == found.Key))];
+    [
+        .. surprises.Where(found => found.Key is null || !IsAccepted(found.Key))
+            .Where(found => !found.NeedsBaseline || IsAccepted(Surprise.ServicesCheckedKey)),
+    ];
+
+    private bool IsAccepted(string key) => Record.Accepted.Contains(key, StringComparer.Ordinal);
 
     private RoutineRecord Owned(RoutineRecord? stored)
     {

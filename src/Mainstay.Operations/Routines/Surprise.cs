@@ -8,6 +8,17 @@ namespace Mainstay.Operations.Routines;
 /// <param name="Reason">What is wrong.</param>
 public sealed record Surprise(string? Key, Message Reason)
 {
+    /// <summary>A routine has this among its accepted keys if all nodes could check their services when it began.</summary>
+    public const string ServicesCheckedKey = "services-checked";
+
+    // Release 0.3.0 does not look for these. They appear during the upgrade from it, although nothing has changed.
+    private static readonly string[] s_ofServiceChecks =
+    [
+        "service-starts-at-boot", "service-unordered", "service-unmonitored", "timeout-too-short", "would-not-rejoin",
+        "alert-unusable", "alert-fails", "startup-fencing-off", "heuristic-fences-alone", "fencing-timeout-too-short",
+        "node-fails-often", "planning-slow", "inodes-low",
+    ];
+
     // An upgrade causes these on its way, and a restart cures them.
     private static readonly string[] s_ofUpgrade = ["daemon-outdated", "version-differs", "agent-differs"];
 
@@ -17,6 +28,12 @@ public sealed record Surprise(string? Key, Message Reason)
     /// <summary>Whether it is normal during an upgrade. It then only keeps unattended work from beginning.</summary>
     public bool IsOfUpgrade { get; init; }
 
+    /// <summary>Whether it only counts as new in a routine with the <see cref="ServicesCheckedKey"/>.</summary>
+    public bool NeedsBaseline { get; init; }
+
+    /// <summary>The node that must not get services back while this holds, or null.</summary>
+    public string? UnfitNode { get; init; }
+
     /// <summary>The health findings that count. A finding that gets worse has a new key.</summary>
     public static IReadOnlyList<Surprise> Of(IEnumerable<HealthFinding> findings) =>
     [
@@ -25,7 +42,10 @@ public sealed record Surprise(string? Key, Message Reason)
             .Where(finding => finding.Code != UnfinishedWorkRules.RoutineStopped)
             .Select(finding => new Surprise($"{finding.Key}/{finding.Severity}", Describe(finding))
             {
-                IsMinor = finding.Severity != HealthSeverity.Critical,
+                // Only another drill can end the finding of a failed one.
+                IsMinor = finding.Severity != HealthSeverity.Critical || finding.Code == ProofRules.DrillFailed,
+                UnfitNode = finding.Code is ReadinessRules.NotReady or "agent-missing" ? finding.Node : null,
+                NeedsBaseline = s_ofServiceChecks.Contains(finding.Code, StringComparer.Ordinal),
                 IsOfUpgrade = s_ofUpgrade.Contains(finding.Code, StringComparer.Ordinal) || IsOfOldAgents(finding),
             }),
     ];

@@ -43,7 +43,10 @@ public sealed class ApiSession
     public IReadOnlyList<string> Scopes { get; }
 
     /// <summary>Whether the caller may read passwords.</summary>
-    public bool SeesSecrets => Scopes.Contains(ApiScopes.Configure, StringComparer.Ordinal);
+    public bool SeesSecrets => MayConfigure;
+
+    /// <summary>Whether the caller has the scope <c>configure</c>.</summary>
+    public bool MayConfigure => Scopes.Contains(ApiScopes.Configure, StringComparer.Ordinal);
 
     /// <summary>The agents of this host.</summary>
     public KnownAgents Agents => field ??= new KnownAgents(InstalledAgents.Open(Context));
@@ -91,7 +94,7 @@ public sealed class ApiSession
     {
         var context = new ApiContext(Context.Environment)
         {
-            StandIns = Context.StandIns,
+            StandIns = MayConfigure ? Context.StandIns : [new FencingRights(Context.Clock), .. Context.StandIns],
             Clock = Context.Clock,
             HidesSecrets = !SeesSecrets,
         };

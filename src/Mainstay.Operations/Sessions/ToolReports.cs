@@ -59,12 +59,22 @@ public static class ToolReports
         return reports.ConvertAll(report => Of(report, result.ExitCode));
     }
 
+    /// <summary>Whether a query with this result has answered "no", as opposed to not having run.</summary>
+    public static bool IsNegativeAnswer(ToolResult result) => result.ExitCode switch
+    {
+        NativeExit.Ok or NativeExit.Usage or NativeExit.Disconnected or (int)Cib.CibCode.Permission => false,
+        NativeExit.NoSuchObject or NativeExit.Configuration => true,
+        _ => result.Reports.All(
+            report => report.Severity != ReportSeverity.Error || report.Category == ReportCategory.NotFound),
+    };
+
     /// <summary>The error of a command that has failed without a word.</summary>
     public static Report Silent(int exitCode) =>
         Report.Error("command-failed-silently", $"exit code {exitCode:status}");
 
     private static string? CodeOfExit(int exitCode, Report report) => exitCode switch
     {
+        _ when report.Code == "api-scope-missing" => ApiCodes.ScopeMissing,
         NativeExit.Disconnected => ApiCodes.ClusterDown,
         CibSource.OvertakenExitCode => CibSource.IsEndOfRetries(report) ? ApiCodes.TooMany : ApiCodes.VersionConflict,
         (int)Cib.CibCode.Permission => ApiCodes.AclDenied,

@@ -12,7 +12,10 @@ namespace Mainstay.Operations.Views;
 internal static class ClusterViews
 {
     /// <summary>The state at a moment; without one, now.</summary>
-    public static ClusterView At(ApiSession session, string? moment)
+    /// <param name="session">The caller.</param>
+    /// <param name="moment">The moment.</param>
+    /// <param name="lastSeen">The state to show if the manager is down. Without it, the recording is replayed.</param>
+    public static ClusterView At(ApiSession session, string? moment, ClusterView? lastSeen = null)
     {
         if (moment is not null) return Of(session, session.Recording.At(moment), "past", live: null);
         if (!session.Source.IsLive) return Of(session, session.CibAt(moment: null), "running", live: null);
@@ -24,7 +27,7 @@ internal static class ClusterViews
         }
         catch (CommandFailure failure) when (failure.ExitCode == NativeExit.Disconnected)
         {
-            return Down(session);
+            return Down(session, lastSeen);
         }
     }
 
@@ -42,6 +45,7 @@ internal static class ClusterViews
         var nodes = state.Nodes.Where(node => !node.IsBundleNode).DistinctBy(node => node.Name, StringComparer.Ordinal);
         var facts = live ?? new ClusterFacts(cib.Upgraded, cib.Time) { IsBrief = true };
         var health = ClusterHealth.Read(session.Context, facts);
+        var conf = condition == "past" ? null : TryReadConf(session);
         return new ClusterView
         {
             Name = status?.ClusterName is { Length: > 0 } name ? name : state.Options.Text("cluster-name", ""),
@@ -53,14 +57,14 @@ internal static class ClusterViews
             IsBusy = status?.Transition.IsRunning ?? false,
             Problems = ClusterProblems.Of(health),
             Health = health,
-            Nodes = [.. nodes.Select(Node)],
+            Nodes = [.. nodes.Select(node => Node(node) with { Addresses = AddressesOf(node.Name, conf) })],
             Resources = resources,
             Fencing = cib.Fencing,
             Tickets = [.. state.Tickets.Select(ticket => new TicketView(ticket.Key, ticket.Value.IsGranted, ticket.Value.IsStandby))],
         };
     }
 
-    private static ClusterView Down(ApiSession session)
+    private static ClusterView Down(ApiSession session, ClusterView? lastSeen)
     {
         var name = session.Paths.Name;
         var problems = new List<ApiReport>();
@@ -77,27 +81,27 @@ internal static class ClusterViews
 
         // Only a running manager can apply access control lists, so a limited user sees neither log nor state.
         var isHidden = session.IsUnderAcls;
-        problems.Insert(0, DaemonDown(session, showsLog: !isHidden));
-        var last = isHidden ? null : LastKnown(session);
-        var view = last is null ? new ClusterView() : Of(session, last, "", live: null);
+        problems.Insert(0, DaemonDown(session, showsLog: !isHidden && session.SeesSecrets));
+        var view = isHidden ? new ClusterView() : lastSeen ?? LastKnown(session);
         return view with
         {
             Name = conf?.ClusterName ?? view.Name,
             Node = name,
             Condition = "down",
             HasQuorum = false,
+            IsBusy = false,
             Problems = problems,
-            Stopped = StopAfter(session, last),
+            Stopped = StopAfter(session, view.Time),
             Health = null,
             Nodes = view.Nodes.Count > 0 ? view.Nodes : [.. (conf?.NodeNames ?? []).Select(UnknownNode)],
         };
     }
 
     // If a daemon has run since the note was written, something else has ended the cluster.
-    private static OrderlyStop? StopAfter(ApiSession session, CibMoment? last)
+    private static OrderlyStop? StopAfter(ApiSession session, long lastKnownAt)
     {
         if (new LocalHost(session.Paths).Ring.IsRunning || new StopNote(session.Paths).Read() is not { } stop) return null;
-        return last?.Time > stop.Time ? null : stop;
+        return lastKnownAt > stop.Time ? null : stop;
     }
 
     private static ApiReport DaemonDown(ApiSession session, bool showsLog)
@@ -111,10 +115,30 @@ internal static class ClusterViews
         return down.WithParameter("log", showsLog ? daemon.Log(5).Trim() : "");
     }
 
-    private static CibMoment? LastKnown(ApiSession session)
+    private static ClusterView LastKnown(ApiSession session)
     {
-        if (session.Recording.Last() is { } recorded) return recorded;
-        return session.Stored is { } stored ? new CibMoment(stored, Time: 0, []) : null;
+        var last = session.Recording.Last();
+        if (last is null && session.Stored is { } stored) last = new CibMoment(stored, Time: 0, []);
+        return last is null ? new ClusterView() : Of(session, last, "", live: null);
+    }
+
+    private static CorosyncConf? TryReadConf(ApiSession session)
+    {
+        try
+        {
+            return session.Paths.ReadConf();
+        }
+        catch (HostException)
+        {
+            // A damaged file does not affect the running cluster, whose state must still be shown.
+            return null;
+        }
+    }
+
+    private static List<MemberAddress> AddressesOf(string node, CorosyncConf? conf)
+    {
+        var addresses = conf?.Nodes.FirstOrDefault(entry => entry.NodeName == node)?.Addresses ?? [];
+        return [.. addresses.Select(link => new MemberAddress(link.Link, link.Address))];
     }
 
     private static MemberView UnknownNode(string name) =>
@@ -152,6 +176,8 @@ internal static class ClusterViews
         var primitives = instances.SelectMany(ResourceStatus.Primitives)
             .Where(primitive => !primitive.IsRemoved || primitive.ActiveNodes.Count > 0)
             .ToList();
+        var parts = instances.Count > 1 ? instances.ToList() : [.. first.Children];
+        parts.RemoveAll(part => part.IsRemoved);
         views.Add(new ResourceView(
             id,
             Kind(first),
@@ -162,6 +188,8 @@ internal static class ClusterViews
             Nodes(primitives),
             Nodes(primitives.Where(primitive => primitive.CurrentRole == Role.Promoted)))
         {
+            Parts = parts.Count,
+            RunningParts = parts.Count(Runs),
             UnknownOn = LostNodes(primitives),
             FailedOn = Nodes(primitives.Where(primitive => primitive.IsFailed && !primitive.ActiveNodes.Any(IsLost))),
         });
@@ -169,6 +197,9 @@ internal static class ClusterViews
             .GroupBy(member => ResourceStatus.BaseId(member.Id), StringComparer.Ordinal);
         foreach (var member in members) Add(views, [.. member], id);
     }
+
+    private static bool Runs(ClusterResource resource) => ResourceStatus.Primitives(resource)
+        .All(primitive => !primitive.IsFailed && primitive.ActiveNodes.Any(node => !IsLost(node)));
 
     private static string Kind(ClusterResource resource) => resource switch
     {

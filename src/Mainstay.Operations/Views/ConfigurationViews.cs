@@ -44,11 +44,18 @@ internal static class ConfigurationViews
         var matches = new List<RuleMatch>();
         foreach (var node in Planner.ReadState(cib.Upgraded, cib.Planning).Nodes)
         {
-            var input = new RuleInput { Now = now, NodeAttribute = node.Attributes.GetValueOrDefault };
+            var input = new RuleInput { Now = now, NodeAttribute = name => ShownAttribute(session, node, name) };
             matches.Add(new RuleMatch(node.Name, evaluator.Passes(rule, input)));
         }
 
         return matches;
+    }
+
+    // A rule that compared the real value would let a viewer find out a secret.
+    private static string? ShownAttribute(ApiSession session, ClusterNode node, string name)
+    {
+        var value = node.Attributes.GetValueOrDefault(name);
+        return value is null || session.SeesSecrets ? value : SecretMask.Hide(name, value);
     }
 
     private static ConfiguredObject View(XElement element, string text) =>

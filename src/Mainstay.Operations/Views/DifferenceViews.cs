@@ -2,6 +2,7 @@ using System.Text;
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Operations.Definitions;
+using Mainstay.Operations.Records;
 using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Operations.Views;
@@ -32,6 +33,10 @@ internal static class DifferenceViews
 
         var oldConfiguration = ConfigurationViews.Masked(before.Upgraded.PackedRoot);
         var newConfiguration = ConfigurationViews.Masked(after.Upgraded.PackedRoot);
+
+        // The progress of a routine is no change that a person has made, or could read.
+        RoutineEdits.SetProperty(oldConfiguration, ReservedRecords.RoutineProperty, "");
+        RoutineEdits.SetProperty(newConfiguration, ReservedRecords.RoutineProperty, "");
         return new DifferenceView(differences, Lines(session, oldConfiguration, newConfiguration));
     }
 

@@ -132,6 +132,7 @@ internal sealed partial class Assigner
             var roleB = b.State(true);
             return roleA != roleB ? roleB.CompareTo(roleA) : order.Compare(a, b);
         });
+        DeferQuarantinedInstances(clone);
 
         int promoted = 0;
         int stranded = clone.ChildList.Count(IsStrandedPrimary);

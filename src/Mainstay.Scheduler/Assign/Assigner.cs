@@ -99,7 +99,7 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
         if (preferred is not null && table.Contains(preferred) && table.Score(preferred) >= table.Score(best)
             && NodeOrder.IsUsable(table, preferred))
         {
-            Finalize(resource, preferred, stopIfFail, force: false);
+            Finalize(resource, AvoidQuarantine(resource, preferred, current), stopIfFail, force: false);
             return;
         }
 
@@ -111,7 +111,7 @@ internal sealed partial class Assigner(ClusterState state, OrderStore orders)
             best = current;
         }
 
-        Finalize(resource, best, stopIfFail, force: false);
+        Finalize(resource, AvoidQuarantine(resource, best, current), stopIfFail, force: false);
     }
 
     private ClusterNode? BestNode(ClusterResource resource, ClusterNode? preferred, ClusterNode? current)

@@ -212,6 +212,7 @@ internal sealed partial class ActionReasons
     {
         if (recorder.PlacementOf(resource) is not { } trace) return [];
         if (trace.Why.Kind is not (ReasonKind.NoNode or ReasonKind.OnlyNode or ReasonKind.HighestScore or ReasonKind.Preferred
+            or ReasonKind.Quarantine
             or ReasonKind.TieName or ReasonKind.TieCapacity or ReasonKind.TieCurrentNode or ReasonKind.TieFewerResources))
         {
             return [trace.Why];

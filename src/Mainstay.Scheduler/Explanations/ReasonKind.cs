@@ -227,4 +227,7 @@ public enum ReasonKind
 
     /// <summary>A fence device or connection is needed for another resource.</summary>
     Connection,
+
+    /// <summary>The node with the best score is quarantined.</summary>
+    Quarantine,
 }

@@ -79,6 +79,11 @@ internal sealed partial class ReasonRecorder
         int score = resource.Table.Score(node);
         var rival = others[0];
         if (score > resource.Table.Score(rival)) return new Reason(ReasonKind.HighestScore) { Node = rival };
+        if (rival.QuarantinedUntil is not null && rival != resource.CurrentNode() && rival == order[0])
+        {
+            return new Reason(ReasonKind.Quarantine) { Node = rival };
+        }
+
         if (node == preferred) return new Reason(ReasonKind.Preferred) { Node = rival };
         return new Reason(TieBreak(resource, node, rival)) { Node = rival };
     }

@@ -57,6 +57,9 @@ public sealed class ClusterNode
     /// <summary>True if the resources on the node are left alone.</summary>
     public bool Maintenance { get; internal set; }
 
+    /// <summary>When the node's quarantine ends, in seconds since 1970; null if it is not quarantined.</summary>
+    public long? QuarantinedUntil { get; internal set; }
+
     /// <summary>True if the node is the cluster's DC.</summary>
     public bool IsDc { get; internal set; }
 

@@ -165,13 +165,15 @@ internal sealed class FenceCoverage(CibDocument cib, FencingMeans means, long no
     /// </summary>
     private IReadOnlyList<string> Choose(string node, IEnumerable<string> devices)
     {
-        var able = devices.ToList();
+        var able = devices.Where(id => !means.Devices.Any(device => device.Id == id && device.AwaitsCrashDump)).ToList();
 
         // If sbd feeds the watchdogs, a running cluster has have-watchdog set even when it does not wait for a reset.
         if (means.ResetsItself(node) && (live is null || means.AllowsWatchdogs)) able.Add(FencingMeans.Watchdog);
         var levels = FencingTopology.LevelsFor(cib, node);
-        if (levels.Count == 0) return able;
-        return levels.FirstOrDefault(level => level.Devices.All(able.Contains))?.Devices ?? [];
+        if (levels.Count == 0) return able.FindAll(Acts);
+        return levels.FirstOrDefault(level => level.Devices.All(able.Contains) && level.Devices.Any(Acts))?.Devices ?? [];
+
+        bool Acts(string id) => !means.Devices.Any(device => device.Id == id && device.IsHeuristic);
     }
 
     /// <summary>Whether a device can fence a node. Null if the query of the device was inconclusive.</summary>

@@ -11,6 +11,15 @@ public sealed record EnabledFenceDevice(string Id, string Agent, IReadOnlyDictio
     private static readonly char[] Separators = [' ', ',', ';', '\t', '\n'];
     private static readonly char[] MapSeparators = [':', '='];
 
+    /// <summary>Whether it only tests a condition, so that the other devices of its level may act.</summary>
+    public bool IsHeuristic => Agent.StartsWith("fence_heuristics", StringComparison.Ordinal);
+
+    /// <summary>Whether it only waits for the message of a crash kernel, which a host without power never sends.</summary>
+    public bool AwaitsCrashDump => Agent is "fence_kdump" or "external/kdumpcheck";
+
+    /// <summary>Whether it switches a node off or isolates it.</summary>
+    public bool IsMeans => !IsHeuristic && !AwaitsCrashDump;
+
     /// <summary>
     /// Whether the configuration lets the device fence a node. Null if the device itself must be queried.
     /// </summary>

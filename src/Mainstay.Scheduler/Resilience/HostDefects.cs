@@ -8,7 +8,7 @@ internal sealed class HostDefects(LiveFacts live)
     /// <summary>The starts and probes that would fail.</summary>
     public List<OperationSpec> Failures(IEnumerable<GraphAction> actions) =>
     [
-        .. actions.Where(action => (IsStart(action) || IsProbe(action)) && DefectOf(action) is not null)
+        .. actions.Where(action => DefectOf(action) is { } defect && (IsStart(action) || (IsProbe(action) && !defect.HasAgent)))
             .Select(action => new OperationSpec(action.Resource!.Id, action.Task, IntervalMs: 0, action.NodeName!, NotInstalled)),
     ];
 
@@ -23,7 +23,7 @@ internal sealed class HostDefects(LiveFacts live)
             {
                 yield return Unchecked(action.NodeName!, reason);
             }
-            else if (NeedsSoftware(action) && DefectOf(action) is { } defect)
+            else if (DoubtAbout(action) is { } defect)
             {
                 yield return Message.Of(
                     "loss-action-uncertain",
@@ -46,6 +46,14 @@ internal sealed class HostDefects(LiveFacts live)
     private static bool NeedsSoftware(GraphAction action) =>
         action.Task is "promote" or "demote" or "migrate_to"
         || action is { Task: "stop", Resource.Class: not "systemd" };
+
+    private UnrunnableResource? DoubtAbout(GraphAction action)
+    {
+        if (NeedsSoftware(action) && DefectOf(action) is { HasAgent: false } missing) return missing;
+        if (!IsStart(action) && action.Task != "promote") return null;
+        var resource = ResourceStatus.BaseId(action.Resource!.Id);
+        return live.Doubtful.FirstOrDefault(doubt => doubt.Resource == resource && doubt.Node == action.NodeName);
+    }
 
     private UnrunnableResource? DefectOf(GraphAction action) =>
         action is { Kind: GraphActionKind.ResourceOperation, Resource: { } resource, NodeName: { } node }

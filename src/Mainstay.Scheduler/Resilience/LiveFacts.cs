@@ -37,13 +37,21 @@ public sealed record PresentVotes(IReadOnlyDictionary<string, int> Members, int 
 /// <summary>The targets reported by a fence device that has no configured host list.</summary>
 /// <param name="Nodes">The nodes that it is known to cover.</param>
 /// <param name="Problem">Why coverage of the other nodes is unknown, or null if the device does not cover them.</param>
-public sealed record DeviceTargets(IReadOnlyList<string> Nodes, Message? Problem);
+public sealed record DeviceTargets(IReadOnlyList<string> Nodes, Message? Problem)
+{
+    /// <summary>Whether the last login has failed, so that further questions could lock the account.</summary>
+    public bool RefusesLogins { get; init; }
+}
 
-/// <summary>A node lacks the agent, the unit or a secret of a resource.</summary>
+/// <summary>A node lacks something that a resource needs.</summary>
 /// <param name="Resource">The id of the primitive, as it is configured.</param>
 /// <param name="Node">The node.</param>
 /// <param name="Reason">What is missing.</param>
-public sealed record UnrunnableResource(string Resource, string Node, Message Reason);
+public sealed record UnrunnableResource(string Resource, string Node, Message Reason)
+{
+    /// <summary>Whether the agent itself is there, so that only a start is known to be affected.</summary>
+    public bool HasAgent { get; init; }
+}
 
 /// <summary>The last harmless check of a fence device from a node has failed.</summary>
 /// <param name="Device">The id of the device.</param>
@@ -69,6 +77,9 @@ public sealed record LiveFacts
     /// stay.
     /// </summary>
     public IReadOnlyList<UnrunnableResource> Unrunnable { get; init; } = [];
+
+    /// <summary>Resources of which it is unknown whether they would serve after a start or a promotion on a node.</summary>
+    public IReadOnlyList<UnrunnableResource> Doubtful { get; init; } = [];
 
     /// <summary>
     /// Nodes whose agents could not be inspected, with the reason. A start or a fencing by such a node is in doubt.

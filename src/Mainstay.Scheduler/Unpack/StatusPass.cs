@@ -69,6 +69,12 @@ internal sealed class StatusPass(ClusterState state, ConfigReader config, Action
     private void ReadNodeState(XElement element)
     {
         if (Find(element) is not { } node) return;
+        if (IntegerText.TryReadLeading(element.Value("quarantined-until"), out long until) && until > state.Now)
+        {
+            node.QuarantinedUntil = until;
+            state.UpdateRecheck(until);
+        }
+
         if (node.IsRemoteOrGuest)
         {
             node.RemoteFenced = ConfigReader.Integer(element.Value("node_fenced")) != 0;

@@ -14,6 +14,8 @@ public sealed class AgentLookup(ApiClient api, ChangeForm form, FormValues value
     /// <summary>The agents that share the short name which was typed; empty unless there are several.</summary>
     public IReadOnlyList<string> Candidates { get; private set; } = [];
 
+    public bool IsLoading => !_describing.IsCompleted;
+
     /// <summary>Why the agent has no description.</summary>
     public ApiProblem? Problem { get; private set; }
 

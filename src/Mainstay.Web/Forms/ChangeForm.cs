@@ -13,6 +13,11 @@ public sealed record FormSection(string Title)
     public Func<FormValues, ChangeRequest>? Check { get; init; }
 }
 
+/// <summary>What a change does that the scheduler cannot plan.</summary>
+/// <param name="Result">One sentence with the result.</param>
+/// <param name="Lines">The details, such as the nodes in their order.</param>
+public sealed record ChangeOutline(string Result, params IReadOnlyList<string> Lines);
+
 /// <summary>
 /// What is asked of a person, and the change that the answers mean. All changes go through one dialog, which previews them.
 /// </summary>
@@ -33,6 +38,27 @@ public sealed record ChangeForm(string Title, Func<FormValues, IEnumerable<FormF
     public bool RunsAtOnce { get; init; }
 
     public string? Introduction { get; init; }
+
+    /// <summary>The text of the button that applies the change, if the title does not name the act.</summary>
+    public string? Act { get; init; }
+
+    /// <summary>Whether the act destroys something, or ends a protection. Its button is red.</summary>
+    public bool IsDangerous { get; init; }
+
+    /// <summary>The nodes for which the user gives their word, and whose names they have to type.</summary>
+    public IReadOnlyList<string> VouchedNodes { get; init; } = [];
+
+    /// <summary>Describes the change if its preview has no plan.</summary>
+    public Func<FormValues, ChangeOutline>? Outline { get; init; }
+
+    /// <summary>Whether the change creates the cluster, so that its dialog ends with the next step.</summary>
+    public bool CreatesCluster { get; init; }
+
+    /// <summary>The stored definitions that the form was filled from.</summary>
+    public FormBasis Basis { get; init; } = new();
+
+    /// <summary>Whether a required parameter may stay empty, because a template and its resource share them.</summary>
+    public bool SharesParameters { get; init; }
 
     /// <summary>Stands above the preview.</summary>
     public string? Warning { get; init; }
@@ -66,7 +92,14 @@ public sealed record ChangeForm(string Title, Func<FormValues, IEnumerable<FormF
     public static ChangeForm Of(string title, params ChangeStep[] steps) => new(title, _ => [], _ => Steps(steps));
 
     public static ChangeForm Of(string title, IEnumerable<ObjectEdit> edits) =>
-        new(title, _ => [], _ => Edits(edits)) { CanCollect = true };
+        new(title, _ => [], _ => Edits(edits))
+        {
+            CanCollect = true,
+            IsDangerous = edits.Any(edit => edit.Definition is null),
+        };
+
+    public static ChangeForm Dangerous(string title, params ChangeStep[] steps) =>
+        Of(title, steps) with { IsDangerous = true };
 
     public static ChangeRequest Steps(params IEnumerable<ChangeStep> steps) => new() { Steps = [.. steps] };
 
@@ -79,7 +112,10 @@ public sealed record ChangeForm(string Title, Func<FormValues, IEnumerable<FormF
     {
         var help = words.T("Use the syntax of crm configure. ****** keeps a secret unchanged.");
         var field = new FormField("text", words.T("Definition"), IsRequired: true, help, FieldKind.Lines);
-        return new ChangeForm(title, _ => [field], values => new ChangeRequest { Text = values["text"] }).With(("text", text));
+        return new ChangeForm(title, _ => [field], values => new ChangeRequest { Text = values["text"] })
+        {
+            Act = words.T("Save the definitions"),
+        }.With(("text", text));
     }
 
     /// <summary>The same with further first values; a missing one is left out.</summary>

@@ -7,6 +7,10 @@ public sealed record CollectedChange(string Title, ChangeRequest Change, string?
 {
     /// <summary>The time of that version.</summary>
     public long BasedOn { get; init; }
+
+    public FormBasis Basis { get; init; } = new();
+
+    public bool IsDangerous { get; init; }
 }
 
 /// <summary>The changes that a visitor has collected in one browser tab. They reach the cluster as one write.</summary>

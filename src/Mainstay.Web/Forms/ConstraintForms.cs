@@ -169,10 +169,26 @@ public sealed class ConstraintForms(Words words, ClusterView state) : FormKit(wo
                 ? ChangeForm.Step("booth ticket " + verb, ticket.Name)
                 : ChangeForm.Step("crm_ticket", "--ticket=" + ticket.Name, "--" + verb, "--force"))
         {
+            IsDangerous = true,
             Warning = ticket.IsGranted
                 ? T("The resources that need this ticket stop, or their nodes are fenced, as their constraints say.")
                 : T("If another site has this ticket too, the services run twice. Only booth checks that."),
         }.With(("way", "booth"));
+    }
+
+    private static string NameOf(DefinitionKind kind, FormValues values)
+    {
+        var (prefix, field) = kind switch
+        {
+            DefinitionKind.Location => ("location", values["where"] == "rule" ? "where" : "node"),
+            DefinitionKind.Colocation => ("colocation", "other"),
+            DefinitionKind.Order => ("order", "other"),
+            _ => ("ticket", "ticket"),
+        };
+        var subjects = HasSets(values)
+            ? values.Rows("sets").SelectMany(set => set.Names("members")).Take(3)
+            : [Single(values, "resource") ?? values["pattern"]];
+        return ProposeName([prefix, .. subjects, values[field]]);
     }
 
     private static bool HasSets(FormValues values) => values["subjects"] == "sets";
@@ -210,8 +226,8 @@ public sealed class ConstraintForms(Words words, ClusterView state) : FormKit(wo
         Func<FormValues, TDefinition> read)
         where TDefinition : ObjectDefinition => new(
             TitleOf(present.Id, T("Add a constraint")),
-            values => [.. NameIfNew(present.Id), .. fields(values)],
-            values => ChangeForm.Edits(Put(kind, present.Id, values, read(values))))
+            values => [.. fields(values), .. OptionalName(present.Id, NameOf(kind, values))],
+            values => ChangeForm.Edits(Named(Put(kind, present.Id, values, read(values)), NameOf(kind, values))))
         {
             Initial = initial,
             CanCollect = true,

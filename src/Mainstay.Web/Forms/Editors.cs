@@ -3,10 +3,21 @@ namespace Mainstay.Web.Forms;
 /// <summary>Reads the typed definition of an object, with the collected changes on top of it, and makes its form.</summary>
 public sealed class Editors(ApiClient api, Words words, ClusterView state, CollectedChanges collected)
 {
+    private readonly FormBasis _basis = new();
+
     public async Task<ChangeForm> NewResourceAsync(string? copyOf = null)
     {
         var original = copyOf is null ? null : await ReadAsync<ResourceDefinition>(DefinitionKind.Resource, copyOf);
         return new PrimitiveForms(words, state, await MetaOptionsAsync()).Create(original, await GroupsAsync());
+    }
+
+    public async Task<ChangeForm> NewTemplateAsync() => (await PrimitivesAsync()).Template(new ResourceDefinition());
+
+    public async Task<ChangeForm> NewFromTemplateAsync(string id)
+    {
+        var template = await ReadAsync<ResourceDefinition>(DefinitionKind.Template, id);
+        var form = (await PrimitivesAsync()).Create(new ResourceDefinition(Template: id), await GroupsAsync());
+        return form with { Agent = _ => template.Agent!, AgentChosen = null, SharesParameters = true };
     }
 
     public ChangeForm NewConstraint(string? resource = null) => Constraints().Create(resource);
@@ -15,7 +26,7 @@ public sealed class Editors(ApiClient api, Words words, ClusterView state, Colle
     {
         var free = await FreeResourcesAsync();
         var chosen = members.SelectMany(id => free.Where(resource => resource.Id == id));
-        return (await ContainersAsync()).Group(new GroupDefinition([.. chosen]), free);
+        return (await ContainersAsync()).Group(new GroupDefinition([.. chosen]), free) with { Basis = _basis };
     }
 
     public async Task<ChangeForm> NewCloneAsync(ResourceView member)
@@ -23,17 +34,22 @@ public sealed class Editors(ApiClient api, Words words, ClusterView state, Colle
         var clone = member.Kind == "group"
             ? new CloneDefinition(Group: Current(await ReadAsync<GroupDefinition>(DefinitionKind.Group, member.Id)))
             : new CloneDefinition(await ReadAsync<ResourceDefinition>(DefinitionKind.Resource, member.Id));
-        return (await ContainersAsync()).Clone(clone);
+        return (await ContainersAsync()).Clone(clone) with { Basis = _basis };
     }
 
     /// <summary>The form of an existing object.</summary>
-    public async Task<ChangeForm> EditAsync(DefinitionKind kind, string id)
+    public async Task<ChangeForm> EditAsync(DefinitionKind kind, string id) =>
+        (await FormOfAsync(kind, id)) with { Basis = _basis, Act = words.T("Save {0}", id) };
+
+    private async Task<ChangeForm> FormOfAsync(DefinitionKind kind, string id)
     {
         var constraints = Constraints();
         return kind switch
         {
             DefinitionKind.Resource => (await PrimitivesAsync()).Edit(await ReadAsync<ResourceDefinition>(kind, id)),
             DefinitionKind.FenceDevice => (await PrimitivesAsync()).Edit(await ReadAsync<FenceDeviceDefinition>(kind, id)),
+            DefinitionKind.Template =>
+                (await PrimitivesAsync()).Template(await ReadAsync<ResourceDefinition>(kind, id)),
             DefinitionKind.Group =>
                 (await ContainersAsync()).Group(Current(await ReadAsync<GroupDefinition>(kind, id)), await FreeResourcesAsync()),
             DefinitionKind.Clone => (await ContainersAsync()).Clone(Current(await ReadAsync<CloneDefinition>(kind, id))),
@@ -84,6 +100,11 @@ public sealed class Editors(ApiClient api, Words words, ClusterView state, Colle
     {
         var members = state.Resources.Where(resource => resource.Parent is not null).Select(resource => resource.Id);
         var stored = await api.GetAsync<IReadOnlyList<ResourceDefinition>>("/configuration/resources");
+        foreach (var resource in stored.Where(resource => _basis.Find(DefinitionKind.Resource, resource.Id!) is null))
+        {
+            _basis.Remember(ObjectEdit.Put(DefinitionKind.Resource, resource.Id!, resource));
+        }
+
         var all = stored.Select(Current).UnionBy(collected.NewResources, resource => resource.Id, StringComparer.Ordinal);
         return [.. all.ExceptBy(members, resource => resource.Id, StringComparer.Ordinal)];
     }
@@ -91,9 +112,10 @@ public sealed class Editors(ApiClient api, Words words, ClusterView state, Colle
     private async Task<T> ReadAsync<T>(DefinitionKind kind, string id)
         where T : ObjectDefinition
     {
-        var route = ApiOperation.All.First(operation => operation is { Method: "GET", HasETag: true } && operation.Kind == kind);
-        return collected.Find<T>(kind, id)
-            ?? await api.GetAsync<T>(route.Path.Replace("{name}", ApiClient.Escape(id), StringComparison.Ordinal));
+        if (collected.Find<T>(kind, id) is { } edited) return edited;
+        var stored = await api.GetAsync<T>(FormBasis.PathOf(kind, id));
+        _basis.Remember(ObjectEdit.Put(kind, id, stored));
+        return stored;
     }
 
     // The definition of a container includes those of its members, and would otherwise undo their collected edits.

@@ -53,6 +53,7 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
             Introduction = T("The preview logs in to the device and asks for the power state of each node. It does not switch any node."),
             Sections = [new(T("Device")) { Needs = Needs }, new(T("Login"))],
             IsWizard = true,
+            Act = T("Add a device"),
             Agent = Agent,
             AgentSection = 1,
             Test = values => ChangeStep.Of("stonith test", [values.Word("id"), .. Targets(values).Select(one => one.Split(':')[0])]),
@@ -64,7 +65,10 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
     public ChangeForm Level(FenceLevelDefinition level)
     {
         var target = level switch { { NodePattern: not null } => "pattern", { Attribute: not null } => "attribute", _ => "" };
-        return new ChangeForm(TitleOf(level.Id, T("Add a level")), values => [.. NameIfNew(level.Id), .. LevelFields(values)], values =>
+        static string NameOf(FormValues values) =>
+            ProposeName("level", values[values.Optional("target") ?? "node"], values["index"]);
+        FormField[] Fields(FormValues values) => [.. LevelFields(values), .. OptionalName(level.Id, NameOf(values))];
+        return new ChangeForm(TitleOf(level.Id, T("Add a level")), Fields, values =>
         {
             string? IfChosen(string choice, string field) => values["target"] == choice ? values.Word(field) : null;
             var edited = new FenceLevelDefinition(
@@ -74,7 +78,7 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
                 IfChosen("pattern", "pattern"),
                 IfChosen("attribute", "attribute"),
                 IfChosen("attribute", "value"));
-            return ChangeForm.Edits(Put(DefinitionKind.FenceLevel, level.Id, values, edited));
+            return ChangeForm.Edits(Named(Put(DefinitionKind.FenceLevel, level.Id, values, edited), NameOf(values)));
         })
         {
             Initial = new FormValues().WithNames("devices", level.Devices).With(
@@ -113,6 +117,27 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
         Initial = new FormValues().WithNames("disks", [""]),
         Sections = [new("") { Needs = DiskNeeds }],
         Warning = T("This overwrites the beginning of each disk. Any data on these disks is lost."),
+        IsDangerous = true,
+    };
+
+    public ChangeForm TestWatchdog() => new(
+        T("Test a watchdog"),
+        _ => [Node() with { Choices = Members.Select(node => node.Name).Where(name => name != State.Node) }],
+        values => ChangeForm.Steps(ChangeStep.Of("stonith watchdog test", values["node"]).With("yes")))
+    {
+        Introduction = T("To test the watchdog of {0}, open this page on another node.", State.Node),
+        Warning = T("The host resets without a shutdown, so its other programs lose unwritten data."),
+        Outline = values => new(T("The watchdog will reset {0}.", values["node"]), ServicesLeaving(values["node"])),
+        Act = T("Reset the host"),
+        IsDangerous = true,
+    };
+
+    public ChangeForm TrustWatchdog() => new(
+        T("Trust a watchdog"), _ => [Node()], values => ChangeForm.Step("stonith watchdog trust", values["node"]))
+    {
+        Warning = T("If the watchdog does not reset its host, services run twice, and data can be corrupted."),
+        Outline = values => new(T("The cluster will rely on the watchdog of {0} without a test.", values["node"])),
+        IsDangerous = true,
     };
 
     private static IEnumerable<string> DiskPairs(FormValues values) => values.Names("disks").Select(disk => "device=" + disk);

@@ -12,6 +12,9 @@ public abstract class FormKit(Words words, ClusterView state)
 
     protected IEnumerable<string> NodeNames => state.Nodes.Select(node => node.Name);
 
+    /// <summary>The nodes on the ring.</summary>
+    protected List<MemberView> Members => [.. state.Nodes.Where(node => !node.IsRemote)];
+
     protected IEnumerable<string> ResourceNames =>
         state.Resources.Select(resource => resource.Id).Union(CollectedNames, StringComparer.Ordinal);
 
@@ -25,6 +28,36 @@ public abstract class FormKit(Words words, ClusterView state)
     {
         var bare = (T)(definition with { Id = null, Version = null });
         return ObjectEdit.Put(kind, presentId ?? values.Word("id"), bare) with { IsNew = presentId is null };
+    }
+
+    /// <summary>A valid id that is made of the answers in a form.</summary>
+    protected static string ProposeName(params IEnumerable<string> parts)
+    {
+        var words = parts.Select(part => string.Concat(part.Where(IsAllowed)));
+        return string.Join('-', words.Where(word => word.Length > 0));
+
+        static bool IsAllowed(char letter) => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_' or '.';
+    }
+
+    /// <summary>Gives a new object the proposed name if the user has typed none.</summary>
+    protected static ObjectEdit Named(ObjectEdit edit, string proposal) =>
+        edit.Name.Length == 0 ? edit with { Name = proposal } : edit;
+
+    /// <summary>The field for the name of a new object, which may stay empty.</summary>
+    protected FormField[] OptionalName(string? presentId, string proposal) =>
+        presentId is null ? [Name() with { IsRequired = false, Placeholder = proposal }] : [];
+
+    /// <summary>Says which services have to leave a node.</summary>
+    protected string ServicesLeaving(string node)
+    {
+        var services = state.Resources
+            .Where(service => service is { Parent: null, Kind: not "fence-device" })
+            .Where(service => service.Nodes.Contains(node, StringComparer.Ordinal))
+            .Select(service => service.Id)
+            .ToList();
+        return services.Count == 0
+            ? T("{0} runs no service now.", node)
+            : T("{1} will leave {0}.", node, words.Names(services, shownMax: 8));
     }
 
     protected string T(string text, params object?[] values) => words.T(text, values);

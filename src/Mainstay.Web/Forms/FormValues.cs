@@ -17,6 +17,9 @@ public sealed class FormValues
     /// <summary>The description of the form's agent, once it is known.</summary>
     public AgentView? Agent { get; set; }
 
+    /// <summary>Why the cluster has refused the value of a field.</summary>
+    public Dictionary<string, Message> Errors { get; } = new(StringComparer.Ordinal);
+
     /// <summary>The agent's parameters that have a field or a value, by their own names.</summary>
     public Dictionary<string, string> Parameters => _values
         .Where(pair => pair.Key.StartsWith(Parameter, StringComparison.Ordinal))

@@ -38,6 +38,11 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
             IsWizard = true,
             Introduction = T("Every host needs the package and a running node agent. Add a fence device next: nothing starts without one."),
             FileName = "cluster.crm",
+            Act = T("Set up a cluster"),
+            CreatesCluster = true,
+            Outline = values => new(
+                T("These hosts will form the cluster {0}, and start it.", values.Word("id")),
+                Nodes(values).ConvertAll(DescribeLinks)),
         };
     }
 
@@ -46,7 +51,25 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
         var node = NodeOf(values, "id");
         var addition = ChangeStep.Of("cluster node add", Addressed(node)).With("start").With("wait").With("enable");
         return ChangeForm.Steps([.. Trust(values, [node]), addition]);
-    });
+    })
+    {
+        Outline = values => new(
+            T("{0} will join the cluster, and services may move to it.", values.Word("id")),
+            DescribeLinks(NodeOf(values, "id"))),
+    };
+
+    public ChangeForm RemoveNode(MemberView node)
+    {
+        var step = ChangeStep.Of(node.IsRemote ? $"cluster node delete-{node.Kind}" : "cluster node delete", node.Name);
+        var others = Members.Select(member => member.Name).Where(name => name != node.Name).ToList();
+        var rest = others is [var last]
+            ? T("Only {0} will remain, so no member can take over from it.", last)
+            : T("These members will remain: {0}.", Words.Names(others, shownMax: 8));
+        return ChangeForm.Dangerous($"{T("Remove from the cluster")}: {node.Name}", step) with
+        {
+            Outline = _ => new(T("{0} will leave the cluster for good.", node.Name), ServicesLeaving(node.Name), rest),
+        };
+    }
 
     public ChangeForm AddRemoteNode() => new(T("Add a remote node"), _ => [RemoteName, RemoteAddress, Password], values =>
     {
@@ -114,12 +137,18 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
     /// <summary>Adds a link, or changes the link of a number.</summary>
     public ChangeForm Link(int? number)
     {
-        var addresses = NodeNames.Select(node => new FormField("address:" + node, T("Address of {0}", node), IsRequired: number is null));
+        var present = Members.ToDictionary(
+            node => node.Name,
+            node => node.Addresses.FirstOrDefault(address => address.Link == number)?.Address,
+            StringComparer.Ordinal);
+        var addresses = present.Keys.Select(node =>
+            new FormField("address:" + node, T("Address of {0}", node), IsRequired: number is null));
         var priority = new FormField(
             "link_priority", T("Priority"), Help: T("The ring uses the working link with the highest priority."), Kind: FieldKind.Number);
         return new ChangeForm(number is null ? T("Add a link") : T("Edit link {0}", number), _ => [.. addresses, priority], values =>
         {
-            var given = NodeNames.Where(node => values.Optional("address:" + node) is not null)
+            var given = present.Keys
+                .Where(node => values.Optional("address:" + node) is { } address && address != present[node])
                 .Select(node => $"{node}={values.Word("address:" + node)}")
                 .Concat(values.Pairs("link_priority").SelectMany(pair => new[] { "options", pair }));
             if (number is null) return ChangeForm.Step("cluster link add", given);
@@ -127,8 +156,32 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
         })
         {
             Introduction = number is null ? null : T("An empty field keeps its present value."),
-        };
+            Act = number is null ? null : T("Save link {0}", number),
+            Outline = values => new(
+                T("The link will connect these addresses."),
+                [.. present.Select(node => $"{node.Key}: {values.Optional("address:" + node.Key) ?? node.Value}")]),
+        }.With(present.Select(node => ("address:" + node.Key, node.Value)));
     }
+
+    public ChangeForm DeleteLink(int number, IReadOnlyList<LinkView> links)
+    {
+        var others = links.Where(link => link.Link != number).ToList();
+        var numbers = others.Select(link => $"{link.Link}").Distinct(StringComparer.Ordinal).ToList();
+        var result = numbers is [var last]
+            ? T("No spare link will remain. A failure of link {0} will split the cluster.", last)
+            : T("These links will remain: {0}.", Words.Names(numbers));
+        var broken = others.Where(link => !link.IsConnected)
+            .Select(link => T("Link {0} to {1} is down now.", link.Link, link.Peer));
+        var step = ChangeStep.Of("cluster link delete", $"{number}");
+        var form = ChangeForm.Dangerous(T("Delete link {0}", number), step);
+        return form with { Outline = _ => new(result, [.. broken]) };
+    }
+
+    public ChangeForm RemoveQuorumDevice() =>
+        ChangeForm.Dangerous(T("Remove the quorum device"), ChangeStep.Of("quorum device delete")) with
+        {
+            Outline = _ => new(T("No arbiter will decide a split of the network any more.")),
+        };
 
     /// <summary>The permanent attributes and the capacity of a node. Only what is changed is sent.</summary>
     public ChangeForm Attributes(ConfiguredObject node) => new(
@@ -145,6 +198,7 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
         })
     {
         Initial = new FormValues().WithMap("attributes", node.Parameters).WithMap("capacity", node.Utilization),
+        Act = T("Save {0}", node.Id),
         CanCollect = true,
     };
 
@@ -152,7 +206,44 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
         ChangeForm.Of($"{T("Confirm that it is off")}: {node}", ChangeStep.Of("stonith confirm", node).With("yes")) with
         {
             Warning = T("If the node still runs, its resources will run twice, and data can be corrupted."),
+            Act = T("Declare {0} off", node),
+            IsDangerous = true,
+            VouchedNodes = [node],
         };
+
+    /// <summary>Gives quorum to the nodes that are on the ring with this one.</summary>
+    /// <exception cref="ApiException">They have quorum again.</exception>
+    public ChangeForm ContinueWithoutQuorum(NetworkView ring)
+    {
+        if (ring.HasQuorum) throw new ApiException(ApiCodes.InvalidRequest, T("The cluster has quorum again."));
+        var present = ring.Voters.Where(voter => !voter.IsDevice).Select(voter => voter.Name).ToList();
+        var missing = Members.Select(node => node.Name).Except(present, StringComparer.Ordinal).ToList();
+        var steps = new List<ChangeStep>();
+        if (ring.IsWaitingForAll) steps.Add(ChangeStep.Of("quorum unblock").With("yes"));
+        if (steps.Count == 0 || ring.Votes < ring.VotesNeeded)
+        {
+            steps.Add(ChangeStep.Of("quorum expected-votes", $"{ring.Votes}"));
+        }
+
+        var absent = Words.Names(missing, shownMax: int.MaxValue);
+        var fences = !ring.IsWaitingForAll && State.Nodes.Any(node => node.State == "unclean");
+        return ChangeForm.Dangerous(T("Continue with {0} alone", Words.Names(present)), [.. steps]) with
+        {
+            Warning = T("If a missing node still runs, services can run twice, and data can be corrupted."),
+            VouchedNodes = missing,
+            Outline = _ => new(
+                T("{0} will get quorum without {1}.", Words.Names(present), absent),
+                T("Check the power of {0} first. A node that does not answer may still run.", absent),
+                fences
+                    ? T("The cluster then tries to fence the lost nodes, and starts the services if that succeeds.")
+                    : T("Nobody will switch the missing nodes off. The cluster starts the services at once."),
+                T("Keep the missing nodes off until they can reach {0} again.", State.Node)),
+        };
+    }
+
+    private string DescribeLinks(string[] node) => node.Length > 2
+        ? T("{0} has the links {1}.", node[0], Words.Names(node[1..], shownMax: 8))
+        : T("{0} has one link at {1}, and no spare link.", node[0], node[^1]);
 
     // An empty value removes a name.
     private static IEnumerable<string> Differences(IReadOnlyDictionary<string, string> before, Dictionary<string, string> after) =>

@@ -58,9 +58,33 @@ public sealed class PrimitiveForms(Words words, ClusterView state, IReadOnlyList
     {
         Initial = ValuesOf(resource),
         Sections = Tabs,
-        Agent = resource.Agent is { } agent ? _ => agent : null,
+        Agent = (resource.Agent ?? InheritedAgent(resource)) is { } agent ? _ => agent : null,
+        SharesParameters = resource.Template is not null,
         CanCollect = true,
     };
+
+    /// <summary>A resource template. It has no id if it is new.</summary>
+    public ChangeForm Template(ResourceDefinition template)
+    {
+        var agent = new FormField("agent", T("Agent"), IsRequired: true, Kind: FieldKind.Agent);
+        FormField[] identity = template.Id is null ? [Name(), agent] : [];
+        return new ChangeForm(
+            TitleOf(template.Id, T("Add a template")),
+            _ => [.. identity, .. Details(hasUtilization: true)],
+            values => ChangeForm.Edits(
+                Put(DefinitionKind.Template, template.Id, values, NewDefinition(template, values))))
+        {
+            Initial = ValuesOf(template).With(("agent", template.Agent)),
+            Sections = Tabs,
+            Agent = values => values.Word("agent"),
+            AgentChosen = (values, chosen) =>
+            {
+                if (template.Id is null) values.WithRows("operations", Advised(chosen).Select(RowOf));
+            },
+            SharesParameters = true,
+            CanCollect = true,
+        };
+    }
 
     public ChangeForm Edit(FenceDeviceDefinition device)
     {
@@ -144,6 +168,9 @@ public sealed class PrimitiveForms(Words words, ClusterView state, IReadOnlyList
         OnFail = row.Member<FailureResponse>("on-fail"),
         Enabled = row.Flag("enabled"),
     };
+
+    private string? InheritedAgent(ResourceDefinition resource) =>
+        State.Resources.FirstOrDefault(known => known.Id == resource.Id)?.Agent;
 
     private IEnumerable<FormField> Details(bool hasUtilization)
     {

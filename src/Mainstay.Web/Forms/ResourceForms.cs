@@ -74,6 +74,7 @@ public sealed class ResourceForms(Words words, ClusterView state) : FormKit(word
         var steps = resources.Select(resource => ChangeStep.Of($"{GroupOf(resource)} {verb}", resource.Id));
         return ChangeForm.Of($"{title}: {Words.Names(resources.Select(resource => resource.Id))}", [.. steps]) with
         {
+            IsDangerous = verb is "delete" or "disable",
             CanCollect = verb is "enable" or "disable" or "manage" or "unmanage" or "clear",
         };
     }

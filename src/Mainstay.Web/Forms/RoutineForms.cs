@@ -24,16 +24,24 @@ public sealed class RoutineForms(Words words, ClusterView state) : FormKit(words
     {
         Introduction = T("Each node hands its services over, restarts and returns. The work stops at the first surprise."),
         Warning = T("Each service moves at least once, which interrupts it briefly."),
+        Act = T("Restart the nodes"),
+        Outline = values => new(
+            T("The nodes will restart in this order."), [.. InTurn(values["node"]).Select(ServicesLeaving)]),
     }.With(("verb", "restart"), ("failback", "false"));
 
     public ChangeForm FencingDrill() => new ChangeForm(
         T("Fencing drill"),
-        _ => [Nodes(T("the node with the oldest proof")), Failback],
+        _ => [Node() with { Choices = Members.Select(node => node.Name) }, Failback],
         values => ChangeForm.Steps(WithFailback(ChangeStep.Of("drill", values.Words("node")).With("yes"), values)))
     {
         Introduction = T("The drill moves the services off a node, and then really fences it. That proves its fence device."),
         Warning = T("The node will really be reset."),
-    }.With(("failback", "false"));
+        Act = T("Fence the node"),
+        IsDangerous = true,
+        Outline = values => new(
+            T("The cluster will empty {0}, fence it, and wait for its return.", values["node"]),
+            ServicesLeaving(values["node"])),
+    }.With(("failback", "false"), ("node", NodeWithOldestProof()));
 
     public ChangeForm FailoverDrill()
     {
@@ -54,10 +62,26 @@ public sealed class RoutineForms(Words words, ClusterView state) : FormKit(words
         {
             Introduction = T("The drill forces one service off its node, and measures the gap."),
             Warning = T("The service will really be interrupted."),
+            Act = T("Interrupt the service"),
+            IsDangerous = true,
+            Outline = values => new(T("{1} will leave {0}.", PlaceOf(values["service"]), values["service"])),
         }.With(("failback", "false"));
     }
 
     public ChangeForm Undo(string revision) => new($"{T("Undo")}: {revision}", _ => [], _ => new ChangeRequest { Undo = revision });
+
+    // The node that drives the work comes last.
+    private IEnumerable<string> InTurn(string chosen) =>
+        chosen.Length > 0 ? [chosen] : Members.Select(node => node.Name).OrderBy(name => name == State.Node);
+
+    // Somebody may be working on a node in standby.
+    private string? NodeWithOldestProof() => Members.Where(node => node is { State: "online", IsStandby: false })
+        .MinBy(node => State.Health?.Fencing.FirstOrDefault(fencing => fencing.Node == node.Name)?.ProvenAt ?? 0)
+        ?.Name;
+
+    private string PlaceOf(string id) => Words.Names(State.Resources.Where(service => service.Id == id)
+        .SelectMany(service => service.Promoted.Count > 0 ? service.Promoted : service.Nodes)
+        .DefaultIfEmpty(T("its node")));
 
     private static ChangeStep WithFailback(ChangeStep step, FormValues values) =>
         values.Flag("failback") == true ? step.With("return") : step;

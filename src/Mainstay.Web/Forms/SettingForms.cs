@@ -8,8 +8,24 @@ public sealed class SettingForms(Words words, ClusterView state) : FormKit(words
         _ => [FormField.Of(option, "value", Words) with { Help = $"{T(option.Help)} {T("Leave it empty to use the default.")}" }],
         values => ChangeForm.Step(command, $"{option.Name}={values.Word("value")}"))
     {
+        Act = T("Save {0}", option.Name),
         CanCollect = true,
     }.With(("value", option.Value));
+
+    /// <summary>The decision to live with a finding for some time.</summary>
+    public ChangeForm Accept(HealthFinding finding) => new ChangeForm(
+        T("Accept the finding"),
+        _ =>
+        [
+            new("reason", T("Reason"), IsRequired: true),
+            new("until", T("Until"), IsRequired: true, T("Give a date as YYYY-MM-DD, or days such as 30d.")),
+        ],
+        values => ChangeForm.Steps(
+            ChangeStep.Of("health accept", finding.Key, values.Word("reason")).With("until", values.Word("until"))))
+    {
+        Introduction = Words.Of(finding.Summary),
+        Warning = T("The cause remains. The verdict, previews and rolling work will ignore it."),
+    }.With(("until", "30d"));
 
     /// <summary>An alert. It has no id if it is new.</summary>
     public ChangeForm Alert(AlertDefinition alert)

@@ -39,12 +39,13 @@ public sealed class Words(string language)
         < 1000 => T("{0} ms", milliseconds),
         < 120_000 => T("{0} s", Math.Round(milliseconds / 1000.0, 1)),
         < 7_200_000 => T("{0} minutes", milliseconds / 60_000),
-        _ => T("{0} hours", milliseconds / 3_600_000),
+        < 172_800_000 => T("{0} hours", milliseconds / 3_600_000),
+        _ => T("{0} days", milliseconds / 86_400_000),
     };
 
     /// <summary>A message in this language.</summary>
     public string Of(Message message) =>
-        language == Chinese ? MessageTranslator.Chinese.Translate(message) : message.Text;
+        language == Chinese ? MessageTranslator.Chinese.Translate(message) : InEnglish(message);
 
     /// <summary>An event in this language.</summary>
     public string Of(EventView entry) => entry.Detail is { } detail ? Of(detail) : entry.Text;
@@ -54,8 +55,27 @@ public sealed class Words(string language)
     {
         if (report.Detail is not { } detail) return report.Message;
 
+        if (detail.Code == "host-fingerprint" && detail.ValueOf("host") is { } host)
+        {
+            return T("{0} has the certificate {1}.", host, detail.ValueOf("fingerprint"));
+        }
+
         // The message would add the command line's option that overrides it, for which a page has its own control.
         return Of(detail);
+    }
+
+    // The command line's text for a timeout advises an option, which a page does not have.
+    private static string InEnglish(Message message)
+    {
+        if (message.Code == "host-call-timed-out") return $"no answer in {message.ValueOf("seconds")} s";
+        var text = message.Text;
+        foreach (var inner in message.Arguments.Select(argument => argument.Message).OfType<Message>())
+        {
+            var reworded = InEnglish(inner);
+            if (reworded != inner.Text) text = text.Replace(inner.Text, reworded, StringComparison.Ordinal);
+        }
+
+        return text;
     }
 
     private static Dictionary<string, string> ReadChinesePageTexts()

@@ -9,9 +9,13 @@ namespace Mainstay.Web.Parts;
 public sealed partial class ChangeDialog
 {
     private const int TrialSeconds = 120;
+    private const int AttemptsMax = 3;
 
     // The doubtful checks of a wizard's earlier steps, which the preview repeats.
     private readonly Dictionary<int, List<HostCheckResult>> _skipped = [];
+
+    // The values of others that the user has seen, and has chosen to replace.
+    private readonly HashSet<FieldConflict> _overruled = [];
     private FormValues _values = null!;
     private AgentLookup _agents = null!;
     private ChangeRequest _change = new();
@@ -33,6 +37,11 @@ public sealed partial class ChangeDialog
     private bool _skipsCheck;
     private bool _wasOvertaken;
     private IReadOnlyList<string> _created = [];
+    private FormBasis _basis = null!;
+    private List<FieldConflict> _conflicts = [];
+    private List<ApiReport> _placed = [];
+    private string _vouched = "";
+    private bool _addsStickiness;
 
     [Parameter]
     public required ChangeForm Form { get; set; }
@@ -51,7 +60,27 @@ public sealed partial class ChangeDialog
     private List<HostCheckResult> Doubts =>
         [.. _skipped.Values.SelectMany(checks => checks), .. _checks.Where(check => check.IsMet != true)];
 
-    private bool ShowsDifferenceFirst => _wasOvertaken && _change.Edits?.Count > 0;
+    private bool ShowsDifferenceFirst => _wasOvertaken && _change.Text is not null;
+
+    private PlanVerdict Judge => new(_preview!, Words)
+    {
+        Present = new ResourceTree(State.Resources),
+        Outline = Form.Outline?.Invoke(_values),
+        HasOtherWarnings = Form.IsDangerous || Form.Warning is not null || Doubts.Count > 0 || ShowsDifferenceFirst,
+    };
+
+    private bool IsDangerous => Form.IsDangerous
+        || _preview!.Safety is { Risks.Count: > 0 } or { Deletions.Count: > 0 }
+        || Judge.OfChange().Tone == "error";
+
+    private bool IsVouched => _vouched.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries)
+        .ToHashSet(StringComparer.OrdinalIgnoreCase)
+        .SetEquals(Form.VouchedNodes);
+
+    private string ActText => Form.Act ?? (Form.IsWizard ? T("Create {0}", _values.Word("id")) : Form.Title);
+
+    private List<string> NeedlesslyMoved =>
+        [.. _preview!.Moves.Where(move => move.IsNeedless).Select(move => move.Service ?? move.Subject)];
 
     // A wizard creates its resources. Once they are stored, the user has to edit them in their own forms.
     private bool CanReturnToForm => HasFields && _task switch
@@ -66,6 +95,7 @@ public sealed partial class ChangeDialog
         get
         {
             if (HasNextStep) return T("Continue");
+            if (_conflicts.Count > 0) return T("Preview with my values");
             return Problem?.Code == ApiCodes.VersionConflict ? T("Preview on the new version") : T("Preview");
         }
     }
@@ -76,6 +106,7 @@ public sealed partial class ChangeDialog
     {
         _values = Form.Initial.Copy();
         _agents = new AgentLookup(Api, Form, _values);
+        _basis = FormBasis.Of(Form.Basis);
         _seen = Form.BasedOn ?? State.Time;
         _version = Version is "" ? null : Version;
         Visitor.Feed.Happened += OnHappened;
@@ -99,6 +130,7 @@ public sealed partial class ChangeDialog
 
     private Task SubmitAsync() => AskAsync(async () =>
     {
+        _overruled.UnionWith(_conflicts);
         await _agents.UpdateAsync();
         var isSound = await CheckAsync(Form.IsWizard ? [Form.Sections[_section]] : Form.Sections);
         _hasFailedCheck = Form.IsWizard && !isSound;
@@ -160,21 +192,61 @@ public sealed partial class ChangeDialog
     {
         var change = read(_values);
         var edits = change.Edits?.Select(edit => _created.Contains(edit.Name, StringComparer.Ordinal) ? edit with { IsNew = false } : edit);
+        if (_addsStickiness)
+        {
+            var stickiness = ChangeStep.Of("resource defaults update", "resource-stickiness=1");
+            change = change with { Steps = [stickiness, .. change.Steps ?? []] };
+        }
+
         return change with { Edits = edits?.ToList() };
     }
 
+    private Task AddStickinessAsync() => AskAsync(() =>
+    {
+        _addsStickiness = true;
+        return PreviewAsync();
+    });
+
+    // A text replaces whole objects and cannot be merged, so its conflict is left to the user.
+    private bool MayRepeat(ApiException refusal, int attempt) =>
+        refusal.Problem.Code == ApiCodes.VersionConflict && _change.Text is null && attempt < AttemptsMax;
+
     private async Task PreviewAsync()
     {
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                await PreviewOnceAsync();
+                return;
+            }
+            catch (ApiException refusal) when (MayRepeat(refusal, attempt))
+            {
+                MoveOnTo(refusal.Problem);
+            }
+        }
+    }
+
+    private async Task PreviewOnceAsync()
+    {
         _change = Answers(Form.Change) with { Version = _version, Force = _isForced };
+        var merge = new EditMerge(Api, _basis);
+        if (_wasOvertaken) _change = await merge.MergeAsync(_change);
+        _conflicts = [.. merge.Conflicts.Except(_overruled)];
+        if (_conflicts.Count > 0)
+        {
+            _preview = null;
+            return;
+        }
 
         // A test belongs to the preview alone: the change stays one edit, which can be taken back.
         var output = "";
         if (Form.Test is { } test) output = (await Api.PreviewAsync(_change with { Steps = [.. _change.Steps!, test(_values)] })).Output;
-        var preview = await Api.PreviewAsync(_change);
+        var preview = await Api.PreviewAsync(_change with { CompareSafety = true });
         if (Form.Instead?.Invoke(_values, preview) is { } other)
         {
-            _change = _change with { Steps = other.Steps };
-            preview = await Api.PreviewAsync(_change) with { Reports = preview.Reports };
+            _change = _change with { Steps = Answers(_ => other).Steps };
+            preview = await Api.PreviewAsync(_change with { CompareSafety = true }) with { Reports = preview.Reports };
         }
 
         _preview = preview with { Output = preview.Output + output };
@@ -184,15 +256,7 @@ public sealed partial class ChangeDialog
     private Task CollectAsync() => AskAsync(async () =>
     {
         await _agents.UpdateAsync();
-
-        // After a conflict, the definitions that the form has read are older than the version on which they would be collected.
         var change = Answers(Form.Change);
-        if (_wasOvertaken && (change.Edits ?? []).Any(edit => !edit.IsNew))
-        {
-            var advice = T("This form is older than the configuration. Preview and apply it by itself, or open it again.");
-            throw new ApiException(ApiCodes.InvalidRequest, Message.Verbatim(advice));
-        }
-
         if (Visitor.Collected.ComesBeforeCommand(change, new ResourceTree(State.Resources)))
         {
             var advice = T("An earlier collected action would run after this edit. Apply the collected changes first.");
@@ -200,17 +264,47 @@ public sealed partial class ChangeDialog
         }
 
         // The preview finds a mistake while its form is still open.
-        await Api.PreviewAsync(Visitor.Collected.Combine(change) with { Version = _version, Force = _isForced });
+        await Api.PreviewAsync(Visitor.Collected.Combine(change) with { Force = _isForced });
         var title = change.Edits is [{ IsNew: true } created, ..] ? $"{Form.Title}: {created.Name}" : Form.Title;
-        Visitor.Collected.Add(new CollectedChange(title, change, _version) { BasedOn = _seen });
+        Visitor.Collected.Add(new CollectedChange(title, change, Version)
+        {
+            BasedOn = _seen,
+            Basis = _basis,
+            IsDangerous = Form.IsDangerous,
+        });
         Dialogs.Close();
     });
 
-    private Task ApplyAsync() => AskAsync(() =>
+    private Task ApplyAsync() => AskAsync(async () =>
     {
-        int? seconds = _isOnTrial && _preview!.CanTakeBack ? TrialSeconds : null;
-        return StartAsync(_change with { Version = _preview!.Version, TakeBackAfter = seconds });
+        if (!IsVouched || _preview is not { } agreed) return;
+        int? seconds = _isOnTrial && agreed.CanTakeBack ? TrialSeconds : null;
+
+        // The user's consent also holds for a new version on which the change does exactly the same.
+        for (var attempt = 1; _preview is not null && HasSameEffects(agreed, _preview); attempt++)
+        {
+            try
+            {
+                await StartAsync(_change with { Version = _preview.Version, TakeBackAfter = seconds });
+                return;
+            }
+            catch (ApiException refusal) when (MayRepeat(refusal, attempt))
+            {
+                MoveOnTo(refusal.Problem);
+                await PreviewAsync();
+            }
+        }
     });
+
+    private static bool HasSameEffects(ChangePreview first, ChangePreview second) =>
+        EffectsOf(first).SequenceEqual(EffectsOf(second), StringComparer.Ordinal);
+
+    private static IEnumerable<string> EffectsOf(ChangePreview preview) =>
+    [
+        .. preview.Moves.Select(move => $"{move.Action} {move.Subject} {move.From} {move.To} {move.IsBlocked}"),
+        .. preview.Reports.Concat(preview.Safety?.Risks ?? []).Select(report => report.Message),
+        .. preview.Difference.Split('\n').Where(line => line is ['+' or '-', ..]),
+    ];
 
     private async Task StartAsync(ChangeRequest change)
     {
@@ -233,20 +327,34 @@ public sealed partial class ChangeDialog
         if (!await TryAsync(request)) _preview = null;
         if (Problem is { Code: ApiCodes.VersionConflict } conflict)
         {
-            _version = conflict.Reports[0].Parameters.GetValueOrDefault("present", State.Version);
-            _wasOvertaken = true;
+            MoveOnTo(conflict);
             _theirs = "";
             await TryAsync(async () => _theirs = (await Api.GetAsync<DifferenceView>($"/history/difference?from={_seen}")).Configuration);
             Problem = conflict;
         }
 
+        var placed = FieldErrors.Place(Form, _values, Problem?.Reports ?? []);
+        _placed = placed.ConvertAll(error => error.Report);
+        if (placed is [var first, ..]) GoTo(first.Section);
         _isBusy = false;
+    }
+
+    private void MoveOnTo(ApiProblem conflict)
+    {
+        _version = conflict.Reports[0].Parameters.GetValueOrDefault("present", State.Version);
+        _wasOvertaken = true;
     }
 
     private void ReturnToForm()
     {
         var task = _task!;
-        if (task.Version is not null) _created = [.. _created, .. (_change.Edits ?? []).Select(edit => edit.Name)];
+        if (task.Version is not null)
+        {
+            // The answers are stored now, so only what the user changes next is their own change.
+            _created = [.. _created, .. (_change.Edits ?? []).Select(edit => edit.Name)];
+            foreach (var edit in Form.Change(_values).Edits ?? []) _basis.Remember(edit);
+        }
+
         _version = task.Version ?? _version;
         Problem = new ApiProblem(task.State, "", [.. task.Reports.Where(report => report.Severity != "info")]);
         _task = null;

@@ -20,7 +20,8 @@ public sealed class ClusterVerdicts(ClusterView state, Words words, Func<long, s
         {
             string[] order = ["running", "unknown", "failed", "pending", "stopped", "disabled"];
             var counts = _primitives.CountBy(ConditionOf, StringComparer.Ordinal).OrderBy(count => Array.IndexOf(order, count.Key));
-            return words.Of(Message.Join(ListStyle.Commas, counts.Select(count => $"{count.Value} {words.T(count.Key)}")));
+            var phrases = counts.Select(count => words.T("{0} {1}", count.Value, words.T(count.Key)));
+            return words.Of(Message.Join(ListStyle.Commas, phrases));
         }
     }
 
@@ -30,12 +31,15 @@ public sealed class ClusterVerdicts(ClusterView state, Words words, Func<long, s
         if (IsOutdated || state.Condition != "running") return NotRunning();
         var lost = _tree.Services.Where(service => service.State == "unknown").Select(service => service.Id).ToList();
         var outages = _findings.Where(IsOutage).ExceptBy(lost, finding => finding.Resource, StringComparer.Ordinal).ToList();
-        if (outages.Count > 0) return Outage(outages);
         if (lost.Count > 0)
         {
-            return new Verdict("error", words.T("Unknown"), words.T("These services were on a lost node: {0}.", words.Names(lost)));
+            var onLostNode = words.T("These services were on a lost node: {0}.", words.Names(lost));
+            return outages.Count == 0
+                ? new Verdict("error", words.T("Unknown"), onLostNode)
+                : new Verdict("error", words.T("No"), $"{onLostNode} {Outage(outages).Reason}");
         }
 
+        if (outages.Count > 0) return Outage(outages);
         var waiting = _findings.Where(finding => finding.Code == "ticket-elsewhere").Select(finding => finding.Resource);
         var idle = _tree.Services.Where(HasIdleMember).Select(service => service.Id)
             .Except(waiting.OfType<string>(), StringComparer.Ordinal)
@@ -54,22 +58,30 @@ public sealed class ClusterVerdicts(ClusterView state, Words words, Func<long, s
     public Verdict Resilience()
     {
         if (IsOutdated || state.Condition != "running" || state.Health is null) return NotRunning();
-        if (Find(finding => finding is { Area: HealthArea.Resilience, Severity: HealthSeverity.Warning }) is { } loss)
+        if (Find(finding => finding.Severity == HealthSeverity.Critical) is { } critical)
+        {
+            var cause = words.Of(state.Health.Emergency?.Cause ?? critical.Summary);
+            return new Verdict("info", words.T("Unknown"), words.T("Fix this first: {0}", cause));
+        }
+
+        if (Find(finding => finding.Area == HealthArea.Resilience && IsWarning(finding)) is { } loss)
         {
             return new Verdict("warning", words.T("No"), words.Of(loss.Summary));
         }
 
-        if (Find(finding => finding.Severity == HealthSeverity.Critical) is not null)
-        {
-            return new Verdict("info", words.T("Unknown"), words.T("The cluster has a critical problem now. Fix that first."));
-        }
-
-        if (Find(finding => finding.Severity == HealthSeverity.Warning && Weakens(finding)) is { } weakness)
+        if (Find(finding => IsWarning(finding) && Weakens(finding)) is { } weakness)
         {
             return new Verdict("warning", words.T("At risk"), words.Of(weakness.Summary));
         }
 
-        if (Find(finding => finding.Severity == HealthSeverity.Unknown) is { } doubt)
+        // An accepted finding is only a notice, but its node still cannot take the service over.
+        if (state.Health.Readiness.FirstOrDefault(entry => entry.State == ReadinessState.NotReady) is { } unready)
+        {
+            var reason = words.T("{0} could not start on {1}.", unready.Resource, unready.Node);
+            return new Verdict("warning", words.T("At risk"), reason);
+        }
+
+        if (Find(finding => finding is { Severity: HealthSeverity.Unknown } or { Code: "loss-unknown" }) is { } doubt)
         {
             return new Verdict("info", words.T("Unknown"), words.Of(doubt.Summary));
         }
@@ -94,7 +106,12 @@ public sealed class ClusterVerdicts(ClusterView state, Words words, Func<long, s
         return [.. _tree.Services.OrderBy(Urgency)];
     }
 
-    private static bool IsOutage(HealthFinding finding) => finding.Code is "service-down" or "service-unpromoted" or "resource-blocked";
+    public static bool IsOutage(HealthFinding finding) =>
+        finding.Code is "service-down" or "service-unpromoted" or "resource-blocked";
+
+    // An acceptance silences a warning, but the cluster would still not survive.
+    private static bool IsWarning(HealthFinding finding) => finding is { Severity: HealthSeverity.Warning }
+        or { Accepted: not null, Code: "loss-stops-services" or "loss-weakens" or "fencing-off" or "node-unfenceable" };
 
     private static bool Weakens(HealthFinding finding) =>
         finding.Area is HealthArea.Fencing or HealthArea.QuorumDevice or HealthArea.Agent or HealthArea.Cluster
@@ -116,19 +133,19 @@ public sealed class ClusterVerdicts(ClusterView state, Words words, Func<long, s
 
     private Verdict Outage(List<HealthFinding> outages)
     {
-        var tone = outages.Exists(finding => finding.Severity == HealthSeverity.Critical) ? "error" : "warning";
+        var tone = _findings.Any(finding => finding.Severity == HealthSeverity.Critical) ? "error" : "warning";
         var names = words.Names(outages.Select(finding => finding.Resource!));
         var causes = outages.SelectMany(finding => finding.Evidence).ToList();
 
         // Only the latest beginning is true for all of the named services.
         var since = outages.Max(BeginningOf);
         var what = since is { } time ? words.T("Down since {1}: {0}.", names, timeOf(time)) : words.T("Down: {0}.", names);
-        var cause = causes.FirstOrDefault() ?? Find(finding => finding.Code == "no-quorum")?.Summary;
+        var cause = causes.FirstOrDefault();
         return new Verdict(tone, words.T("No"), cause is null ? what : $"{what} {words.Of(cause)}");
     }
 
     // The failure that has caused an outage can be older than the finding about that outage.
-    private long? BeginningOf(HealthFinding outage) =>
+    public long? BeginningOf(HealthFinding outage) =>
         _findings.Where(finding => outage.Evidence.Contains(finding.Summary)).Append(outage).Min(finding => finding.Since);
 
     private bool HasIdleMember(ResourceView service) =>

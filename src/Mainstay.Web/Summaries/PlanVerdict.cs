@@ -1,3 +1,5 @@
+using Mainstay.Web.Forms;
+
 namespace Mainstay.Web.Summaries;
 
 /// <summary>The planned actions of one service, or the fencing of one node.</summary>
@@ -27,16 +29,41 @@ public sealed class PlanVerdict(ChangePreview preview, Words words)
     /// <summary>The resources before the change.</summary>
     public ResourceTree Present { get; init; } = new([]);
 
+    /// <summary>What the form says of a change that has no plan.</summary>
+    public ChangeOutline? Outline { get; init; }
+
+    /// <summary>Whether the form or a check of the hosts has a warning, which the preview does not know.</summary>
+    public bool HasOtherWarnings { get; init; }
+
     /// <summary>Whether a report is about a service that would be lost, which the verdict has named.</summary>
     public static bool IsLoss(ApiReport report) => report.Code is "would-not-run" or "would-degrade";
 
     /// <summary>The verdict on a change.</summary>
     public Verdict OfChange()
     {
-        if (Trouble() is { } trouble) return trouble;
-        if (preview.Moves.Count == 0) return new Verdict("good", words.T("Nothing will start, stop or move."));
+        var trouble = Trouble();
+        if (preview.ConfirmedOff.Count > 0) return OfConfirmation(trouble);
+        if (trouble is not null && (trouble.Tone == "error" || !preview.IsPredicted)) return trouble;
+
+        var actions = preview.Moves.Count == 0 ? words.T("Nothing will start, stop or move.") : Actions();
+        if (preview.Safety is { Risks.Count: > 0 } safety)
+        {
+            var tone = safety.Risks.Any(risk => risk.Severity == "error") ? "error" : "warning";
+            return new Verdict(tone, words.T("This change makes the cluster less safe."), actions);
+        }
+
+        if (trouble is not null) return trouble;
+        if (preview.Safety is { Deletions.Count: > 0 })
+        {
+            return new Verdict("warning", words.T("This change deletes parts of the configuration."), actions);
+        }
+
         var interrupts = preview.Moves.Any(move => move.Action is not ("start" or "promote" or "reload" or "migrate"));
-        return new Verdict(interrupts ? "warning" : "good", Actions());
+        var hasWarnings = HasOtherWarnings || preview.Reports.Any(report => report.Severity != "info");
+        if (interrupts || hasWarnings) return new Verdict("warning", actions);
+        return preview.Safety is { IsComplete: true }
+            ? new Verdict("good", actions)
+            : new Verdict("info", actions, words.T("The effect on a later failover was not checked."));
     }
 
     /// <summary>The verdict on an assumed failure.</summary>
@@ -51,7 +78,12 @@ public sealed class PlanVerdict(ChangePreview preview, Words words)
 
     private Verdict? Trouble()
     {
-        if (!preview.IsPredicted) return new Verdict("info", words.T("The effect of this change on the resources cannot be predicted."));
+        if (!preview.IsPredicted)
+        {
+            var result = Outline?.Result ?? words.T("The effect of this change on the resources cannot be predicted.");
+            return new Verdict(HasOtherWarnings ? "warning" : "info", result);
+        }
+
         if (Has("would-lose-quorum"))
         {
             return new Verdict("error", words.T("The cluster would lose its quorum."), Actions());
@@ -71,14 +103,65 @@ public sealed class PlanVerdict(ChangePreview preview, Words words)
 
     private bool Has(string code) => preview.Reports.Any(report => report.Code == code);
 
+    private Verdict OfConfirmation(Verdict? trouble)
+    {
+        var answer =
+            words.T("Nobody will switch {0} off. You state that it is off.", words.Names(preview.ConfirmedOff));
+        var services = preview.Moves
+            .Where(move => move is { IsBlocked: false, Action: not ("stop" or "demote" or "fence") })
+            .Select(move => move.Service ?? move.Subject)
+            .ToList();
+        var result = services.Count > 0
+            ? words.T("The cluster then starts {0} on the other nodes.", words.Names(services))
+            : words.T("No service can start because of this alone.");
+        return new Verdict("error", answer, $"{result} {trouble?.Answer}".TrimEnd());
+    }
+
     private string Actions()
     {
+        var moves = preview.Moves.Where(move => !move.IsBlocked).ToList();
+        var sentences = new List<string>();
+        foreach (var clone in Present.Services.Where(service => service.Kind is "clone" or "promotable" or "bundle"))
+        {
+            var own = moves.FindAll(move => move.Service == clone.Id);
+            if (DescribeClone(clone, own) is not { Count: > 0 } told) continue;
+            sentences.AddRange(told);
+            moves.RemoveAll(move => move.Service == clone.Id && move.Action is "stop" or "demote" or "promote");
+        }
+
         var moving = preview.Moves.Select(move => move.Subject).ToHashSet(StringComparer.Ordinal);
-        var clauses = preview.Moves.Where(move => !move.IsBlocked).GroupBy(
+        var clauses = moves.GroupBy(
             move => move.Action,
-            (action, moves) => $"{words.T(action)} {words.Names(moves.Select(move => NameOf(move, moving)), shownMax: 3)}",
+            (action, same) =>
+                $"{words.T(action)} {words.Names(same.Select(move => NameOf(move, moving)), shownMax: 3)}",
             StringComparer.Ordinal).ToList();
-        return clauses.Count == 0 ? "" : words.T("The cluster will {0}.", words.Of(Message.Join(ListStyle.Commas, clauses)));
+        if (clauses.Count > 0)
+        {
+            sentences.Insert(0, words.T("The cluster will {0}.", words.Of(Message.Join(ListStyle.Commas, clauses))));
+        }
+
+        return string.Join(' ', sentences);
+    }
+
+    // A clone serves while one instance is left, so "stop" is the right word only for the end of all instances.
+    private List<string> DescribeClone(ResourceView clone, List<PlannedMove> moves)
+    {
+        HashSet<string> Places(string action) =>
+            [.. moves.Where(move => move.Action == action).SelectMany(move => move.Places().TakeLast(1))];
+        var stopped = Places("stop");
+        if (stopped.Count >= clone.Nodes.Count) return [];
+
+        var demoted = words.Names(clone.Promoted.Intersect(stopped.Concat(Places("demote")), StringComparer.Ordinal));
+        var promoted = words.Names(Places("promote"));
+        List<string> sentences = (demoted, promoted) switch
+        {
+            ("", "") => [],
+            ("", _) => [words.T("{0} gets a primary on {1}.", clone.Id, promoted)],
+            (_, "") => [words.T("{0} loses its primary on {1}.", clone.Id, demoted)],
+            _ => [words.T("The primary of {0} moves from {1} to {2}.", clone.Id, demoted, promoted)],
+        };
+        if (stopped.Count == 0) return sentences;
+        return [.. sentences, words.T("{0} loses {1} of {2} instances.", clone.Id, stopped.Count, clone.Nodes.Count)];
     }
 
     // A group that goes on running is not started, but only its new member.

@@ -4,7 +4,29 @@ namespace Mainstay.Web.Summaries;
 public sealed record ServiceBar(string Node, long From, long To);
 
 /// <summary>A row of the time line. The instances of a clone lie above each other in it.</summary>
-public sealed record ServiceLane(string Service, bool IsPromoted, bool IsClone, IReadOnlyList<ServiceBar> Bars);
+public sealed record ServiceLane(string Service, bool IsPromoted, bool IsClone, IReadOnlyList<ServiceBar> Bars)
+{
+    /// <summary>When the service was created; 0 if that was before the recording.</summary>
+    public long Founded { get; init; }
+
+    /// <summary>Whether the service should run now. The time after the last bar is an outage only then.</summary>
+    public bool IsWanted { get; init; }
+
+    /// <summary>The times in a period in which the service existed and ran nowhere.</summary>
+    public IEnumerable<(long From, long To)> Outages(long from, long to)
+    {
+        // The wait for the first start of a new service is no outage, and a deleted one has no known beginning.
+        var beginsWithBar = Bars.Count > 0 && (Founded > from || !IsWanted);
+        var covered = beginsWithBar ? Bars.Min(bar => bar.From) : Math.Max(from, Founded);
+        foreach (var bar in Bars.OrderBy(bar => bar.From))
+        {
+            if (bar.From > covered) yield return (covered, bar.From);
+            covered = Math.Max(covered, bar.To);
+        }
+
+        if (IsWanted && covered < to) yield return (covered, to);
+    }
+}
 
 /// <summary>Turns the spans of primitives into the bars of services.</summary>
 public static class ServiceLanes
@@ -23,10 +45,15 @@ public static class ServiceLanes
             if (members.Exists(member => member.State != "disabled")) members.RemoveAll(member => member.State == "disabled");
             var isClone = service.Kind is "clone" or "promotable" or "bundle";
             var running = Running([.. members.Select(member => member.Id)], id => spans[(id, false)], joined);
-            lanes.Add(new ServiceLane(service.Id, IsPromoted: false, isClone, running));
+            var founded = members.Select(member => joined.GetValueOrDefault(member.Id)).DefaultIfEmpty().Min();
+            var whole = new ServiceLane(service.Id, IsPromoted: false, isClone, running)
+            {
+                Founded = founded,
+                IsWanted = service.State != "disabled",
+            };
+            lanes.Add(whole);
 
             // What a member did before it joined is no part of the service's lane, and must not be hidden.
-            var founded = members.Select(member => joined.GetValueOrDefault(member.Id)).DefaultIfEmpty().Min();
             foreach (var member in members.Where(member => joined.GetValueOrDefault(member.Id) > founded))
             {
                 var own = spans[(member.Id, false)];
@@ -36,7 +63,7 @@ public static class ServiceLanes
 
             if (service.Kind != "promotable") continue;
             var promoted = members.Select(member => spans[(member.Id, true)]).Where(role => role.Any());
-            lanes.Add(new ServiceLane(service.Id, IsPromoted: true, IsClone: false, Common(promoted)));
+            lanes.Add(whole with { IsPromoted = true, IsClone = false, Bars = Common(promoted) });
         }
 
         var deleted = spans.Where(resource => tree.Find(resource.Key.Resource) is null)

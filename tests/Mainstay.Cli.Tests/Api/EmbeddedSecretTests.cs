@@ -72,8 +72,9 @@ public sealed class EmbeddedSecretTests : IDisposable
         Assert.Equal("value-invalid", refusal.Problem.Code);
         Assert.DoesNotContain("******", _api.Text);
 
+        _api.Do("resource", "update", "a", "options=password=hunter2,username=ann", "--force");
         _api.Scopes = ApiScopes.Of("viewer");
-        _api.Preview(new() { Steps = [ChangeStep.Of("resource unmanage", "power")], Force = true });
+        _api.Preview(new() { Steps = [ChangeStep.Of("resource unmanage", "a")], Force = true });
         Assert.Contains("password=******,username=ann", _api.Output);
         Assert.DoesNotContain("hunter2", _api.Output);
     }

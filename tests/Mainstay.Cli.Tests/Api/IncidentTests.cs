@@ -114,6 +114,48 @@ public sealed class IncidentTests
     }
 
     [Fact]
+    public void A_confirmation_is_told_apart_from_a_fencing()
+    {
+        OnN2("node-lost", "fencing-requested", "fencing-failed", "fencing-requested");
+        var human = Message.Of("event-fencing-by-human", "a human");
+        var confirmation = Message.Of("event-fencing-succeeded", $"{human:delegate} {"api:ann":client}");
+        Take(new Trace(TraceTopic.Fencing, confirmation, "n2"));
+        Assert.Equal([null, "api:ann"], Only.Fencing.Select(attempt => attempt.ConfirmedBy));
+    }
+
+    [Fact]
+    public void Disabling_a_resource_ends_its_outage()
+    {
+        Result("monitor web n2 error", "stop web n2 ok", "start web n1 error");
+        _tracker.Rest();
+        _tracker.Release(new HashSet<string> { "app" });
+        Assert.Equal(IncidentStates.Open, Only.State);
+        _tracker.Release(new HashSet<string> { "web" });
+        Assert.Equal((IncidentStates.Closed, true), (Only.State, Assert.Single(Only.Outages).IsDisabled));
+    }
+
+    [Fact]
+    public void A_power_cut_after_a_failed_fencing_is_listed()
+    {
+        Result("stop web n2 error");
+        OnN2("fencing-requested", "fencing-failed", "node-lost");
+        Assert.Equal("event-node-lost", Assert.Single(Only.Setbacks).Code);
+    }
+
+    [Fact]
+    public void A_failed_fencing_does_not_stay_open_after_a_later_incident_has_fenced_the_node()
+    {
+        Result("stop web n2 error");
+        OnN2("fencing-requested", "fencing-failed");
+        _tracker.Rest();
+        OnN2("node-lost", "fencing-requested", "fencing-succeeded");
+        Result("start web n1 ok");
+        _tracker.Rest();
+        Assert.Equal(
+            [IncidentStates.Recovered, IncidentStates.Recovered], _tracker.Incidents.Select(seen => seen.State));
+    }
+
+    [Fact]
     public void An_orderly_stop_and_a_probe_without_the_software_are_no_incidents()
     {
         Result("monitor web n3 not-installed", "stop web n2 ok");

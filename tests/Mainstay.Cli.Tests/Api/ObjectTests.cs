@@ -101,6 +101,22 @@ public sealed class ObjectTests : IDisposable
     }
 
     [Theory]
+    [InlineData("{" + Dummy + ",'parameters':{'state':1}}", "$.parameters.state must have the type string, not number")]
+    [InlineData("{" + Dummy + ",'parameters':{'state':'1','state':'2'}}", "the member 'state' more than once")]
+    [InlineData("{" + Dummy + ",'paramters':{}}", "$ cannot have the member 'paramters'")]
+    [InlineData("{" + Dummy + ",'operations':[{}]}", "$.operations[0] needs the member 'name'")]
+    [InlineData("{" + Dummy + ",'operations':[{'name':'start','onFail':'panic'}]}", "'panic', but must be one of")]
+    [InlineData("{" + Dummy + ",'parameters':{'nope':'1'}}", "set 'force' to true to override")]
+    [InlineData("null", "$ must have the type object, not null")]
+    [InlineData("{,", "line 1 at byte 2")]
+    public void A_refusal_speaks_of_the_request(string json, string words)
+    {
+        var message = Assert.Throws<ApiException>(() => _api.Put("resources/c", json)).Message;
+        Assert.Contains(words, message);
+        Assert.DoesNotMatch(@"System\.|\.NET|--force", message);
+    }
+
+    [Theory]
     [InlineData("resources/c", "{" + Dummy + ",'parameters':{'state':'“/run/c”'}}", "U+201C")]
     [InlineData("alerts/mail", "{'path':'/no/such/program'}", "/no/such/program")]
     public void A_slip_gets_a_warning(string path, string json, string text) =>

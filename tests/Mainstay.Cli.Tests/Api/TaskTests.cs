@@ -11,6 +11,27 @@ public sealed class TaskTests : IDisposable
     public void Dispose() => _api.Dispose();
 
     [Theory]
+    [InlineData("status query resource a is-state stopped", true)]
+    [InlineData("crm_attribute --query --name nope", true)]
+    [InlineData("crm_attribute -qn nope", true)]
+    [InlineData("cibadmin -Q --xpath //nope", true)]
+    [InlineData("crm_resource -r nope --locate", true)]
+    [InlineData("crm_ticket -t nope -G granted", true)]
+    [InlineData("crm_attribute --query --nonsense", false)]
+    [InlineData("status query resource a nonsense", false)]
+    [InlineData("crm_attribute --node n9 --name site -v east", false)]
+    [InlineData("status query resource a is-state stopped; resource disable a", false)]
+    public void Only_a_query_that_has_run_has_a_negative_answer(string lines, bool isNegative)
+    {
+        var steps = lines.Split("; ").Select(line => line.Split(' '));
+
+        var task = _api.Start(
+            new() { Version = "*", Steps = [.. steps.Select(words => ChangeStep.Of(words[0], words[1..]))] });
+
+        Assert.Equal((TaskStates.Failed, isNegative), (task.State, task.IsNegativeAnswer));
+    }
+
+    [Theory]
     [InlineData("resource enable nope", "not-found", "id", "nope")]
     [InlineData("node standby n9", "not-found", "id", "n9")]
     [InlineData("constraint location g prefers n9", "not-found", "id", "n9")]

@@ -160,6 +160,21 @@ public sealed class UndoTests : IDisposable
     }
 
     [Fact]
+    public void The_list_keeps_the_revision_that_began_each_routine()
+    {
+        var first = Guid.NewGuid();
+        var second = Guid.NewGuid();
+        foreach (var (id, done) in new[] { (first, 0), (first, 1), (second, 0), (second, 1) })
+        {
+            var record = $$"""{"id":"{{id}}","kind":"Restart","nodes":["n1","n2"],"done":{{done}},"limitSeconds":60}""";
+            _api.Do("property", "set", "mainstay-routine=" + record, "--force");
+        }
+
+        var marks = _api.Get<IReadOnlyList<RevisionView>>("revisions", ("limit", "3")).Select(view => view.Routine!);
+        Assert.Equal([(second, false), (second, true), (first, true)], marks.Select(mark => (Guid.Parse(mark.Id), mark.IsFirst)));
+    }
+
+    [Fact]
     public void The_undo_of_a_fork_brings_its_changes_back_beside_those_of_the_other_side()
     {
         Drop(Create, "property set batch-limit=3");

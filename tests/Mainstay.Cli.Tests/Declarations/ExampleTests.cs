@@ -50,7 +50,7 @@ public sealed class ExampleTests : IDisposable
         """;
 
     // They need a running manager, the files of booth, or what is not supported.
-    private static readonly string[] s_notOnFile = ["booth ", "config checkpoint", "stonith update-scsi-devices"];
+    private static readonly string[] s_notOnFile = ["health", "booth ", "config checkpoint", "stonith update-scsi-devices"];
 
     private readonly ScratchFolder _folder = new();
 

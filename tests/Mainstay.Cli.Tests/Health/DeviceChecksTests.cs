@@ -68,6 +68,20 @@ public sealed class DeviceChecksTests : IDisposable
     }
 
     [Fact]
+    public void A_refused_login_is_tried_once_and_then_ever_more_rarely()
+    {
+        File.WriteAllText(PathOf("refusal"), "refused\n");
+        var logins = new List<int>();
+        for (var hour = 0; hour < 8; hour++)
+        {
+            RunAt(hour);
+            logins.Add(Logins);
+        }
+
+        Assert.Equal([1, 2, 2, 3, 3, 3, 3, 4], logins);
+    }
+
+    [Fact]
     public void No_check_competes_with_a_real_fencing()
     {
         _cluster.Record("stop", result: 1);

@@ -5,12 +5,14 @@ using Mainstay.Client;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Health.Rules;
+using Mainstay.Platform;
 
 namespace Mainstay.Cli.Tests.Health;
 
 public sealed class HealthRulesTests
 {
     private static readonly Message s_reason = Message.Verbatim("broken");
+    private static readonly FileSystemStatus s_disk = new(1L << 30, 10_000, IsReadOnly: false, ForbidsPrograms: false);
 
     // Each defect has the key of the finding that it must cause.
     private static readonly Dictionary<string, Action<SampleCluster>> s_warnings = new()
@@ -43,6 +45,32 @@ public sealed class HealthRulesTests
         ["daemon-outdated/n3//"] = OnHost(host => host with { Daemons = [host.Daemons[0] with { IsOutdated = true }] }),
         ["disk-low/n3///var"] = OnHost(host => host with { FreeBytes = new Dictionary<string, long> { ["/var"] = 4096 } }),
         ["certificate-problem/n3//"] = OnHost(host => host with { CertificateProblem = s_reason }),
+        ["disk-low/n3///run"] = OnFolder(s_disk with { FreeBytes = 0 }),
+        ["inodes-low/n3///run"] = OnFolder(s_disk with { FreeInodes = 0 }),
+        ["disk-read-only/n3///run"] = OnFolder(s_disk with { IsReadOnly = true }),
+        ["disk-hangs/n3///run"] = OnFolder(status: null),
+        ["planning-slow/n3//"] = OnHost(host => host with { SlowestPlanMs = 8000 }),
+        ["alert-fails/n3//mail"] = cluster =>
+        {
+            cluster.Cib.Element("configuration")!.Add(XElement.Parse("<alerts><alert id='mail' path='/bin/mail'/></alerts>"));
+            cluster.Change("n3", host => host with { AlertFailures = [new AlertFailure("mail", "timed out", 1)] });
+        },
+        ["node-fails-often/n3//"] = cluster => cluster.Fencing.AddRange(Enumerable.Range(1, 3).Select(minutes => new FencingEvent
+        {
+            Id = $"{minutes}",
+            Target = "n3",
+            Action = "reboot",
+            Origin = "n1",
+            Client = "mainstay-manager",
+            State = "success",
+            Completed = (SampleCluster.Start / 1000) - (60 * minutes),
+        })),
+        ["node-quarantined/n3//"] =
+            cluster => cluster.Cib.Descendants("node_state").Last().SetAttributeValue("quarantined-until", 1_900_000_000),
+        ["startup-fencing-off///"] = cluster => cluster.Set("options", "startup-fencing", "false"),
+        ["fencing-timeout-too-short//power/"] = OnHost(host => host with { Devices = [host.Devices[0] with { AnswerMs = 55_000 }] }),
+        ["service-unmonitored//web/"] = cluster => cluster.Find("web-monitor").SetAttributeValue("enabled", "false"),
+        ["timeout-too-short//web/start"] = cluster => cluster.Find("web_last_0").SetAttributeValue("exec-time", 19_000),
         ["version-differs///"] = OnHost(host => host with { Version = "2.0.0" }),
         ["ring-files-differ///"] = OnHost(host => host with { RingDigest = "other" }),
         ["clock-differs/n3//"] = cluster => cluster.Hosts["n3"] = cluster.Hosts["n3"] with { SkewMs = 9000 },
@@ -277,7 +305,7 @@ public sealed class HealthRulesTests
     }
 
     [Fact]
-    public void A_device_or_a_drill_proves_fencing_and_a_confirmation_does_not()
+    public void Only_a_drill_proves_fencing()
     {
         var confirmed = new FencingEvent
         {
@@ -293,15 +321,17 @@ public sealed class HealthRulesTests
         _cluster.Fencing.Add(confirmed with { Device = "power", Client = "mainstay-drill" });
         _cluster.Set("n3-set", "mainstay-fence-proven", "9");
 
-        Assert.Equal([null, 7000, 9000], _cluster.Check().Fencing.Select(node => node.ProvenAt));
-
-        _cluster.Set("n2-set", "mainstay-reinstalled", "8");
-        _cluster.Set("n3-set", "mainstay-reinstalled", "8");
         Assert.Equal([null, null, 9000], _cluster.Check().Fencing.Select(node => node.ProvenAt));
+
+        _cluster.Set("n3-set", "mainstay-reinstalled", "10");
+        Assert.Null(_cluster.Check().Fencing[2].ProvenAt);
     }
 
     private static Action<SampleCluster> OnHost(Func<HostInspection, HostInspection> change) =>
         cluster => cluster.Change("n3", change);
+
+    private static Action<SampleCluster> OnFolder(FileSystemStatus? status) =>
+        OnHost(host => host with { Folders = [new FolderState("/run", IsVolatile: true, status)] });
 
     private static List<string> Keys(HealthReport report) => [.. report.Findings.Select(finding => finding.Key)];
 }

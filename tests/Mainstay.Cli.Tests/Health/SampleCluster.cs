@@ -28,6 +28,7 @@ internal sealed class SampleCluster
                   <primitive id="power" class="stonith" type="fence_test"><instance_attributes id="power-set"/></primitive>
                   <primitive id="web" class="ocf" provider="heartbeat" type="Dummy">
                     <instance_attributes id="web-set"/><meta_attributes id="web-meta"/>
+                    <operations><op id="web-monitor" name="monitor" interval="10s"/></operations>
                   </primitive>
                 </resources>
                 <constraints/>
@@ -53,11 +54,13 @@ internal sealed class SampleCluster
 
     public List<FencingEvent> Fencing { get; } = [];
 
+    public List<FencingProblem> FencingProblems { get; } = [];
+
     public Dictionary<string, InspectedHost> Hosts { get; }
 
     public ClusterFacts Facts => new(CibDocument.FromRoot(new XElement(Cib)), Now)
     {
-        Status = new ManagerStatus { Node = "n1", Replica = "member", CibVersion = "0.1.0" },
+        Status = new ManagerStatus { Node = "n1", Replica = "member", CibVersion = "0.1.0", FencingProblems = FencingProblems },
         Ring = new RingFacts(Votes, BrokenLinks, null),
         HasQuorumDevice = HasQuorumDevice,
         Fencing = Fencing,

@@ -16,7 +16,8 @@ public sealed class OwnCallTests
         Check(OwnCalls.Health, new("due", ["a", "b"]), "mainstay_get_health devices=due&agents=a\nb");
         Check(OwnCalls.ReportPart, new("a", "b", KeepsSecrets: true), "mainstay_get_report from=a&to=b&secrets=1");
         Check(OwnCalls.Run, "true", "mainstay_run command=true");
-        Check(OwnCalls.Log, "", "mainstay_get_log search=");
+        Check(OwnCalls.Log, new LogSearch(""), "mainstay_get_log search=");
+        Check(OwnCalls.Log, new LogSearch("a", 1, 2, "error"), "mainstay_get_log search=a&from=1&to=2&severity=error");
         Check(OwnCalls.Claim, "a", "mainstay_claim purpose=a");
         Check(OwnCalls.WriteFile, new("/a", HostFile.Private, [1]), "mainstay_put_path path=/a&mode=384&data=AQ==");
         Check(OwnCalls.WriteFile, new("/a", HostFile.Private, []), "mainstay_put_path path=/a&mode=384&data=");

@@ -15,6 +15,7 @@ public sealed class FencingGuardTests
     [InlineData("resource disable power")]
     [InlineData("stonith meta power target-role=Stopped")]
     [InlineData("crm resource stop power")]
+    [InlineData("constraint location power avoids n1 n2 n3")]
     public void The_last_device_goes_with_force_or_where_watchdogs_fence(string line)
     {
         AssertNeedsForce(Cib(Power, watchdog: null), line, "no enabled means to fence nodes");

@@ -67,6 +67,7 @@ public sealed class DrillTests
 
         _cluster.Expect(survives ? 1 : 0, "drill n2 --yes", verdict);
         Assert.Equal(survives, Proof("n2") is null);
+        Assert.Equal(survives, _cluster.Attribute("n2", "mainstay-drill-not-passed") is not null);
     }
 
     [Fact]

@@ -25,7 +25,7 @@ public sealed class EditedRecordTests
     [Theory]
     [InlineData("\"kind\":\"Run\"", "\"kind\":\"RunAndReboot\"")]
     [InlineData("\"step\":\"Run\"", "\"step\":\"Release\"")]
-    [InlineData("\"accepted\":[]", "\"accepted\":[\"offline/n3\"]")]
+    [InlineData("\"accepted\":[", "\"accepted\":[\"offline/n3\",")]
     [InlineData("\"seal\"", "\"other\"")]
     [InlineData("\"}", "\",\"kind\":\"RunAndReboot\"}")]
     public void An_edited_record_is_not_resumed_and_its_abort_releases_no_node(string part, string replacement)

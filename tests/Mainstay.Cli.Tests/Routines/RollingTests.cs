@@ -103,6 +103,22 @@ public sealed class RollingTests
     }
 
     [Fact]
+    public void A_node_that_the_work_has_spoiled_gets_no_service_back()
+    {
+        var finding = new HealthFinding("service-not-ready", HealthSeverity.Warning, HealthArea.Service, Message.Verbatim("bad file"))
+        {
+            Node = "n2",
+            Command = "nginx -t",
+        };
+        _cluster.After["start n2"] = () => _cluster.Findings.AddRange(Surprise.Of([finding]));
+
+        _cluster.Expect(1, Restart, "bad file");
+
+        Assert.Equal(["n2"], _cluster.Standby);
+        Assert.DoesNotContain("stop n3", _cluster.Deeds);
+    }
+
+    [Fact]
     public void Force_accepts_only_the_finding_that_has_stopped_the_work()
     {
         _cluster.After["start n2"] = () => _cluster.Findings.Add(new Surprise("a", Message.Verbatim("link down")));

@@ -20,12 +20,17 @@ internal abstract class NativeTool : ITool
     /// <summary>Output formats besides text, xml and none.</summary>
     protected virtual IReadOnlyList<string> MoreFormats => [];
 
+    // The tool's own letters win: -Q is "query" for one tool and "quiet" for the others.
+    private List<Option> KnownOptions => [.. Options, .. NativeOutput.Options];
+
+    /// <summary>Reads a command line as the tool does.</summary>
+    public GivenOptions ReadOptions(IReadOnlyList<string> args) =>
+        OptionReader.Read(KnownOptions, args, new NativeDialect());
+
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args)
     {
-        // The tool's own letters win: -Q is "query" for one tool and "quiet" for the others.
-        List<Option> known = [.. Options, .. NativeOutput.Options];
-        var options = OptionReader.Read(known, args, new NativeDialect());
+        var options = ReadOptions(args);
         var output = NativeOutput.Create(context, Name, args, options);
         if (options.Mistake is not null)
         {
@@ -44,7 +49,7 @@ internal abstract class NativeTool : ITool
 
         if (options.Has("help") || options.Has("help-all"))
         {
-            context.Out.Write(Help(known));
+            context.Out.Write(Help(KnownOptions));
             return NativeExit.Ok;
         }
 

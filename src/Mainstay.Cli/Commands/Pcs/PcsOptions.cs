@@ -8,7 +8,7 @@ internal sealed class PcsOptions
     private static readonly string[] s_withValue =
     [
         "after", "before", "booth-conf", "booth-key", "bundle", "corosync_conf", "failover-goal", "from", "group", "lifetime", "name",
-        "output-format", "request-timeout", "show-as", "to", "token",
+        "output-format", "request-timeout", "show-as", "spare", "to", "token", "until",
     ];
 
     private static readonly string[] s_flags =

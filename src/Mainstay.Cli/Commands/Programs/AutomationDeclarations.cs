@@ -129,6 +129,19 @@ internal static class AutomationDeclarations
         Examples = [new("api role delete group:support")],
     };
 
+    private static OwnCommand ApiOpenIdForget => new("api openid forget", "NAME")
+    {
+        Summary = "Free the name of an OpenID Connect user for another account",
+        Permission = CommandPermission.LocalOnly,
+        Effect = CommandEffect.ChangesHosts,
+        Description = """
+            A name belongs to the first account at the provider that has signed in with it. Use this command after that
+            account was replaced. The next account that signs in as NAME gets the name, with all rights that access
+            control lists give to `openid:NAME`.
+            """,
+        Examples = [new("api openid forget ann")],
+    };
+
     private static OwnCommand ApiRun => new("api run", "COMMAND...")
     {
         Summary = "Run a command on a cluster through its API",
@@ -183,7 +196,7 @@ internal static class AutomationDeclarations
     /// <summary>The commands, in the order of the manual.</summary>
     public static OwnCommand[] All() =>
     [
-        Apply, Export, ApiTokenCreate, ApiTokenList, ApiTokenDelete, ApiRoleSet, ApiRoleList, ApiRoleDelete, ApiRun, ApiPreview,
-        ApiGet, ApiOpenapi,
+        Apply, Export, ApiTokenCreate, ApiTokenList, ApiTokenDelete, ApiRoleSet, ApiRoleList, ApiRoleDelete,
+        ApiOpenIdForget, ApiRun, ApiPreview, ApiGet, ApiOpenapi,
     ];
 }

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Xml.Linq;
-using Mainstay.Cib.Secrets;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Operations.Local;
 using Score = Mainstay.Cib.Score;
@@ -63,7 +62,7 @@ internal static class ResourceMetrics
         foreach (var one in status.Elements("node_attributes").Elements().Elements())
         {
             var (name, value) = (one.Text("name") ?? "", one.Text("value") ?? "");
-            attributes.Add(1, name, one.Parent!.Text("name"), SecretMask.Hide(name, value));
+            attributes.Add(1, name, one.Parent!.Text("name"), value);
         }
     }
 

@@ -6,6 +6,7 @@ namespace Mainstay.Cli.Text.Status;
 internal static class HealthText
 {
     private const string Indent = "          ";
+    private const int ResourcesShown = 30;
 
     /// <summary>The exit code of a monitoring plug-in.</summary>
     public static int ExitCode(HealthSeverity verdict) => verdict switch
@@ -20,18 +21,27 @@ internal static class HealthText
     public static string Name(HealthSeverity severity) => severity.ToString().ToLowerInvariant();
 
     /// <summary>The whole report. A monitoring system shows its first line.</summary>
-    public static IEnumerable<string> Lines(HealthReport report)
+    public static IEnumerable<string> Lines(HealthReport report, bool isFull = false)
     {
         yield return $"{Name(report.Verdict).ToUpperInvariant()}: {Headline(report)}";
+        foreach (var way in report.Emergency?.WaysOut ?? []) yield return $"  * {OneLine(way.Summary)}: {way.Command}";
         foreach (var finding in report.Findings)
         {
             yield return "";
             yield return Name(finding.Severity).PadRight(Indent.Length) + OneLine(finding.Summary);
             foreach (var evidence in finding.Evidence) yield return Indent + OneLine(evidence);
             if (finding.Since is { } since) yield return $"{Indent}Since: {LocalTime.Text(since / 1000)}";
+            if (finding.Accepted is { } accepted)
+            {
+                var reason = OneLine(Message.Verbatim(accepted.Reason));
+                yield return $"{Indent}Accepted until {LocalTime.Text(accepted.Until / 1000)}: {reason}";
+            }
+
+            if (isFull) yield return $"{Indent}Key: {finding.Key}";
             yield return $"{Indent}Run: {finding.Command}";
         }
 
+        foreach (var line in ReadinessLines(report, isFull)) yield return line;
         if (report.Failover is { } failover)
         {
             yield return "";
@@ -56,7 +66,8 @@ internal static class HealthText
 
         // Scripts search the status for the names of resources, so these must not get additional lines.
         var shown = report.Findings.Where(finding =>
-            finding is { Severity: not HealthSeverity.Notice, Area: not (HealthArea.Node or HealthArea.Service) });
+            finding is { Severity: not HealthSeverity.Notice, Area: not (HealthArea.Node or HealthArea.Service) }
+                or { Code: "node-quarantined" });
         return ["", Heading(report), .. shown.Select(finding => "  * " + OneLine(finding.Summary))];
     }
 
@@ -65,10 +76,48 @@ internal static class HealthText
         var faults = report.Findings.Where(finding => finding.Severity != HealthSeverity.Notice).ToList();
         return faults switch
         {
-            [] => "All services run, and they would survive the loss of any one node.",
+            _ when report.Emergency is { } emergency => $"{OneLine(emergency.Cause).TrimEnd('.')}. {OneLine(emergency.Consequence)}",
+            [] when report.Findings.Any(finding => finding.Accepted is not null) =>
+                $"The checks have found no fault besides the accepted findings. {NotChecked(report)}".TrimEnd(),
+            [] => $"All services run, and they would survive the loss of any one node. {NotChecked(report)}".TrimEnd(),
             [var only] => OneLine(only.Summary),
             [var first, ..] => $"{OneLine(first.Summary)} ({faults.Count - 1} more)",
         };
+    }
+
+    private static string NotChecked(HealthReport report) =>
+        report.NotChecked.Count == 0 ? "" : $"Not checked: {string.Join("; ", report.NotChecked.Select(OneLine))}.";
+
+    private static IEnumerable<string> ReadinessLines(HealthReport report, bool isFull)
+    {
+        if (report.Readiness.Count == 0) yield break;
+        yield return "";
+        yield return "Readiness:";
+        var resources = report.Readiness.GroupBy(view => view.Resource, StringComparer.Ordinal)
+            .OrderBy(views => views.All(view => view.State == ReadinessState.Ready))
+            .ToList();
+        var shown = isFull ? resources.Count : ResourcesShown;
+        foreach (var views in resources.Take(shown))
+        {
+            yield return $"  {views.Key}: {string.Join("; ", views.Select(Describe))}";
+        }
+
+        if (resources.Count > shown) yield return $"  --full shows {resources.Count - shown} more resources.";
+
+        // The first line of an ok verdict has this already.
+        if (report.Verdict != HealthSeverity.Ok) yield return $"  {NotChecked(report)}";
+    }
+
+    private static string Describe(ReadinessView view)
+    {
+        var state = view.State switch
+        {
+            ReadinessState.Ready => "ready",
+            ReadinessState.NotReady => "NOT READY",
+            _ => "unknown",
+        };
+        var past = view.LastRanAt is { } time ? $"last ran {LocalTime.Of(time / 1000):yyyy-MM-dd HH:mm}" : "no run on record";
+        return $"{view.Node} {state} ({(view.IsRunning ? "runs there" : past)})";
     }
 
     // Agents write parts of a message. A monitoring system would read all that follows a bar as performance data.

@@ -1,9 +1,7 @@
 using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Api;
-using Mainstay.Cib.Secrets;
 using Mainstay.Operations.Sessions;
-using Mainstay.Operations.Views;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Api.Views;
@@ -12,15 +10,10 @@ namespace Mainstay.Operations.Api.Views;
 internal sealed class ActivityViews
 {
     private const int NotRunning = 7;
-    private readonly SecretMask _mask = new();
     private readonly HashSet<(string Node, int CallId)> _failedCalls;
 
-    private ActivityViews(CibMoment cib, ClusterState state)
-    {
-        // The mask learns the secrets from the configuration, because an agent may quote one in its exit reason.
-        _mask.Apply(ConfigurationViews.WithoutStatus(cib.Upgraded.PackedRoot));
+    private ActivityViews(ClusterState state) =>
         _failedCalls = [.. state.FailedOperations.Where(failure => !failure.IsMaskableProbe).Select(Call)];
-    }
 
     /// <summary>The activity of a resource, with that of its members and instances.</summary>
     public static ResourceActivity Of(ApiSession session, string id)
@@ -34,7 +27,7 @@ internal sealed class ActivityViews
         }
 
         var names = primitives.Select(primitive => ResourceStatus.BaseId(primitive.Id)).ToHashSet(StringComparer.Ordinal);
-        var views = new ActivityViews(cib, state);
+        var views = new ActivityViews(state);
         var operations =
             from node in cib.Upgraded.Status?.Elements("node_state") ?? []
             from history in node.Elements("lrm").Elements("lrm_resources").Elements("lrm_resource")
@@ -85,13 +78,13 @@ internal sealed class ActivityViews
         }
     }
 
-    private Message ResultOf(XElement operation)
+    private static Message ResultOf(XElement operation)
     {
         var execution = (int)(Number(operation, "op-status") ?? 0);
         var result = execution == 0
             ? ResultText.ExitMessage((int)(Number(operation, "rc-code") ?? 0))
             : ResultText.ExecutionMessage(execution);
         if (operation.Text("exit-reason") is not { Length: > 0 } reason) return result;
-        return Message.Join(ListStyle.Clauses, [result, Message.Verbatim(_mask.Apply(reason))]);
+        return Message.Join(ListStyle.Clauses, [result, Message.Verbatim(reason)]);
     }
 }

@@ -10,14 +10,21 @@ internal static class MemberViews
 {
     private const int NeedsMax = 50;
     private static readonly HostOptions s_options = new() { RequestTimeout = TimeSpan.FromSeconds(10) };
+    private static readonly HostOptions s_briefOptions = new() { RequestTimeout = TimeSpan.FromSeconds(4) };
 
     /// <summary>The newest lines that contain all words of a search.</summary>
     /// <param name="session">The caller.</param>
-    /// <param name="search">The words.</param>
+    /// <param name="search">The words, the period and the severity.</param>
     /// <param name="node">The only node to ask, or null for all.</param>
-    public static ClusterLog Logs(ApiSession session, string? search, string? node)
+    public static ClusterLog Logs(ApiSession session, LogSearch search, string? node)
     {
         session.DemandNoAcls(Message.Of("logs-subject", "reading the logs"));
+        if (search.Severity is not (null or "info" or "warning" or "error"))
+        {
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+                "logs-severity-invalid", $"'{search.Severity:value}' is not a severity: use info, warning or error"));
+        }
+
         using var hosts = new HostSession(session.Context, s_options);
         var nodes = NodesOf(session).FindAll(name => node is null || name == node);
         if (nodes.Count == 0)
@@ -25,18 +32,27 @@ internal static class MemberViews
             throw new ApiException(ApiCodes.NotFound, Message.Of("api-node-not-found", $"there is no node '{node:id}'"));
         }
 
-        var answers = Peers.Each(nodes, name => Ask(hosts, name, OwnCalls.Log.With(search ?? "")));
+        var answers = Peers.Each(nodes, name => Ask(hosts, name, OwnCalls.Log.With(search)));
 
         // The log of the node agent repeats the audit log.
         var seesAudit = session.Scopes.Contains(ApiScopes.Access, StringComparer.Ordinal);
         var lines = answers.SelectMany(answer => (answer.Value ?? []).Select(line => line with { Node = answer.Name }))
             .Where(line => seesAudit || line.Daemon != "mainstay-node")
+            .Where(search.Admits)
             .OrderBy(line => line.Time)
             .Reverse()
             .ToList();
         var missing = answers.Select(answer => answer.Problem).OfType<Message>().Select(problem =>
             ApiReport.Of("warning", ApiCodes.Unreachable, Message.Of("logs-lack-host", $"a log is missing: {problem:problem}")));
         return new ClusterLog([.. lines.Take(LogCall.LinesMax)], lines.Count > LogCall.LinesMax, [.. missing]);
+    }
+
+    /// <summary>The present figures of each member's host.</summary>
+    public static IReadOnlyList<HostView> Vitals(ApiSession session)
+    {
+        using var hosts = new HostSession(session.Context, s_briefOptions);
+        var answers = Peers.Each(NodesOf(session), name => Ask(hosts, name, OwnCalls.Vitals.With(NoData.Value)));
+        return answers.ConvertAll(answer => new HostView(answer.Name, answer.Value, answer.Problem));
     }
 
     /// <summary>Whether each node has what a planned service needs.</summary>
@@ -63,7 +79,7 @@ internal static class MemberViews
 
     private static List<string> NodesOf(ApiSession session) => [.. session.Paths.ReadConf()?.NodeNames ?? [session.Paths.Name]];
 
-    private static IReadOnlyList<T> Ask<T>(HostSession hosts, string node, PreparedCall<IReadOnlyList<T>> call) =>
-        hosts.Peers.AskIfKnown(node, call)
+    private static T Ask<T>(HostSession hosts, string node, PreparedCall<T> call)
+        where T : class => hosts.Peers.AskIfKnown(node, call)
             ?? throw new HostException(Message.Of("agent-lacks-call", "its node agent runs an earlier release: upgrade it"));
 }

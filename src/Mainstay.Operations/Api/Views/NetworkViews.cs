@@ -21,6 +21,7 @@ internal static class NetworkViews
             var entries = await ring.Statistics.ListAsync("stats.knet.", limit.Token);
             var statistics = entries.ToDictionary(StringComparer.Ordinal);
             var remoteLinks = links.Links.Where(link => link.NodeId != facts.Identity.LocalNodeId);
+            var waiting = await ring.Map.ListAsync("runtime.votequorum.wait_for_all_status", limit.Token);
             return new NetworkView(
                 links.Transport,
                 facts.Quorum.IsQuorate,
@@ -28,7 +29,10 @@ internal static class NetworkViews
                 facts.Own?.Quorum ?? 0,
                 facts.Own?.ExpectedVotes ?? 0,
                 Voters(facts),
-                [.. remoteLinks.Select(link => Link(link, facts, statistics))]);
+                [.. remoteLinks.Select(link => Link(link, facts, statistics))])
+            {
+                IsWaitingForAll = waiting is [var flag] && flag.Value.ToString() == "1",
+            };
         }
         catch (Exception error) when (error is RingException or OperationCanceledException)
         {

@@ -14,6 +14,7 @@ internal static class OptionHelp
         "shutdown-lock" => "Resources of a node that shuts down cleanly stay stopped until it returns.",
         "shutdown-lock-limit" => "How long shutdown-lock keeps resources stopped; 0 means no limit.",
         "enable-acl" => "Users may only read and change what their access control lists allow.",
+        "node-quarantine-time" => "How long a node that has failed three times within an hour is avoided.",
         "remote-node-access" => "What the tools on remote and guest nodes may read and change in the cluster.",
         "fence-remote-without-quorum" => "A partition without quorum may fence the remote nodes that it was connected to.",
         "symmetric-cluster" => "Resources may run on every node unless a constraint forbids it.",

@@ -36,7 +36,7 @@ public static class ClusterResilience
             .Where(node => node is { Online: true, IsGuest: false })
             .Select(node => node.Name);
         var facts = ClusterHealth.KnownFacts(context, DeviceCheckScope.Due);
-        return facts with { Targets = DeviceQuestions.Ask(context, means, [.. nodes]) };
+        return facts with { Targets = DeviceQuestions.Ask(context, means, [.. nodes], facts) };
     }
 
     private static void RequireOnlineNodes(ResilienceCheck check, ResilienceRequest request)

@@ -10,13 +10,15 @@ public static class DeviceQuestions
 
     /// <summary>Returns the answers by the id of the device. No node is fenced.</summary>
     public static Dictionary<string, DeviceTargets> Ask(
-        OperationContext context, FencingMeans means, IReadOnlyList<string> nodes)
+        OperationContext context, FencingMeans means, IReadOnlyList<string> nodes, LiveFacts? known = null)
     {
         var answers = new Dictionary<string, DeviceTargets>(StringComparer.Ordinal);
         if (!means.IsEnabled) return answers;
         foreach (var device in means.Devices)
         {
-            if (nodes.Any(node => device.Covers(node) is null)) answers.Add(device.Id, Ask(context, device, nodes));
+            if (nodes.All(node => device.Covers(node) is not null)) continue;
+            var last = known?.Targets.GetValueOrDefault(device.Id);
+            answers.Add(device.Id, last is { RefusesLogins: true } ? last : Ask(context, device, nodes));
         }
 
         return answers;

@@ -22,8 +22,6 @@ public sealed class DeviceChecks
     private const string IntervalSetting = "MAINSTAY_DEVICE_CHECK_HOURS";
     private const ushort DefaultIntervalHours = 24;
 
-    // Frequent logins with a wrong password could lock the account on the device.
-    private static readonly TimeSpan s_retryInterval = TimeSpan.FromHours(1);
     private static readonly TimeSpan s_gracePeriod = TimeSpan.FromDays(1);
     private static readonly TimeSpan s_lockTimeout = TimeSpan.FromMinutes(4);
 
@@ -55,6 +53,9 @@ public sealed class DeviceChecks
     /// <summary>The last result for each device whose settings have not changed since.</summary>
     public List<DeviceCheck> Results { get; private set; }
 
+    /// <summary>The devices that are not checked now, because they have just refused another node's login.</summary>
+    public IReadOnlyList<string> Spared { get; init; } = [];
+
     /// <summary>Whether a device waits for its check.</summary>
     public bool IsAnyDue => _devices.Exists(IsDue);
 
@@ -68,9 +69,13 @@ public sealed class DeviceChecks
 
         // All rounds visit the hosts in the same order. One that waits here does not overtake another.
         using var held = HostFile.Lock(_file, s_lockTimeout);
+        var known = Results.Select(check => (check.Device, check.Time)).ToHashSet();
         Results = ReadResults();
+        var justRefused = Results.FindAll(check => check.RefusedLogins > 0 && !known.Contains((check.Device, check.Time)));
         foreach (var device in _devices.FindAll(device => scope == DeviceCheckScope.All || IsDue(device)))
         {
+            if (Spared.Contains(device.Id, StringComparer.Ordinal)) continue;
+            if (justRefused.Exists(check => check.Device == device.Id)) continue;
             if (!isUndisturbed()) return;
             var result = Check(device, isUndisturbed);
 
@@ -112,7 +117,7 @@ public sealed class DeviceChecks
     {
         if (_interval == TimeSpan.Zero) return false;
         if (Results.Find(check => check.Device == device.Id) is not { } last) return true;
-        return AgeOf(last) >= (last.Problem is null ? _interval : s_retryInterval);
+        return AgeOf(last) >= (last.Problem is null ? _interval : DeviceLoginPolicy.PauseAfter(last, _interval));
     }
 
     private string DigestOf(EnabledFenceDevice device)
@@ -127,10 +132,13 @@ public sealed class DeviceChecks
 
     private DeviceCheck Check(EnabledFenceDevice device, Func<bool> isUndisturbed)
     {
+        var definitions = Cib.EffectiveResource.Primitives(_cluster.Cib.Section("resources"));
+
         // The plug of a node that is off for repair says nothing about the fencing of the others.
         var test = new DeviceTest(_context, device, IsOnline)
         {
             AsksPowerOf = node => node != _cluster.Status!.Node && IsOnline(node) && isUndisturbed(),
+            TimeoutMs = DeviceTest.TimeoutOf(definitions.First(definition => definition.Id == device.Id)),
         };
         var result = test.RunAsync(_nodes).GetAwaiter().GetResult();
         var reasons = result.Failures.Select(failure => failure.Message);
@@ -142,6 +150,7 @@ public sealed class DeviceChecks
             result.Failures.Count == 0 ? null : Message.Join(ListStyle.Clauses, reasons))
         {
             AnswerMs = test.SlowestAnswerMs,
+            RefusedLogins = result.HasAnswered ? 0 : 1 + (Results.Find(last => last.Device == device.Id)?.RefusedLogins ?? 0),
         };
     }
 }

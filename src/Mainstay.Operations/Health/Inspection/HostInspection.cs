@@ -1,3 +1,4 @@
+using Mainstay.Client;
 using Mainstay.Operations.Records;
 
 namespace Mainstay.Operations.Health.Inspection;
@@ -50,6 +51,15 @@ public sealed record HostInspection
     /// <summary>Why the manager cannot store the configuration.</summary>
     public string? StorageError { get; init; }
 
+    /// <summary>The file systems of the folders that the daemons write to. An earlier release does not report them.</summary>
+    public IReadOnlyList<FolderState>? Folders { get; init; }
+
+    /// <summary>The alerts whose last call has failed.</summary>
+    public IReadOnlyList<AlertFailure>? AlertFailures { get; init; }
+
+    /// <summary>The longest of the manager's recent plans, in milliseconds.</summary>
+    public long? SlowestPlanMs { get; init; }
+
     /// <summary>What is wrong with the certificate of the node agent.</summary>
     public Message? CertificateProblem { get; init; }
 }
@@ -74,6 +84,9 @@ public sealed record DeviceCheck(
 {
     /// <summary>The longest time that the device took for an answer, in milliseconds. An earlier release did not measure it.</summary>
     public int? AnswerMs { get; init; }
+
+    /// <summary>How many checks in a row have failed at the login with these settings.</summary>
+    public int RefusedLogins { get; init; }
 }
 
 /// <summary>The inspection of a host, or the reason why there is none.</summary>

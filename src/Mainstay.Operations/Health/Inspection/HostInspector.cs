@@ -17,7 +17,7 @@ public static class HostInspector
     /// <summary>Inspects the host. A preview names further agents, which no resource uses yet.</summary>
     /// <exception cref="CommandFailure">A daemon does not answer, or a file cannot be read.</exception>
     public static HostInspection Inspect(
-        OperationContext context, DeviceCheckScope devices, IReadOnlyList<AgentId> furtherAgents)
+        OperationContext context, DeviceCheckScope devices, IReadOnlyList<AgentId> furtherAgents, IReadOnlyList<string> spared)
     {
         var cluster = ClusterFacts.ReadLive(context, isBrief: true);
         var host = new LocalHost(HostPaths.Of(context.Environment));
@@ -26,14 +26,18 @@ public static class HostInspector
             // This comes first, because a driver may finish its work while the devices are checked.
             var deadDriver = DeadDriver(cluster);
             var digests = ReadDigestsAsync(context, host.Paths, cluster, furtherAgents).GetAwaiter().GetResult();
-            var deviceChecks = new DeviceChecks(context, cluster, digests);
+            var deviceChecks = new DeviceChecks(context, cluster, digests) { Spared = spared };
             deviceChecks.Run(devices, () => IsUndisturbed(context, cluster));
+            var folders = FolderInspector.Inspect(host.Paths);
             return new HostInspection
             {
                 Version = typeof(HostInspector).Assembly.GetName().Version!.ToString(3),
                 RingDigest = RingDigest(host.Paths),
                 Daemons = Daemons(host, cluster.HasQuorumDevice),
-                FreeBytes = FreeBytes(host.Paths),
+                FreeBytes = FreeBytes(folders),
+                Folders = folders,
+                AlertFailures = cluster.Status?.AlertFailures,
+                SlowestPlanMs = cluster.Status?.SlowestPlanMs,
                 Digests = digests,
                 BrokenLinks = cluster.Ring.BrokenLinks ?? throw Failure(cluster.Ring.Problem!),
                 Devices = deviceChecks.Results,
@@ -113,11 +117,7 @@ public static class HostInspector
         return services.ConvertAll(service => new DaemonState(service.Name, service.IsEnabled, service.IsOutdated));
     }
 
-    private static Dictionary<string, long> FreeBytes(HostPaths paths)
-    {
-        List<string> folders = [paths.StateDir, paths.BesideConf(""), paths.AgentDir];
-        if (paths.AreUsual) folders.Add("/var/log");
-        return folders.Where(Directory.Exists).Distinct(StringComparer.Ordinal).ToDictionary(
-            folder => folder, folder => new DriveInfo(folder).AvailableFreeSpace, StringComparer.Ordinal);
-    }
+    private static Dictionary<string, long> FreeBytes(List<FolderState> folders) => folders
+        .Where(folder => folder is { IsVolatile: false, Status.FreeBytes: not null })
+        .ToDictionary(folder => folder.Path, folder => folder.Status!.FreeBytes!.Value, StringComparer.Ordinal);
 }

@@ -17,15 +17,29 @@ internal sealed class MemberInspections(OperationContext context, ClusterFacts c
     public List<InspectedHost> Collect(DeviceCheckScope devices)
     {
         var names = cluster.Members.Select(node => node.Name);
-        var hosts = Peers.All(names, node => Ask(node, DeviceCheckScope.None));
+        var hosts = Peers.All(names, node => Ask(node, DeviceCheckScope.None, spared: []));
+        if (devices == DeviceCheckScope.None) return hosts;
+
+        // An administrator who asks for all checks has repaired something, so only this round's results count.
+        var earlier = devices == DeviceCheckScope.All ? ChecksOf(hosts).Select(Identity).ToHashSet() : [];
 
         // Many devices accept one login at a time, so the hosts take turns.
         for (var index = 0; index < hosts.Count; index++)
         {
             if (hosts[index].Inspection is not { } inspection) continue;
-            var isDue = devices == DeviceCheckScope.Due && inspection.IsDeviceCheckDue;
-            if (!isDue && devices != DeviceCheckScope.All) continue;
-            hosts[index] = Ask(hosts[index].Node, devices);
+            var checks = ChecksOf(hosts).Where(check => !earlier.Contains(Identity(check))).ToList();
+            var spared = DeviceLoginPolicy.Spared(checks, context.Now.ToUnixTimeMilliseconds(), devices == DeviceCheckScope.All);
+            var doubted = DeviceLoginPolicy.Refusals(checks).Select(check => check.Device).Except(spared, StringComparer.Ordinal);
+            var isOutdated = inspection.Devices.ToLookup(
+                check => check.Problem is null && doubted.Contains(check.Device, StringComparer.Ordinal), check => check.Device);
+            if (devices == DeviceCheckScope.All || inspection.IsDeviceCheckDue)
+            {
+                hosts[index] = Ask(hosts[index].Node, devices, spared);
+            }
+            else if (isOutdated.Contains(true))
+            {
+                hosts[index] = Ask(hosts[index].Node, DeviceCheckScope.All, [.. isOutdated[false]]);
+            }
 
             // A host that has not answered may still be logged in to a device.
             if (hosts[index].Inspection is null) break;
@@ -34,14 +48,19 @@ internal sealed class MemberInspections(OperationContext context, ClusterFacts c
         return hosts;
     }
 
-    private InspectedHost Ask(string node, DeviceCheckScope devices)
+    private static IEnumerable<DeviceCheck> ChecksOf(List<InspectedHost> hosts) =>
+        hosts.SelectMany(host => host.Inspection?.Devices ?? []);
+
+    private static (string Device, long Time) Identity(DeviceCheck check) => (check.Device, check.Time);
+
+    private InspectedHost Ask(string node, DeviceCheckScope devices, List<string> spared)
     {
         try
         {
             var asked = context.Now.ToUnixTimeMilliseconds();
             var inspection = node == cluster.Status?.Node
-                ? HostInspector.Inspect(context, devices, FurtherAgents)
-                : Call(node, devices);
+                ? HostInspector.Inspect(context, devices, FurtherAgents, spared)
+                : Call(node, devices, spared);
             var answered = context.Now.ToUnixTimeMilliseconds();
 
             // The host has read its clock at some moment between the question and the answer.
@@ -58,12 +77,15 @@ internal sealed class MemberInspections(OperationContext context, ClusterFacts c
         }
     }
 
-    private HostInspection Call(string node, DeviceCheckScope devices)
+    private HostInspection Call(string node, DeviceCheckScope devices, List<string> spared)
     {
         var timeout = devices == DeviceCheckScope.None ? s_timeout : s_deviceTimeout;
         using var session = new HostSession(context, new HostOptions { RequestTimeout = timeout });
         var agents = FurtherAgents.Select(agent => agent.ToString()).ToList();
-        var call = OwnCalls.Health.With(new InspectionRequest(devices.ToString().ToLowerInvariant(), agents));
+        var call = OwnCalls.Health.With(new InspectionRequest(devices.ToString().ToLowerInvariant(), agents)
+        {
+            Spared = spared.Count == 0 ? null : string.Join(',', spared),
+        });
         return HealthJson.TryRead<HostInspection>(session.Peers.AskIfKnown(node, call))
             ?? throw new HostException(Message.Of(
                 "health-agent-too-old", "its node agent runs a different release, and cannot inspect the host"));

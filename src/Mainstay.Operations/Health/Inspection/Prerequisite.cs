@@ -14,7 +14,7 @@ internal sealed record Prerequisite(string Resource, AgentId Agent, string? Secr
     /// <summary>Its name in <see cref="HostInspection.Digests"/>.</summary>
     public string Key => Secret is null ? Agent.ToString() : $"{Resource}/{Secret}";
 
-    /// <summary>The remote and guest nodes that may run the resource. They are not inspected.</summary>
+    /// <summary>The remote and guest nodes that may run the resource. Their secrets are not inspected.</summary>
     public IReadOnlyList<string> RemoteNodes { get; init; } = [];
 
     /// <summary>The prerequisites of all resources that are not disabled.</summary>
@@ -23,10 +23,6 @@ internal sealed record Prerequisite(string Resource, AgentId Agent, string? Secr
         var state = cluster.State;
         var definitions = EffectiveResource.Primitives(cluster.Cib.Section("resources"))
             .ToLookup(definition => definition.Id, StringComparer.Ordinal);
-        var scores = state.LocationScores
-            .Where(score => score.Role != Role.Promoted)
-            .ToLookup(score => (ResourceFamily.TopOf(score.Resource), score.Node), score => score.Score);
-        var isSymmetric = state.Options.Values!.Boolean("symmetric-cluster");
 
         // The agent of a resource in a bundle is part of the container's image.
         var primitives = state.Resources.Where(resource => resource.Variant != ResourceVariant.Bundle)
@@ -38,14 +34,12 @@ internal sealed record Prerequisite(string Resource, AgentId Agent, string? Secr
         foreach (var primitive in primitives)
         {
             var id = ResourceFamily.ConfiguredId(primitive);
-            var top = ResourceFamily.TopOf(primitive);
             var agent = AgentId.FromAttributes(primitive.AgentClass ?? "", primitive.Provider, primitive.AgentType ?? "");
             var nodes = state.Nodes.Where(node => node.Kind == NodeKind.Cluster).ToList();
             nodes = agent.Standard == AgentStandard.Stonith
                 ? nodes.FindAll(node => cluster.DevicesOf(node.Name).Exists(device => device.Id == id))
-                : nodes.FindAll(node => IsAllowed([.. scores[(top, node)]], isSymmetric));
-            var needsMember = agent.Standard == AgentStandard.Stonith || remotes.Exists(node => IsBehind(node, primitive));
-            var hosts = needsMember ? [] : remotes.FindAll(node => IsAllowed([.. scores[(top, node)]], isSymmetric));
+                : nodes.FindAll(node => cluster.AllowedNodes.Includes(primitive, node));
+            var hosts = remotes.FindAll(node => cluster.AllowedNodes.Includes(primitive, node));
             var needed = new Prerequisite(id, agent, Secret: null, nodes) { RemoteNodes = hosts.ConvertAll(node => node.Name) };
             all.Add(needed);
             all.AddRange(definitions[id].SelectMany(ConfiguredAgent.SecretNames).Select(name => needed with { Secret = name }));
@@ -53,10 +47,4 @@ internal sealed record Prerequisite(string Resource, AgentId Agent, string? Secr
 
         return all;
     }
-
-    private static bool IsBehind(ClusterNode node, ClusterResource resource) =>
-        node.Connection == resource || node.Connection?.Meta["container"] == resource.Id;
-
-    private static bool IsAllowed(List<int> scores, bool isSymmetric) =>
-        scores.Count == 0 ? isSymmetric : scores.Min() > -Mainstay.Cib.Score.InfinityValue;
 }

@@ -43,9 +43,9 @@ internal static class FenceRaceRule
     {
         if (cluster.State.Options.QuorumPolicy == QuorumPolicy.Ignore) return true;
 
-        // A quorum device gives its vote to one side only.
+        // A quorum device gives its vote to one side only, and so does a third node that is still on the ring.
         return cluster.Members.Count == 2
-            && cluster.Ring.Votes is { } votes
+            && cluster.Ring.Votes is { Members.Count: 2 } votes
             && cluster.Members.TrueForAll(node => votes.HasQuorumWithout([node.Name], withDevice: false));
     }
 

@@ -1,7 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Local;
-using Mainstay.Operations.Records;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 
@@ -56,7 +55,7 @@ internal sealed class FencingRules
             return [Finding("fencing-off", Warning, summary, "mainstay property set stonith-enabled=true")];
         }
 
-        return [.. FailedFencing(), .. MissingMeans(), .. FailedChecks(), .. Doubts(), .. Unproven()];
+        return [.. FailedFencing(), .. MissingMeans(), .. FailedChecks(), .. Doubts()];
     }
 
     private static HealthFinding Finding(string code, HealthSeverity severity, Message summary, string command) =>
@@ -65,26 +64,9 @@ internal sealed class FencingRules
     private NodeFencingView ViewOf(ClusterNode node, FencingPath path)
     {
         var isKnown = !path.CanBeFenced || (_isInspected && path.Doubts.Count == 0);
-        return new NodeFencingView(node.Name, isKnown ? path.CanBeFenced : null, path.Means, ProofOf(node) * 1000);
+        var proof = FencingProof.Read(_cluster.Cib, _cluster.Means, node.Name);
+        return new NodeFencingView(node.Name, isKnown ? path.CanBeFenced : null, path.Means, proof.PassedAt * 1000);
     }
-
-    private long? ProofOf(ClusterNode node)
-    {
-        // A fence device may still point at the machine that the node ran on before it was reinstalled.
-        long reinstalled = TimeOf(node, ReservedRecords.ReinstalledAttribute) ?? -1;
-
-        // Neither a person's confirmation nor the wait for a watchdog shows that anything has reset the node.
-        // A drill sets the attribute only after it has seen the reset, so its entry in the history does not count.
-        var times = _cluster.Fencing
-            .Where(entry => entry is { State: "success", Action: not "on", Device: not (null or FencingMeans.Watchdog) })
-            .Where(entry => entry.Target == node.Name && entry.Client != DrillClient)
-            .Select(entry => (long?)entry.Completed)
-            .Append(TimeOf(node, ReservedRecords.ProofAttribute));
-        return times.Where(time => time > reinstalled).Max();
-    }
-
-    private static long? TimeOf(ClusterNode node, string attribute) =>
-        uint.TryParse(node.Attributes.GetValueOrDefault(attribute), out var seconds) ? seconds : null;
 
     private IEnumerable<HealthFinding> FailedFencing()
     {
@@ -164,18 +146,5 @@ internal sealed class FencingRules
                 Evidence = path.Doubts,
             };
         }
-    }
-
-    private IEnumerable<HealthFinding> Unproven()
-    {
-        var unproven = Nodes.Where(view => view is { CanBeFenced: not false, ProvenAt: null }).ToList();
-        if (unproven.Count == 0 || _cluster.Status is null) yield break;
-        var names = Message.Join(ListStyle.And, unproven.Select(view => view.Node));
-        var summary = Message.Of("health-fencing-unproven", $"No real fencing of {names:nodes} is on record.");
-
-        // A drill works only on members.
-        var first = unproven[0].Node;
-        var command = _cluster.State.FindNode(first) is { IsRemoteOrGuest: true } ? "mainstay stonith fence" : "mainstay drill";
-        yield return Finding("fencing-unproven", Notice, summary, HealthRules.Command(command, first));
     }
 }

@@ -24,11 +24,15 @@ public static class HealthRules
         var hosts = (survey?.Hosts ?? []).Where(host => cluster.Members.Exists(node => node.Name == host.Node)).ToList();
         var fencing = new FencingRules(cluster, hosts, isInspected: isCurrent && cluster.Status is not null);
         var failover = new FailoverRules(cluster, isCurrent ? hosts : [], fencing.Nodes);
+        var readiness = new ReadinessRules(cluster, survey);
         List<HealthFinding> findings =
         [
             .. ClusterRules.Find(cluster),
+            .. SicknessRules.Find(cluster, hosts),
             .. NodeRules.Find(cluster),
             .. fencing.Find(),
+            .. ProofRules.Find(cluster, hosts, fencing.Nodes),
+            .. FenceSettingRules.Find(cluster, hosts),
             .. RemoteNodeRules.Find(cluster),
             .. FenceRaceRule.Find(cluster, fencing.Nodes),
             .. failover.Find(),
@@ -36,18 +40,22 @@ public static class HealthRules
             .. new ServiceRules(cluster).Find(),
             .. RingRules.Find(cluster, hosts),
             .. PrerequisiteRules.Find(cluster, hosts),
+            .. readiness.Find(),
             .. UnfinishedWorkRules.Find(cluster, hosts),
             .. HostRules.Find(cluster, hosts),
             .. RevisionRules.Find(cluster),
         ];
-        if (isCurrent) findings.AddRange(survey!.Losses);
+        if (isCurrent) findings.AddRange([.. survey!.Operations ?? [], .. survey.Losses]);
         if (!isCurrent || cluster.Status is null) findings.Add(NotInspected(cluster, hasSurvey: survey is not null));
 
-        var sorted = Sort(findings.Select(memory.Date));
+        var sorted = Sort(findings.Select(memory.Date).Select(cluster.Acceptances.Apply));
         var verdict = sorted is [{ Severity: not Notice } gravest, ..] ? gravest.Severity : Ok;
         return new HealthReport(verdict, sorted, fencing.Nodes, cluster.Status is null ? null : survey?.Time)
         {
             Failover = failover.Expected,
+            Emergency = new EmergencyRule(cluster, sorted).Find(),
+            Readiness = readiness.Views(),
+            NotChecked = [.. readiness.NotChecked(), .. UnprovenPlugs(fencing.Nodes)],
         };
     }
 
@@ -62,7 +70,10 @@ public static class HealthRules
             Evidence = [reason],
             Command = "mainstay cluster start",
         };
-        return new HealthReport(Critical, [finding], Fencing: [], InspectedAt: null);
+        return new HealthReport(Critical, [finding], Fencing: [], InspectedAt: null)
+        {
+            Emergency = EmergencyRule.OfStoppedNode(finding, WayOutKind.StartNode),
+        };
     }
 
     /// <summary>The report of a remote or guest node that cannot reach the cluster.</summary>
@@ -80,7 +91,10 @@ public static class HealthRules
             Evidence = [reason],
             Command = isDaemonDown ? "systemctl start mainstay-remote" : "journalctl -u mainstay-remote",
         };
-        return new HealthReport(Critical, [finding], Fencing: [], InspectedAt: null);
+        return new HealthReport(Critical, [finding], Fencing: [], InspectedAt: null)
+        {
+            Emergency = EmergencyRule.OfStoppedNode(finding, WayOutKind.Command),
+        };
     }
 
     /// <summary>The report of a check that could not read the cluster.</summary>
@@ -97,6 +111,21 @@ public static class HealthRules
     /// <summary>A command line with names of nodes and resources, which are quoted for a shell.</summary>
     internal static string Command(string words, params string[] names) => $"{words} {ShellScript.Words(names)}";
 
+    /// <summary>A list of names that stays short in a large cluster.</summary>
+    internal static Message Few(List<string> names)
+    {
+        const int NamedMax = 8;
+        if (names.Count <= NamedMax) return Message.Join(ListStyle.And, names);
+        var rest = Message.Of("health-more-names", $"{names.Count - NamedMax:count} more");
+        return Message.Join(ListStyle.And, names.Take(NamedMax).Select(Message.Verbatim).Append(rest));
+    }
+
+    private static IEnumerable<Message> UnprovenPlugs(IReadOnlyList<NodeFencingView> fencing)
+    {
+        var nodes = fencing.Where(view => view.ProvenAt is null).Select(view => view.Node).ToList();
+        return nodes.Count == 0 ? [] : [Message.Of("ready-gap-fencing", $"a real fencing of {Few(nodes):nodes}")];
+    }
+
     // The other rules need the ring, the members' hosts, or parameters that a remote node may not be allowed to read.
     private static HealthReport OfRemoteView(ClusterFacts cluster)
     {
@@ -107,7 +136,10 @@ public static class HealthRules
             .. new ServiceRules(cluster).Find(),
             NotInspected(cluster, hasSurvey: false),
         ]);
-        return new HealthReport(sorted[0].Severity, sorted, Fencing: [], InspectedAt: null);
+        return new HealthReport(sorted[0].Severity, sorted, Fencing: [], InspectedAt: null)
+        {
+            Emergency = new EmergencyRule(cluster, sorted).Find(),
+        };
     }
 
     private static List<HealthFinding> Sort(IEnumerable<HealthFinding> findings) =>

@@ -1,6 +1,5 @@
 using Mainstay.Api;
 using Mainstay.Operations.Explain.Resilience;
-using Mainstay.Operations.Health.Inspection;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 
@@ -11,11 +10,11 @@ internal static class LossRules
 {
     private const int EvidenceMax = 5;
 
-    public static List<HealthFinding> Find(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts)
+    public static List<HealthFinding> Find(ClusterFacts cluster, LiveFacts? live)
     {
         try
         {
-            return Simulate(cluster, hosts);
+            return Simulate(cluster, live);
         }
         catch (Exception error)
         {
@@ -30,9 +29,8 @@ internal static class LossRules
         }
     }
 
-    private static List<HealthFinding> Simulate(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts)
+    private static List<HealthFinding> Simulate(ClusterFacts cluster, LiveFacts? live)
     {
-        var live = cluster.Status is null ? null : PredictionFacts.Of(cluster, hosts);
         var check = new ResilienceCheck(cluster.Cib, cluster.Planning, QuorumAssumption.Majority, live);
         var outcomes = new ScenarioRunner(check, [.. check.Nodes.Select(node => new[] { node })]).Run();
         return [.. outcomes.Select(Judge).OfType<HealthFinding>()];

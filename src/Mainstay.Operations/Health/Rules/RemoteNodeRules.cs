@@ -40,17 +40,14 @@ internal static class RemoteNodeRules
     private static bool IsUncovered(ClusterFacts cluster, string node) =>
         cluster.Means.IsEnabled
         && cluster.State.FindNode(node) is not { Online: true }
-        && cluster.Means.Devices.All(device => device.Covers(node) == false)
+        && cluster.Means.Devices.All(device => !device.IsMeans || device.Covers(node) == false)
         && !(cluster.Means.AllowsWatchdogs && cluster.Means.ResetsItself(node));
 
     private static HealthFinding Uncovered(string node) => FencingRules.Unfenceable(node, Message.Of(
         "health-remote-uncovered",
         $"No fence device or watchdog covers the remote node {node:node}, so its loss would block failover."));
 
-    private static bool HasMonitor(XElement connection) =>
-        connection.Effective().Operations.Any(operation => operation.Value("name") == "monitor"
-            && Interval.TryParse(operation.Value("interval") ?? "0", out var interval) && interval > 0
-            && CibBoolean.IsTrue(operation.Value("enabled") ?? "true"));
+    private static bool HasMonitor(XElement connection) => OperationRules.MonitorsOf(connection.Effective()).Any();
 
     private static HealthFinding Unmonitored(string node)
     {

@@ -51,6 +51,13 @@ internal static class UnfinishedWorkRules
         }
     }
 
+    /// <summary>Whether a drill is fencing a node right now, or waits for its boot.</summary>
+    public static bool IsDrilling(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts, string node) =>
+        ProblemOfRoutine(cluster, hosts) is null
+        && RoutineStore.Read(cluster.Cib.Xml) is { State: RoutineState.Running } record
+        && record.Step is RoutineStep.Fence or RoutineStep.Boot or RoutineStep.Crash
+        && record.Node == node;
+
     private static Message? ProblemOfRoutine(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts)
     {
         try

@@ -17,6 +17,25 @@ if (token instanceof HTMLInputElement && location.hash.startsWith('#token=')) {
     token.form?.querySelector('button')?.focus();
 }
 
+// A sign-in always ends at the overview, so the tab remembers the page that a link has asked for.
+function returnToWantedPage() {
+    if (token) {
+        const query = new URLSearchParams(location.search);
+        if (!query.has('failed')) sessionStorage.setItem('next', query.get('next') ?? '');
+        return false;
+    }
+
+    const next = sessionStorage.getItem('next') ?? '';
+    sessionStorage.removeItem('next');
+
+    // Only the name of a page is taken, so that a link cannot lead to another site.
+    if (location.pathname !== '/ui/' || !/^[a-z]+(\?.*)?$/.test(next)) return false;
+    location.replace('/ui/' + next);
+    return true;
+}
+
+const isLeaving = returnToWantedPage();
+
 document.addEventListener('click', async event => {
     const button = event.target instanceof Element ? event.target.closest('button') : null;
     if (!button) return;
@@ -41,6 +60,61 @@ document.addEventListener('focusin', event => {
 });
 document.addEventListener('pointerdown', event => {
     if (event.target instanceof Element && !event.target.closest('.rz-dialog-wrapper')) lastControl = null;
+});
+
+/** Closes the open menus of actions, and keeps the keyboard at their place. */
+function closeMenus() {
+    for (const menu of document.querySelectorAll('.menu[open]')) {
+        if (menu.contains(document.activeElement)) menu.querySelector('summary')?.focus();
+        menu.removeAttribute('open');
+    }
+}
+
+document.addEventListener('keydown', event => {
+    if (event.key === 'Escape') closeMenus();
+});
+
+/** On a phone, the pages and the settings are behind one button. @param {boolean} isShown */
+function showPages(isShown) {
+    document.body.classList.toggle('shows-pages', isShown);
+    document.querySelector('[data-menu]')?.setAttribute('aria-expanded', String(isShown));
+}
+
+document.addEventListener('submit', () => showPages(false));
+document.addEventListener('click', event => {
+    if (!(event.target instanceof Element)) return;
+    if (!event.target.closest('.menu > summary')) closeMenus();
+    if (event.target.closest('[data-menu]')) showPages(!document.body.classList.contains('shows-pages'));
+    if (event.target.closest('nav a')) showPages(false);
+});
+
+// A drag over the time line selects a period. Only its result travels to the node.
+document.addEventListener('pointerdown', down => {
+    const lane = down.target instanceof Element ? down.target.closest('.timeline svg') : null;
+    const timeline = lane?.closest('.timeline');
+    const result = timeline?.querySelector('input');
+    if (!lane || !result || !(timeline instanceof HTMLElement) || down.button !== 0) return;
+    const box = lane.getBoundingClientRect();
+    const within = (/** @type {PointerEvent} */ event) => Math.min(Math.max(event.clientX, box.left), box.right);
+    const drag = new AbortController();
+    const { signal } = drag;
+    signal.addEventListener('abort', () => timeline.style.removeProperty('--drag-width'));
+    document.addEventListener('pointercancel', () => drag.abort(), { signal });
+    document.addEventListener('pointermove', move => {
+        const left = Math.min(down.clientX, within(move)) - timeline.getBoundingClientRect().left;
+        timeline.style.setProperty('--drag-left', `${left}px`);
+        timeline.style.setProperty('--drag-width', `${Math.abs(within(move) - down.clientX)}px`);
+    }, { signal });
+    document.addEventListener('pointerup', up => {
+        drag.abort();
+        if (Math.abs(within(up) - down.clientX) < 8) return;
+
+        // The click that ends a drag must not choose the bar below it.
+        const briefly = { capture: true, signal: AbortSignal.timeout(0) };
+        window.addEventListener('click', click => click.stopPropagation(), briefly);
+        result.value = [down, up].map(end => (within(end) - box.left) / box.width).join(' ');
+        result.dispatchEvent(new Event('change', { bubbles: true }));
+    }, { signal });
 });
 
 // When a dialog closes or a button goes, the browser forgets the place of the keyboard.
@@ -77,6 +151,11 @@ let isReconnecting = false;
 
 /** @param {boolean} isLost */
 function showLoss(isLost) {
+    document.querySelector('#lost time')?.replaceChildren(new Date().toTimeString().slice(0, 8));
+    for (const link of document.querySelectorAll('[data-other-node]')) {
+        if (link instanceof HTMLAnchorElement) link.href = link.origin + location.pathname + location.search;
+    }
+
     document.body.classList.toggle('is-lost', isLost);
     document.querySelectorAll('.shell, .rz-dialog-wrapper').forEach(part => part.toggleAttribute('inert', isLost));
 }
@@ -97,7 +176,7 @@ async function reconnect() {
     }
 }
 
-blazor?.start({
+if (!isLeaving) blazor?.start({
     ssr: { disableDomPreservation: true },
     circuit: {
         configureSignalR: (/** @type {any} */ builder) => builder.withServerTimeout(8000),

@@ -23,6 +23,9 @@ internal static class ClusterSetup
             return 0;
         }
 
+        // Automation that calls pcs expects the properties and the behaviour of Pacemaker.
+        plan.UsesQuarantine = !session.IsPcs;
+
         // A wrong time must be refused before any host is changed.
         ClusterServices.Wait(session);
         var result = creation.Run(plan);

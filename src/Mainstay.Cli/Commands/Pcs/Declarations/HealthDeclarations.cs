@@ -16,7 +16,8 @@ internal static class HealthDeclarations
         Description = """
             Checks the services, votes, links and fencing, inspects the host of each member, and simulates the loss of
             each node. Each finding has its evidence, the time since which it holds, and a command to run. What cannot
-            be checked is reported as unknown.
+            be checked is reported as unknown. Each node also checks whether it could start the services that it may get.
+            `--full` adds the key of each finding, and shows the readiness of all resources in a large cluster.
 
             The exit status is that of a monitoring plug-in: 0 ok, 1 warning, 2 critical, 3 unknown. Run the command
             as root, because other users cannot inspect the hosts.
@@ -62,9 +63,46 @@ internal static class HealthDeclarations
             first, and the default is none. The JSON is internal to Mainstay. It holds digests of secrets, so do not
             pass it on. A preview names each AGENT that the host has to look for besides those of the configuration.
             """,
+        Options = [CommandOption.Valued("spare", "DEVICE,...", "Do not log in to these fence devices.")],
         Examples = [new("health inspect")],
     };
 
+    private static PcsCommand Probe => new("health probe", "", HealthCommands.Probe)
+    {
+        Summary = "Check for another node whether this host could run its services",
+        Permission = CommandPermission.LocalOnly,
+        Effect = CommandEffect.Reads,
+        Description = """
+            The node agent runs this command when a member asks. It reads the question from its input, and answers within
+            15 s. Both are JSON that is internal to Mainstay. The answer holds digests of keys, so do not pass it on.
+            """,
+        Examples = [new("health probe")],
+    };
+
+    private static PcsCommand Accept => new("health accept", "KEY REASON --until DATE", FindingAcceptanceCommands.Accept)
+    {
+        Summary = "Accept a finding until a date",
+        Permission = CommandPermission.Configure,
+        Effect = CommandEffect.ActsOnCluster,
+        Description = """
+            The finding becomes a notice on all nodes, and shows your reason. It no longer changes the verdict or stops
+            rolling work. Previews and moves ignore an accepted defect of a node. A critical finding cannot be accepted.
+
+            `health --full` shows the keys. The first parts of a key are enough if they fit only one finding.
+            """,
+        Options = [CommandOption.Valued("until", "DATE", "The end: YYYY-MM-DD, or a number of days such as 30d.")],
+        Examples = [new("health accept fencing-unproven 'the drill is planned' --until 30d")],
+    };
+
+    private static PcsCommand Unaccept => new("health unaccept", "KEY", FindingAcceptanceCommands.Withdraw)
+    {
+        Summary = "End the acceptance of a finding",
+        Permission = CommandPermission.Configure,
+        Effect = CommandEffect.ActsOnCluster,
+        Description = "The finding gets its severity back. The command fails if the finding was not accepted.",
+        Examples = [new("health unaccept fencing-unproven")],
+    };
+
     /// <summary>The commands, in the order of the manual.</summary>
-    public static PcsCommand[] All() => [Default, CheckDevices, Refresh, Inspect];
+    public static PcsCommand[] All() => [Default, CheckDevices, Accept, Unaccept, Refresh, Inspect, Probe];
 }

@@ -132,6 +132,8 @@ internal static class ResourceControlDeclarations
 
             If other settings prevent the move, nothing changes. If the resource would move back without the constraint,
             the constraint stays and the command fails. Raise `resource-stickiness` then, and run `resource clear`.
+
+            The command first checks that the target could start the resource. `--force` skips that check.
             """,
         Options =
         [

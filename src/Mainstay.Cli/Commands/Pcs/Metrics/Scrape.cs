@@ -48,11 +48,16 @@ internal sealed class Scrape(PcsSession session)
     private static HostProgram Limited(string program, string[] words, CancellationToken end) =>
         HostProgram.Run(program, words, limit: s_limit, cancellation: end);
 
+    private void AddResources(MetricSet set)
+    {
+        var snapshot = SnapshotSource.Read(
+            _context, session.Options.CibFile, _context.Now, withConstraints: false, hidesSecrets: true);
+        ResourceMetrics.Collect(set, snapshot, _context.Now);
+    }
+
     private IEnumerable<(string Name, Action<MetricSet> Collect)> Sources(CancellationToken end)
     {
-        yield return ("pacemaker", set =>
-            ResourceMetrics.Collect(set, SnapshotSource.Read(_context, session.Options.CibFile, _context.Now, withConstraints: false),
-                _context.Now));
+        yield return ("pacemaker", AddResources);
         if (!session.IsLive) yield break;
         yield return ("manager", AddManager);
         yield return ("health", set => HealthMetrics.Collect(set, ClusterHealth.Read(_context)));

@@ -1,6 +1,6 @@
 using Mainstay.Cli.Text.Listings;
 using Mainstay.Cli.Text.Ring;
-using Mainstay.Client;
+using Mainstay.Operations.Fencing;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Quorum;
 using Mainstay.Operations.Ring;
@@ -88,12 +88,7 @@ internal static class QuorumStatus
         Confirmation.Require(session, Message.Of(
             "unblock-confirmation",
             $"Unless {OptionNames.Quoted(missing):nodes} are powered off, shared data may be corrupted"));
-        var confirmed = new ConfirmFencedRequest { Force = true, Client = session.Context.InvokedName };
-        foreach (var node in missing)
-        {
-            LocalManager.Ask(session.Context, (client, token) => client.ConfirmFencedAsync(node, confirmed, token));
-        }
-
+        foreach (var node in missing) NodeFencing.ConfirmOff(session.Context, node, session.Context.InvokedName);
         session.Peers.Local.Tool("corosync-cmapctl", "-s", "quorum.cancel_wait_for_all", "u8", "1").OrFail("Ending the wait");
         session.Emit(Report.Info("quorum-unblocked", "Quorum unblocked"));
         return 0;

@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Operations.Changes;
+using Mainstay.Operations.Health;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
@@ -72,6 +73,7 @@ internal static class ResourceMove
         var id = move.Resource;
         var resource = session.Resource(id);
         var constraints = AddConstraints(session, move);
+        RefuseUnreadyNodes(session);
         var temporary = new TemporaryConstraints(session, constraints);
         temporary.Place();
         session.Emit(Report.Info(
@@ -104,6 +106,42 @@ internal static class ResourceMove
 
         session.Emit(Report.Info("move-done", $"Resource '{id:resource}' has been moved"));
         return 0;
+    }
+
+    /// <summary>Refuses to stop a working resource, or one that follows it, for a start that is known to fail.</summary>
+    private static void RefuseUnreadyNodes(PcsSession session)
+    {
+        if (session.IsForced) return;
+        var moving = SideEffects.Planned(session, session.Cib).Resources.SelectMany(ResourceStatus.Primitives)
+            .Where(primitive => primitive is { ActiveNodes.Count: > 0, AssignedNode: { } node } && !primitive.ActiveNodes.Contains(node))
+            .Select(primitive => (ResourceStatus.BaseId(primitive.Id), primitive.AssignedNode!.Name))
+            .ToHashSet();
+        if (moving.Count == 0 || TryCheckReadiness(session) is not { } facts) return;
+        var defects = facts.Unrunnable.Where(IsAffected).Select(defect => Report.Error(
+            "health-not-ready", $"{defect.Resource:resource} could not start on {defect.Node:node}: {defect.Reason:reason}"));
+        if (defects.ToList() is { Count: > 0 } errors) throw new CommandFailure(errors.ConvertAll(error => error.AsForceable()));
+        foreach (var doubt in facts.Doubtful.Where(IsAffected).DistinctBy(doubt => doubt.Reason))
+        {
+            session.Emit(Report.Warning(
+                "move-readiness-doubt",
+                $"it is unknown whether {doubt.Resource:resource} will work on {doubt.Node:node}: {doubt.Reason:reason}"));
+        }
+
+        bool IsAffected(UnrunnableResource start) => moving.Contains((start.Resource, start.Node));
+    }
+
+    // A check that cannot run must not keep an administrator from moving a service.
+    private static LiveFacts? TryCheckReadiness(PcsSession session)
+    {
+        try
+        {
+            return ClusterHealth.ReadinessFacts(session.Context);
+        }
+        catch (CommandFailure failure) when (!session.Context.Cancellation.IsCancellationRequested)
+        {
+            foreach (var report in failure.Reports) session.Emit(report.AsWarning());
+            return null;
+        }
     }
 
     private static bool IsMoved(MoveStep move, List<string> nodes) =>

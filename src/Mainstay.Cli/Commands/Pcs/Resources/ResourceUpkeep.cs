@@ -3,6 +3,7 @@ using System.Xml.Linq;
 using Mainstay.Cli.Commands.Pcs.Stonith;
 using Mainstay.Cli.Text.Native;
 using Mainstay.Operations.Changes;
+using Mainstay.Operations.Local;
 using Mainstay.Operations.Resources;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
@@ -69,6 +70,7 @@ internal static class ResourceUpkeep
 
     private static void RehearseRestart(PcsSession session, RestartStep request)
     {
+        FencingRights.CheckRestart(session.Context, session.Resource(request.Resource));
         try
         {
             if (request.Node is null) CheckRestartEverywhere(session, request.Resource);
@@ -83,6 +85,7 @@ internal static class ResourceUpkeep
 
     private static int RunRestart(PcsSession session, RestartStep request)
     {
+        FencingRights.CheckRestart(session.Context, session.Resource(request.Resource));
         if (request.Node is null) return RestartEverywhere(session, request.Resource, request.Wait);
         var exitCode = NativeOutput.Run(session.Context, Wording, output =>
             ResourceRestart.Run(ResourceSelection.Open(output.Context, request.Resource, request.Node), request.Wait));

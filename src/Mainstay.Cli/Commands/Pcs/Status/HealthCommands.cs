@@ -3,6 +3,8 @@ using Mainstay.Api;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Health.Readiness;
+using Mainstay.Operations.Health.Readiness.Probes;
 using Mainstay.Operations.Health.Rules;
 
 namespace Mainstay.Cli.Commands.Pcs.Status;
@@ -45,7 +47,18 @@ internal static class HealthCommands
             .Select(name => AgentId.TryParse(name, out var agent) ? agent : throw new UsageFailure())
             .ToList();
         session.RequireLive();
-        return session.Print([HealthJson.Write(HostInspector.Inspect(session.Context, devices, agents))]);
+        var spared = session.Options["spare"]?.Split(',') ?? [];
+        return session.Print([HealthJson.Write(HostInspector.Inspect(session.Context, devices, agents, spared))]);
+    }
+
+    /// <summary><c>health probe</c>.</summary>
+    public static int Probe(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args.Count > 0) throw new UsageFailure();
+        var request = HealthJson.TryRead<ReadinessRequest>(session.Context.In.ReadToEnd()) ?? throw CommandFailure.Of(
+            "probe-request-invalid", "the input is no request of another node: run 'mainstay health' instead");
+        var answer = new HostProbe(session.Context, request).RunAsync().GetAwaiter().GetResult();
+        return session.Print([HealthJson.Write(answer)]);
     }
 
     private static int Print(PcsSession session, Func<HealthReport> check)
@@ -62,7 +75,7 @@ internal static class HealthCommands
             report = HealthRules.OfFailedCheck(failure.Reason);
         }
 
-        session.Print(wantsJson ? [Json.Print(StatusJson.Health(report)!)] : HealthText.Lines(report));
+        session.Print(wantsJson ? [Json.Print(StatusJson.Health(report)!)] : HealthText.Lines(report, session.Options.Has("full")));
         return HealthText.ExitCode(report.Verdict);
     }
 }

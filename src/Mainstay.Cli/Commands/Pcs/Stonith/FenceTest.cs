@@ -21,6 +21,7 @@ internal static class FenceTest
         {
             RequiresAllNodes = args.Count > 1,
             Warn = session.Emit,
+            TimeoutMs = DeviceTest.TimeoutOf(device.Effective()),
         };
 
         // The CIB lists the nodes in the order in which they first joined.

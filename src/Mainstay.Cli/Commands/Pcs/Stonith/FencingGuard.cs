@@ -9,6 +9,7 @@ internal static class FencingGuard
     /// <summary>Judges a change of the CIB. A command that writes several times is judged once.</summary>
     public static void CheckChange(PcsSession session, XDocument before, XDocument after)
     {
+        session.Context.StandIn<FencingRights>()?.Check(before, after);
         if (!session.HasReportedFencingLoss) Report(session, FencingLoss.Of(before, after, session.Context.Now));
     }
 

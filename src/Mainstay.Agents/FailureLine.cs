@@ -1,0 +1,38 @@
+namespace Mainstay.Agents;
+
+/// <summary>Picks the line of a program's output that most likely says why it has failed.</summary>
+public static class FailureLine
+{
+    private const int LengthMax = 300;
+    private const int TailLength = 16 * 1024;
+
+    private static readonly string[] s_graveWords =
+    [
+        "emerg", "fatal", "alert", "syntax error", "unrecognized", "invalid", "no such", "not found", "denied", "already in use",
+        "cannot", "can't", "could not", "couldn't", "unable to",
+    ];
+
+    /// <summary>The first line with a specific complaint, else with a general one, else the last. It may be empty.</summary>
+    public static string Choose(string output)
+    {
+        // Lines that begin with a plus sign are the trace of a shell, which shows the values of variables.
+        var lines = output[Math.Max(0, output.Length - TailLength)..]
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            .Skip(output.Length > TailLength ? 1 : 0)
+            .Where(line => !line.StartsWith('+') && !Mentions(line, "DEBUG:", "INFO:"))
+            .ToList();
+        var index = lines.FindIndex(line => !Mentions(line, "warn", "AH00558") && Mentions(line, s_graveWords));
+        if (index < 0) index = lines.FindIndex(line => Mentions(line, "error", "fail"));
+        if (index < 0) index = lines.Count - 1;
+        if (index < 0) return "";
+        var isContinued = lines[index].EndsWith(':') && index + 1 < lines.Count;
+        var chosen = isContinued ? $"{lines[index]} {lines[index + 1]}" : lines[index];
+        if (chosen.Length <= LengthMax) return chosen;
+
+        // The cut lies between words, because a part of a password would not be recognised and masked.
+        return chosen[..Math.Max(0, chosen.LastIndexOf(' ', LengthMax))] + " ...";
+    }
+
+    private static bool Mentions(string line, params string[] words) =>
+        Array.Exists(words, word => line.Contains(word, StringComparison.OrdinalIgnoreCase));
+}

@@ -1,0 +1,105 @@
+using Mainstay.Operations.Local;
+using Mainstay.Ring.Client;
+
+namespace Mainstay.Operations.Health.Readiness.Probes;
+
+/// <summary>Checks that this host would come back from a reboot, and that it can run the programs of the alerts.</summary>
+internal sealed class BootProbe(ServiceCheck probe)
+{
+    private const string CheckRingFiles = "mainstay-ring --check";
+
+    private ProbeTools Tools => probe.Tools;
+
+    public void Check(ReadinessRequest request)
+    {
+        foreach (var program in request.AlertPrograms) CheckAlert(program);
+
+        // Nodes that share a machine, as in the demo, do not boot.
+        if (!request.ChecksBoot || !Tools.Paths.AreUsual) return;
+        CheckFstab();
+        var host = new LocalHost(Tools.Paths);
+        HostService[] daemons = host.Remote.IsAnswering ? [host.Remote] : [host.Ring, host.Manager];
+        foreach (var daemon in daemons.Where(daemon => daemon.IsUnit))
+        {
+            Adopt(ObservationKind.Boot, part => new UnitProbe(part, $"{daemon.Name}.service").CheckStart(Need.Required));
+        }
+
+        if (UnitProbe.HasSystemd) CheckDefaultTarget();
+        if (host.Ring.IsAnswering) CheckRing();
+        else if (host.Remote is { IsAnswering: true, IsUnit: true, IsEnabled: false }) NoteDisabled(host.Remote.Name);
+    }
+
+    private void Note(string subject, string command, Message problem) =>
+        probe.Note(ObservationKind.Boot, subject, Need.Required, command, problem);
+
+    private void NoteDisabled(string unit) =>
+        Note(unit, $"systemctl enable {unit}", Message.Of("ready-unit-disabled", $"the unit {unit:unit} is not enabled"));
+
+    /// <summary>Runs checks that were made for services, and keeps the problems that need no comparison.</summary>
+    private void Adopt(ObservationKind kind, Action<ServiceCheck> check)
+    {
+        var part = new ServiceCheck(Tools, probe.Question);
+        check(part);
+        var certain = part.Answer().Observations.Where(found => found is { Problem: not null, Need: >= Need.Expected });
+        foreach (var found in certain) probe.Add(found with { Kind = kind });
+    }
+
+    private void CheckAlert(string program) => Adopt(ObservationKind.Alert, part =>
+    {
+        var paths = new PathProbe(part, part.CheckUser("hacluster", Need.Optional));
+        new ProgramProbe(paths, ParameterProbe.NoVariables).CheckProgram(program, Need.Required);
+    });
+
+    private void CheckDefaultTarget()
+    {
+        var target = Tools.Run("systemctl", "get-default").Output.Trim();
+        if (target is not ("rescue.target" or "emergency.target")) return;
+        var problem = Message.Of("ready-rescue-target", $"the host boots into {target:unit}");
+        Note(target, "systemctl set-default multi-user.target", problem);
+    }
+
+    private void CheckFstab()
+    {
+        foreach (var entry in MountTable.ReadFstab(Tools.Paths).Where(entry => entry.HoldsUpBoot))
+        {
+            var isMissing = MountTable.TagOf(entry.Device) is { } tag
+                ? !MountTable.HasDevice(Tools, tag)
+                : PathResolver.IsWithin(entry.Device, "/dev") && !Path.Exists(entry.Device);
+            if (!isMissing) continue;
+            Note(entry.MountPoint, "findmnt --verify", Message.Of(
+                "ready-fstab-blocks",
+                $"/etc/fstab mounts {entry.MountPoint:path} without nofail, but {MountTable.NoDevice(entry.Device):reason}"));
+        }
+    }
+
+    private void CheckRing()
+    {
+        var result = Tools.Run("mainstay-ring", "--fingerprint");
+        if (result.Code != 0)
+        {
+            var reason = ProbeTools.ReasonOf(result);
+            Note("ring", CheckRingFiles, Message.Of("ready-ring-refuses", $"the ring daemon would not start: {reason:reason}"));
+        }
+        else if (ReadRunningFingerprintAsync().GetAwaiter().GetResult() is { } running && $"{running}" != result.Output.Trim())
+        {
+            Note("ring", "mainstay doctor", Message.Of(
+                "ready-ring-differs",
+                "its files give the ring other nodes, addresses, ports or keys than the running ring has"));
+        }
+    }
+
+    /// <summary>Returns null for the daemon of an earlier release, which is a finding of its own.</summary>
+    private async Task<long?> ReadRunningFingerprintAsync()
+    {
+        try
+        {
+            await using var ring = await RingClient.ConnectAsync(LocalRing.SocketPath(Tools.Context, option: null), Tools.Ended);
+            var status = await ring.GetStatusAsync(Tools.Ended);
+            return status.Counters.TryGetValue("config.fingerprint", out var fingerprint) ? fingerprint : null;
+        }
+        catch (RingException error)
+        {
+            throw new HostException(Message.Verbatim(error.Message));
+        }
+    }
+}

@@ -1,0 +1,166 @@
+using Mainstay.Api;
+using Mainstay.Scheduler;
+
+namespace Mainstay.Operations.Health.Rules;
+
+/// <summary>Picks the root cause among the critical findings, and names its consequence and the ways out.</summary>
+internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFinding> findings)
+{
+    /// <summary>Each of these can cause those after it.</summary>
+    private static readonly string[] s_causes =
+    [
+        "no-quorum", "planning-fails", "no-fence-device", "fencing-fails", "node-unclean", "resource-blocked",
+        "service-down", "service-unpromoted",
+    ];
+
+    private readonly List<HealthFinding> _outages =
+        [.. findings.Where(finding => finding.Code is "service-down" or "service-unpromoted")];
+
+    /// <summary>The emergency of a node that cannot see the cluster.</summary>
+    public static Emergency OfStoppedNode(HealthFinding finding, WayOutKind kind) => new(
+        finding.Summary,
+        Message.Of("emergency-unseen", "This node cannot tell whether the services run."),
+        [ByCommand(finding) with { Kind = kind }],
+        [finding.Key]);
+
+    /// <summary>Returns null unless a finding is critical.</summary>
+    public Emergency? Find()
+    {
+        var root = findings.Where(finding => finding.Severity == HealthSeverity.Critical).MinBy(RankOf);
+        if (root is null) return null;
+        var (cause, ways) = root.Code switch
+        {
+            "no-quorum" => (DescribeLostQuorum(root), WaysToQuorum()),
+            "fencing-fails" when root.Subject != "on" => (DescribeFailedFencing(root.Node!), WaysToFence(root.Node!)),
+            "node-unclean" => (root.Summary, [ByCommand(root), .. WaysAroundFencing(root.Node!)]),
+            "no-fence-device" => (root.Summary, [AddDevice()]),
+            "resource-blocked" or "service-down" or "service-unpromoted" => (DescribeOutage(root), WaysToRun(root)),
+            _ => (root.Summary, [ByCommand(root)]),
+        };
+        var keys = findings.Where(finding => finding == root || FollowsFrom(root, finding)).Select(finding => finding.Key);
+        return new Emergency(cause, Consequence(root), ways, [.. keys]);
+    }
+
+    private static int RankOf(HealthFinding finding) =>
+        Array.IndexOf(s_causes, finding.Code) is >= 0 and var index ? index : s_causes.Length;
+
+    private static WayOut ByCommand(HealthFinding finding) =>
+        new(WayOutKind.Command, Message.Of("emergency-way-command", "Look into the cause, or remove it"), finding.Command)
+        {
+            Node = finding.Node,
+            Resource = finding.Resource,
+        };
+
+    private static WayOut AddDevice() =>
+        new(WayOutKind.AddDevice, Message.Of("emergency-way-add", "Add a fence device"), "mainstay stonith create NAME AGENT");
+
+    private static WayOut CleanUp(string resource, Message summary) =>
+        new(WayOutKind.CleanUp, summary, HealthRules.Command("mainstay resource cleanup", resource)) { Resource = resource };
+
+    private static Message DescribeOutage(HealthFinding root) => root.Evidence is [var failure, ..] ? failure : root.Summary;
+
+    private static bool FollowsFrom(HealthFinding root, HealthFinding finding)
+    {
+        if (root.Area == HealthArea.Service) return finding.Resource == root.Resource && RankOf(finding) < s_causes.Length;
+        if (RankOf(root) == s_causes.Length) return false;
+        return finding.Code switch
+        {
+            "node-unclean" or "node-offline" => root.Code == "no-quorum" || finding.Node == root.Node,
+            "service-down" or "service-unpromoted" => true,
+            _ => finding.Area == HealthArea.Resilience,
+        };
+    }
+
+    private Message Consequence(HealthFinding root)
+    {
+        var services = _outages.Select(outage => outage.Resource!).Distinct(StringComparer.Ordinal).ToList();
+        if (services.Count > 0)
+        {
+            return Message.Of(
+                "emergency-services-wait",
+                $"{services.Count:count} {(services.Count == 1 ? "service waits" : "services wait"):_} for recovery: "
+                + $"{HealthRules.Few(services):resources}.");
+        }
+
+        return root.Code == "storage-fails"
+            ? Message.Of("emergency-changes-fail", "No service is known to be down, but changes may wait or be refused.")
+            : Message.Of("emergency-at-risk", "No service is known to be down, but the next failure may not be recovered safely.");
+    }
+
+    private List<ClusterNode> MissingMembers() =>
+        [.. cluster.State.Nodes.Where(node => node is { Kind: NodeKind.Cluster, Online: false })];
+
+    private Message DescribeLostQuorum(HealthFinding root) => MissingMembers() is { Count: > 0 } missing
+        ? Message.Of(
+            "emergency-no-quorum",
+            $"This partition has no quorum, because it cannot reach {HealthRules.Few(missing.ConvertAll(node => node.Name)):nodes}.")
+        : root.Summary;
+
+    private List<WayOut> WaysToQuorum()
+    {
+        var start = new WayOut(
+            WayOutKind.StartNode,
+            Message.Of("emergency-way-start", "Switch the missing nodes on or repair their links, and start them"),
+            "mainstay cluster start --all");
+        if (cluster.Ring.Votes is not { } votes) return [start];
+
+        // A partition that has enough votes and still no quorum waits for all nodes.
+        var present = votes.Members.Values.Sum();
+        var command = present >= votes.Needed ? "mainstay quorum unblock" : $"mainstay quorum expected-votes {present}";
+        var summary = Message.Of("emergency-way-alone", "Only if the missing nodes are off and stay off, continue without them");
+        return [start, new WayOut(WayOutKind.ContinueWithoutQuorum, summary, command) { IsDangerous = true }];
+    }
+
+    private Message DescribeFailedFencing(string node) => cluster.State.FindNode(node) is { Online: true }
+        ? Message.Of("emergency-up-unfenceable", $"{node:node} still runs and must be fenced, but its fencing fails.")
+        : Message.Of("emergency-lost-unfenceable", $"{node:node} is lost and cannot be fenced.");
+
+    private List<WayOut> WaysToFence(string node)
+    {
+        var devices = cluster.Means.Devices.Where(device => device.IsMeans && device.Covers(node) != false).ToList();
+        var lastTried = cluster.Fencing.Where(entry => entry.Target == node && entry.Device is not null)
+            .MaxBy(entry => entry.Requested)?.Device;
+        if ((devices.Find(device => device.Id == lastTried) ?? devices.FirstOrDefault())?.Id is not { } id)
+        {
+            return [AddDevice(), .. WaysAroundFencing(node)];
+        }
+
+        var test = Message.Of("emergency-way-test", $"Test the fence device {id:device}");
+        var edit = Message.Of("emergency-way-edit", $"Correct the settings of {id:device}");
+        return
+        [
+            new(WayOutKind.TestDevice, test, HealthRules.Command("mainstay stonith test", id)) { Resource = id },
+            new(WayOutKind.EditDevice, edit, HealthRules.Command("mainstay stonith update", id) + " NAME=VALUE") { Resource = id },
+            .. WaysAroundFencing(node),
+        ];
+    }
+
+    private IEnumerable<WayOut> WaysAroundFencing(string node)
+    {
+        if (cluster.State.FindNode(node) is not { Online: true })
+        {
+            var summary = Message.Of("emergency-way-confirm", $"Only if you have made sure that {node:node} is off, confirm that");
+            var command = HealthRules.Command("mainstay stonith confirm", node);
+            return [new WayOut(WayOutKind.ConfirmOff, summary, command) { Node = node, IsDangerous = true }];
+        }
+
+        return cluster.State.FailedOperations.Where(failure => failure.Node.Name == node && failure.Task == "stop")
+            .Select(failure => ResourceStatus.BaseId(failure.ResourceId))
+            .Distinct(StringComparer.Ordinal)
+            .Select(id => CleanUp(id, Message.Of("emergency-way-stop", $"Stop {id:resource} by hand, and then clean it up")));
+    }
+
+    private static List<WayOut> WaysToRun(HealthFinding root)
+    {
+        var id = root.Resource!;
+        var summary = Message.Of("emergency-way-explain", $"See why {id:resource} does not run");
+        var explain = new WayOut(WayOutKind.Explain, summary, HealthRules.Command("mainstay explain", id)) { Resource = id };
+        if (root.Code == "resource-blocked")
+        {
+            return [explain, CleanUp(id, Message.Of("emergency-way-stop", $"Stop {id:resource} by hand, and then clean it up"))];
+        }
+
+        var retry = CleanUp(id, Message.Of("emergency-way-retry", "Remove the cause, and then let the cluster try again"));
+        return root.Evidence.Count > 0 ? [explain, retry] : [explain];
+    }
+}

@@ -1,0 +1,104 @@
+using System.Xml.Linq;
+using Mainstay.Api;
+using Mainstay.Operations.Failover;
+using Mainstay.Scheduler;
+using static Mainstay.Api.HealthSeverity;
+using CibBoolean = Mainstay.Cib.CibBoolean;
+using EffectiveResource = Mainstay.Cib.EffectiveResource;
+using Interval = Mainstay.Cib.Interval;
+
+namespace Mainstay.Operations.Health.Rules;
+
+/// <summary>Finds services without a monitor or stickiness, and timeouts that do not fit the measured durations.</summary>
+internal static class OperationRules
+{
+    /// <summary>An action may use this share of its timeout. A failover loads the host, and its caches are cold.</summary>
+    public const double UsableShare = 0.8;
+
+    public static List<HealthFinding> Find(ClusterFacts cluster)
+    {
+        var enabled = cluster.State.Resources.SelectMany(ResourceStatus.Primitives)
+            .Where(primitive => primitive is { IsRemoved: false, AgentClass: not "stonith" })
+            .Where(primitive => !ResourceStatus.IsDisabled(primitive))
+            .DistinctBy(ResourceFamily.ConfiguredId, StringComparer.Ordinal)
+            .ToDictionary(ResourceFamily.ConfiguredId, StringComparer.Ordinal);
+        return [.. Unmonitored(cluster, enabled), .. TightTimeouts(cluster, enabled), .. WithoutStickiness(cluster, enabled)];
+    }
+
+    /// <summary>The recurring monitors that are enabled, and that watch a running resource.</summary>
+    public static IEnumerable<XElement> MonitorsOf(EffectiveResource resource) => resource.Operations.Where(operation =>
+        operation.Text("name") == "monitor"
+        && operation.Text("role") != "Stopped"
+        && Interval.TryParse(operation.Text("interval") ?? "0", out var interval) && interval > 0
+        && CibBoolean.IsTrue(operation.Text("enabled") ?? "true"));
+
+    private static IEnumerable<HealthFinding> Unmonitored(ClusterFacts cluster, Dictionary<string, ClusterResource> enabled)
+    {
+        foreach (var definition in EffectiveResource.Primitives(cluster.Cib.Section("resources")))
+        {
+            if (definition.IsRemoteConnection || !enabled.TryGetValue(definition.Id, out var primitive)) continue;
+            var monitors = MonitorsOf(definition).ToList();
+            var lacksPromoted = ResourceFamily.TopOf(primitive).IsPromotable
+                && !monitors.Exists(monitor => monitor.Text("role") is "Promoted" or "Master");
+            if (monitors.Count > 0 && !lacksPromoted) continue;
+            var summary = monitors.Count == 0
+                ? Message.Of("health-unmonitored", $"{definition.Id:resource} has no monitor, so it is unknown whether it still runs.")
+                : Message.Of("health-primary-unmonitored", $"{definition.Id:resource} has no monitor for its promoted role.");
+            yield return new HealthFinding("service-unmonitored", Warning, HealthArea.Service, summary)
+            {
+                Resource = definition.Id,
+                Command = HealthRules.Command("mainstay resource op add", definition.Id)
+                    + (monitors.Count == 0 ? " monitor interval=30s" : " monitor interval=9s role=Promoted"),
+            };
+        }
+    }
+
+    private static IEnumerable<HealthFinding> TightTimeouts(ClusterFacts cluster, Dictionary<string, ClusterResource> enabled)
+    {
+        var runs = (cluster.Cib.Status?.Descendants("lrm_rsc_op") ?? []).Where(run => run.Text("op-status") == "0")
+            .GroupBy(run => (Id: ResourceStatus.BaseId(run.Parent!.Id()), Task: run.Text("operation"), Interval: Number(run, "interval")));
+        foreach (var action in runs)
+        {
+            var (id, task, intervalMs) = action.Key;
+            if (task is null || !enabled.TryGetValue(id, out var primitive)) continue;
+            var tookMs = action.Max(run => Number(run, "exec-time"));
+            var timeoutMs = cluster.Definitions.TimeoutOf(primitive.Id, task, intervalMs);
+            if (timeoutMs is not > 0 || tookMs <= timeoutMs * UsableShare) continue;
+            var summary = Message.Of(
+                "health-timeout-tight",
+                $"{OperationName.Of(task):operation} of {id:resource} has taken {FailoverBudget.Seconds(tookMs):took} s, "
+                + $"but its timeout is only {FailoverBudget.Seconds(timeoutMs.Value):timeout} s.");
+            var interval = intervalMs > 0 ? $" interval={intervalMs}ms" : "";
+            yield return new HealthFinding("timeout-too-short", Warning, HealthArea.Service, summary)
+            {
+                Resource = id,
+                Subject = task,
+                Command = $"{HealthRules.Command("mainstay resource update", id, "op", task)}{interval} timeout={Ample(tookMs)}s",
+            };
+        }
+    }
+
+    /// <summary>A timeout in seconds that leaves room for a measured duration.</summary>
+    public static long Ample(long tookMs) => Math.Max(20, 3 * tookMs / 1000);
+
+    private static uint Number(XElement run, string name) => uint.TryParse(run.Text(name), out var number) ? number : 0;
+
+    private static IEnumerable<HealthFinding> WithoutStickiness(ClusterFacts cluster, Dictionary<string, ClusterResource> enabled)
+    {
+        // An administrator who has written a stickiness of 0 wants the services to be spread.
+        var loose = enabled.Values.Where(primitive => !primitive.IsImplicit && primitive.Meta["resource-stickiness"] is null)
+            .Select(ResourceFamily.TopOf)
+            .Where(service => service.Variant is ResourceVariant.Primitive or ResourceVariant.Group)
+            .Select(service => service.Id)
+            .Distinct(StringComparer.Ordinal)
+            .ToList();
+        if (loose.Count < 2 || cluster.State.Nodes.Count < 2) yield break;
+        var summary = Message.Of(
+            "health-no-stickiness",
+            $"{HealthRules.Few(loose):resources} have no stickiness, so an unrelated change can move and interrupt them.");
+        yield return new HealthFinding("no-stickiness", Notice, HealthArea.Service, summary)
+        {
+            Command = "mainstay resource defaults update resource-stickiness=1",
+        };
+    }
+}

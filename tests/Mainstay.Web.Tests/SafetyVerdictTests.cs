@@ -1,0 +1,110 @@
+using Bunit;
+using Mainstay.Cli.Api;
+using Mainstay.Web.Forms;
+using Mainstay.Web.Summaries;
+
+namespace Mainstay.Web.Tests;
+
+/// <summary>What the preview says of changes that move little or nothing.</summary>
+public sealed class SafetyVerdictTests : RenderingTests
+{
+    [Theory]
+    [InlineData("property set stonith-enabled=false", "error", "Fencing is off")]
+    [InlineData("property set maintenance-mode=true", "warning", "nothing is recovered")]
+    [InlineData("property set no-quorum-policy=ignore", "warning", "both sides")]
+    [InlineData("acl enable", "warning", "without an ACL role loses access")]
+    [InlineData("resource unmanage g", "warning", "does not manage g")]
+    [InlineData("constraint location g avoids n1", "warning", "g would no longer survive the loss of n2")]
+    public async Task A_change_that_takes_a_protection_away_says_so(string command, string tone, string risk)
+    {
+        await BeginAsync();
+        var dialog = Dialog(ChangeForm.Of("Act", [.. RemoteTools.Change(command.Split(' ')).Steps!]));
+        Assert.Contains("rz-danger", ApplyButton(dialog).ClassList);
+        Assert.Contains("less safe", dialog.Find($"[data-verdict={tone}]").TextContent);
+        Assert.Contains(risk, dialog.Markup);
+    }
+
+    [Fact]
+    public async Task A_harmless_change_is_green()
+    {
+        await BeginAsync();
+        var dialog = Dialog(ChangeForm.Of("Act", ChangeStep.Of("node attribute", "n1", "room=2")));
+        Assert.DoesNotContain("rz-danger", ApplyButton(dialog).ClassList);
+        Assert.Contains("Nothing will start", dialog.Find("[data-verdict=good]").TextContent);
+    }
+
+    [Fact]
+    public async Task Ungroup_lists_what_it_deletes()
+    {
+        Cluster.Apply("primitive c ocf:mainstay:Dummy\norder first Mandatory: g c\ntag all g c");
+        await BeginAsync();
+        var dialog =
+            Dialog(ResourceForms.Dissolve("Ungroup", Visitor.Feed.State.Resources.First(item => item.Id == "g")));
+        Assert.Equal("Ungroup: g", ApplyButton(dialog).TextContent.Trim());
+        Assert.Matches("constraint first will be deleted.*g will be removed from all", dialog.Find("[data-deletions]").TextContent);
+        Assert.Empty(dialog.FindAll("[data-verdict=good]"));
+    }
+
+    [Theory]
+    [InlineData("mainstay:Address params ip=192.0.2.1", "clone-repeats-address")]
+    [InlineData("heartbeat:Filesystem params device=/dev/x directory=/x fstype=ext4", "clone-mounts-local-file-system")]
+    [InlineData("heartbeat:Filesystem params device=/dev/x directory=/x fstype=gfs2", null)]
+    public async Task A_clone_of_what_may_run_only_once_is_a_risk(string definition, string? code)
+    {
+        var text = $"primitive c ocf:{definition}\nclone everywhere c";
+        var preview = await Cluster.Client.PreviewAsync(new() { Text = text, Force = true, CompareSafety = true });
+        Assert.Equal(code, preview.Safety!.Risks.SingleOrDefault(risk => risk.Code == "risky-setting")?.Detail!.Code);
+    }
+
+    [Fact]
+    public async Task A_move_that_only_spreads_the_load_is_marked_and_can_be_prevented()
+    {
+        Cluster.Do("constraint", "delete", "home", "racks");
+        await BeginAsync();
+        var dialog = Dialog(ChangeForm.Of("Act", ChangeStep.Of("constraint location", "power", "prefers", "n2")));
+        Assert.Contains("g would move only", dialog.WaitForElement("[data-needless]").TextContent);
+        Assert.DoesNotContain("needless", dialog.Find("[data-plan=power]").TextContent);
+        await Button(dialog, "Also set a default stickiness").ClickAsync();
+        Assert.Equal("power", Assert.Single(dialog.FindAll("[data-plan]")).GetAttribute("data-plan"));
+    }
+
+    [Theory]
+    [InlineData("stop n3", "db loses 1 of 3 instances.")]
+    [InlineData("stop n1,promote n2", "The primary of db moves from n1 to n2. db loses 1 of 3 instances.")]
+    [InlineData("demote n1", "db loses its primary on n1.")]
+    [InlineData("stop n1,stop n2,stop n3", "The cluster will stop db.")]
+    public void A_clone_stops_only_with_its_last_instance(string actions, string answer)
+    {
+        var moves = actions.Split(',').Select(action => action.Split(' '))
+            .Select(words => new PlannedMove(words[0], "server", words[1], null, false, []) { Service = "db" });
+        var clone = new ResourceView("db", "promotable", null, null, "started", true, ["n1", "n2", "n3"], ["n1"]);
+        var preview = new ChangePreview("0.1", true, false, [.. moves], [], "", "", "", "", null);
+        Assert.Equal(answer, new PlanVerdict(preview, Visitor.Words) { Present = new([clone]) }.OfChange().Answer);
+    }
+
+    [Fact]
+    public async Task A_rolling_restart_shows_its_order_with_the_services()
+    {
+        await BeginAsync(state => state with { Node = "n1" });
+        var dialog = Dialog(new RoutineForms(Visitor.Words, Visitor.Feed.State).Rolling());
+        await dialog.Find("form").SubmitAsync();
+        var lines = dialog.FindAll("[data-outline] li").Select(line => line.TextContent);
+        Assert.Equal(["g will leave n2.", "n1 runs no service now."], lines);
+    }
+
+    [Theory]
+    [InlineData(false, 2, "quorum expected-votes 1")]
+    [InlineData(true, 1, "quorum unblock")]
+    [InlineData(true, 2, "quorum unblock, quorum expected-votes 1")]
+    public async Task The_way_out_of_a_lost_quorum_fits_the_ring(bool waitsForAll, uint needed, string commands)
+    {
+        await BeginAsync();
+        var ring =
+            new NetworkView("knet", false, 1, needed, 2, [new("n1", 1, false)], []) { IsWaitingForAll = waitsForAll };
+        var form = new HostForms(Visitor.Words, Visitor.Feed.State).ContinueWithoutQuorum(ring);
+        var steps =
+            form.Change(form.Initial).Steps!.Select(step => string.Join(' ', step.Arguments!.Prepend(step.Command)));
+        Assert.Equal(commands, string.Join(", ", steps));
+        Assert.Equal(["n2"], form.VouchedNodes);
+    }
+}
