@@ -51,8 +51,7 @@ internal sealed class HostDefects(LiveFacts live)
     {
         if (NeedsSoftware(action) && DefectOf(action) is { HasAgent: false } missing) return missing;
         if (!IsStart(action) && action.Task != "promote") return null;
-        var resource = ResourceStatus.BaseId(action.Resource!.Id);
-        return live.Doubtful.FirstOrDefault(doubt => doubt.Resource == resource && doubt.Node == action.NodeName);
+        return live.DoubtAbout(ResourceStatus.BaseId(action.Resource!.Id), action.NodeName!);
     }
 
     private UnrunnableResource? DefectOf(GraphAction action) =>

@@ -62,6 +62,9 @@ public sealed record DeviceFailure(string Device, string Node, Message Reason);
 /// <summary>Facts about a running cluster that are not in its CIB. A CIB file has none.</summary>
 public sealed record LiveFacts
 {
+    private readonly ILookup<string, UnrunnableResource> _defects = ByResource([]);
+    private readonly ILookup<string, UnrunnableResource> _doubts = ByResource([]);
+
     /// <summary>The votes, or null if they were not read.</summary>
     public PresentVotes? Votes { get; init; }
 
@@ -76,10 +79,26 @@ public sealed record LiveFacts
     /// Resources that cannot start on a node, and fence devices that a node cannot use. Resources already running there
     /// stay.
     /// </summary>
-    public IReadOnlyList<UnrunnableResource> Unrunnable { get; init; } = [];
+    public IReadOnlyList<UnrunnableResource> Unrunnable
+    {
+        get;
+        init
+        {
+            field = value;
+            _defects = ByResource(value);
+        }
+    } = [];
 
     /// <summary>Resources of which it is unknown whether they would serve after a start or a promotion on a node.</summary>
-    public IReadOnlyList<UnrunnableResource> Doubtful { get; init; } = [];
+    public IReadOnlyList<UnrunnableResource> Doubtful
+    {
+        get;
+        init
+        {
+            field = value;
+            _doubts = ByResource(value);
+        }
+    } = [];
 
     /// <summary>
     /// Nodes whose agents could not be inspected, with the reason. A start or a fencing by such a node is in doubt.
@@ -91,10 +110,16 @@ public sealed record LiveFacts
     public IReadOnlyList<DeviceFailure> FailingDevices { get; init; } = [];
 
     internal UnrunnableResource? DefectOf(string resource, string node) =>
-        Unrunnable.FirstOrDefault(defect => defect.Resource == resource && IsSameNode(defect.Node, node));
+        _defects[resource].FirstOrDefault(defect => IsSameNode(defect.Node, node));
+
+    internal UnrunnableResource? DoubtAbout(string resource, string node) =>
+        _doubts[resource].FirstOrDefault(doubt => IsSameNode(doubt.Node, node));
 
     internal DeviceFailure? FailureOf(string device, string node) =>
         FailingDevices.FirstOrDefault(failure => failure.Device == device && IsSameNode(failure.Node, node));
+
+    private static ILookup<string, UnrunnableResource> ByResource(IEnumerable<UnrunnableResource> starts) =>
+        starts.ToLookup(start => start.Resource, StringComparer.Ordinal);
 
     private static bool IsSameNode(string first, string second) =>
         string.Equals(first, second, StringComparison.OrdinalIgnoreCase);
