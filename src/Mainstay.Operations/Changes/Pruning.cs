@@ -164,6 +164,9 @@ internal sealed class Pruning(IEnumerable<XElement> named, bool isForced)
         var name = PairSets.NameOf(pair);
         if (PropertyChecks.ReadOnlyNames.Contains(name, StringComparer.Ordinal)) return false;
 
+        // The set-up writes this property, so the author of a file may not know of it.
+        if (name == ClusterOptions.QuarantineTime) return false;
+
         var isOff = CibBoolean.Parse(PairSets.ValueOf(pair)) == false;
 
         // An export leaves out a switch that is off too, because it would end a later maintenance.

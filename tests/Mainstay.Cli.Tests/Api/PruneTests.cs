@@ -75,6 +75,16 @@ public sealed class PruneTests : IDisposable
     }
 
     [Fact]
+    public void The_quarantine_of_a_new_cluster_stays()
+    {
+        _api.Do("property", "set", "node-quarantine-time=2h");
+
+        Assert.Equal(0, Prune(OnlyA));
+
+        Assert.Contains("node-quarantine-time=2h", _api.Text);
+    }
+
+    [Fact]
     public void The_present_situation_stays_and_is_named()
     {
         _api.Do("node", "standby", "n3");
