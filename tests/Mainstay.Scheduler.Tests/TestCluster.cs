@@ -153,6 +153,8 @@ internal sealed class TestNode(string name)
 
     public bool IsOffline { get; set; }
 
+    public bool IsQuarantined { get; set; }
+
     public void Attribute(string key, string value) => _attributes[key] = value;
 
     public void Capacity(string key, int value) => _capacities[key] = value;
@@ -173,6 +175,7 @@ internal sealed class TestNode(string name)
         string state = IsLost ? """in_ccm="0" crmd="0" join="member" expected="member" """
             : IsOffline ? """in_ccm="0" crmd="0" join="down" expected="down" """
             : """in_ccm="1700000000" crmd="1700000000" join="member" expected="member" """;
+        if (IsQuarantined) state += FormattableString.Invariant($"quarantined-until='{TestCluster.Now + 60}'");
         var attributes = new StringBuilder();
         foreach (var (key, value) in _attributes) attributes.Append(CultureInfo.InvariantCulture, $"""<nvpair id="a-{Id}-{key.Replace('#', '.')}" name="{key}" value="{value}"/>""");
         var history = new StringBuilder();
