@@ -36,6 +36,7 @@ public sealed class EmergencyTests
         var report = _cluster.Check();
 
         Assert.Equal([WayOutKind.TestDevice, WayOutKind.EditDevice, WayOutKind.CleanUp], report.Emergency!.WaysOut.Select(way => way.Kind));
+        Assert.True(report.Emergency.WaysOut[^1].IsDangerous);
         Assert.DoesNotContain(report.Findings, finding => finding.Code == "fence-race");
     }
 
@@ -51,6 +52,23 @@ public sealed class EmergencyTests
 
         Assert.Equal("This partition has no quorum, because it cannot reach n2 and n3.", emergency.Cause.Text);
         Assert.Equal("mainstay quorum expected-votes 1", Assert.Single(emergency.WaysOut, way => way.IsDangerous).Command);
+    }
+
+    [Fact]
+    public void A_failed_start_is_not_blamed_on_a_lost_node()
+    {
+        _cluster.Record("start", result: 6);
+        var failure = _cluster.Find("web_last_0");
+        failure.SetAttributeValue("id", "web_last_failure_0");
+        failure.SetAttributeValue("call-id", 4);
+        _cluster.Record("stop", result: 0);
+        _cluster.Find("web_last_0").AddBeforeSelf(failure);
+        Lose("n3");
+
+        var emergency = _cluster.Check().Emergency!;
+
+        Assert.Equal("Apart from that, a start of web has failed.", emergency.Consequence.Text);
+        Assert.DoesNotContain("service-down//web/", emergency.FindingKeys);
     }
 
     private void Lose(string node)

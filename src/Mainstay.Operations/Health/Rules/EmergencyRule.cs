@@ -16,6 +16,8 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
     private readonly List<HealthFinding> _outages =
         [.. findings.Where(finding => finding.Code is "service-down" or "service-unpromoted")];
 
+    private HashSet<string> ServicesWithFailedStart => field ??= FindServicesWithFailedStart();
+
     /// <summary>The emergency of a node that cannot see the cluster.</summary>
     public static Emergency OfStoppedNode(HealthFinding finding, WayOutKind kind) => new(
         finding.Summary,
@@ -32,8 +34,11 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
         {
             "no-quorum" => (DescribeLostQuorum(root), WaysToQuorum()),
             "fencing-fails" when root.Subject != "on" => (DescribeFailedFencing(root.Node!), WaysToFence(root.Node!)),
+
+            // A confirmation would overtake a fencing that is about to succeed.
+            "node-unclean" when IsBeingFenced(root.Node!) => (DescribePendingFencing(root), [ByCommand(root)]),
             "node-unclean" => (root.Summary, [ByCommand(root), .. WaysAroundFencing(root.Node!)]),
-            "no-fence-device" => (root.Summary, [AddDevice()]),
+            "no-fence-device" => (root.Summary, [AddDevice(), .. UncleanNodes().SelectMany(WaysAroundFencing)]),
             "resource-blocked" or "service-down" or "service-unpromoted" => (DescribeOutage(root), WaysToRun(root)),
             _ => (root.Summary, [ByCommand(root)]),
         };
@@ -57,31 +62,64 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
     private static WayOut CleanUp(string resource, Message summary) =>
         new(WayOutKind.CleanUp, summary, HealthRules.Command("mainstay resource cleanup", resource)) { Resource = resource };
 
+    private static WayOut StopByHand(string resource)
+    {
+        var summary = Message.Of("emergency-way-stop", $"Stop {resource:resource} by hand, and then clean it up");
+        return CleanUp(resource, summary) with { IsDangerous = true };
+    }
+
+    private static Message DescribePendingFencing(HealthFinding root) =>
+        Message.Of("emergency-fencing-pending", $"{root.Summary:cause} The fencing is under way.");
+
+    private static Message DescribeOthers(List<string> services) =>
+        Message.Of("emergency-other-outages", $"Apart from that, a start of {HealthRules.Few(services):resources} has failed.");
+
     private static Message DescribeOutage(HealthFinding root) => root.Evidence is [var failure, ..] ? failure : root.Summary;
 
-    private static bool FollowsFrom(HealthFinding root, HealthFinding finding)
+    private bool IsBeingFenced(string node) => cluster.Fencing.Any(entry => entry.Target == node && entry.State == "pending");
+
+    private IEnumerable<string> UncleanNodes() => cluster.State.Nodes.Where(node => node.Unclean).Select(node => node.Name);
+
+    private bool HasOwnCause(HealthFinding root, HealthFinding outage) =>
+        outage.Resource != root.Resource && ServicesWithFailedStart.Contains(outage.Resource!);
+
+    private HashSet<string> FindServicesWithFailedStart()
+    {
+        var failed = cluster.State.FailedOperations.Where(failure => failure.Task == "start")
+            .Select(failure => ResourceStatus.BaseId(failure.ResourceId))
+            .ToHashSet(StringComparer.Ordinal);
+        var primitives = cluster.State.Resources.SelectMany(ResourceStatus.Primitives)
+            .Where(primitive => primitive.ActiveNodes.Count == 0 && failed.Contains(ResourceFamily.ConfiguredId(primitive)));
+        return primitives.Select(primitive => ResourceFamily.TopOf(primitive).Id).ToHashSet(StringComparer.Ordinal);
+    }
+
+    private bool FollowsFrom(HealthFinding root, HealthFinding finding)
     {
         if (root.Area == HealthArea.Service) return finding.Resource == root.Resource && RankOf(finding) < s_causes.Length;
         if (RankOf(root) == s_causes.Length) return false;
         return finding.Code switch
         {
             "node-unclean" or "node-offline" => root.Code == "no-quorum" || finding.Node == root.Node,
-            "service-down" or "service-unpromoted" => true,
+            "service-down" or "service-unpromoted" => !HasOwnCause(root, finding),
             _ => finding.Area == HealthArea.Resilience,
         };
     }
 
     private Message Consequence(HealthFinding root)
     {
-        var services = _outages.Select(outage => outage.Resource!).Distinct(StringComparer.Ordinal).ToList();
+        var outages = _outages.ToLookup(outage => HasOwnCause(root, outage), outage => outage.Resource!);
+        var services = outages[false].ToList();
+        var others = outages[true].ToList();
         if (services.Count > 0)
         {
-            return Message.Of(
+            var waiting = Message.Of(
                 "emergency-services-wait",
                 $"{services.Count:count} {(services.Count == 1 ? "service waits" : "services wait"):_} for recovery: "
                 + $"{HealthRules.Few(services):resources}.");
+            return others.Count == 0 ? waiting : Message.Of("emergency-two-parts", $"{waiting:first} {DescribeOthers(others):second}");
         }
 
+        if (others.Count > 0) return DescribeOthers(others);
         return root.Code == "storage-fails"
             ? Message.Of("emergency-changes-fail", "No service is known to be down, but changes may wait or be refused.")
             : Message.Of("emergency-at-risk", "No service is known to be down, but the next failure may not be recovered safely.");
@@ -147,7 +185,7 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
         return cluster.State.FailedOperations.Where(failure => failure.Node.Name == node && failure.Task == "stop")
             .Select(failure => ResourceStatus.BaseId(failure.ResourceId))
             .Distinct(StringComparer.Ordinal)
-            .Select(id => CleanUp(id, Message.Of("emergency-way-stop", $"Stop {id:resource} by hand, and then clean it up")));
+            .Select(StopByHand);
     }
 
     private static List<WayOut> WaysToRun(HealthFinding root)
@@ -157,7 +195,7 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
         var explain = new WayOut(WayOutKind.Explain, summary, HealthRules.Command("mainstay explain", id)) { Resource = id };
         if (root.Code == "resource-blocked")
         {
-            return [explain, CleanUp(id, Message.Of("emergency-way-stop", $"Stop {id:resource} by hand, and then clean it up"))];
+            return [explain, StopByHand(id)];
         }
 
         var retry = CleanUp(id, Message.Of("emergency-way-retry", "Remove the cause, and then let the cluster try again"));
