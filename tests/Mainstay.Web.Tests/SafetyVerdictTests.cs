@@ -25,6 +25,16 @@ public sealed class SafetyVerdictTests : RenderingTests
     }
 
     [Fact]
+    public async Task A_reversed_order_is_a_risk()
+    {
+        Cluster.Apply("primitive c ocf:mainstay:Dummy\norder first Mandatory: g c");
+
+        var preview = await Cluster.Client.PreviewAsync(new() { Text = "order first Mandatory: c g", CompareSafety = true });
+
+        Assert.Contains(preview.Safety!.Risks, risk => risk.Detail?.Code == "safety-constraint-redirected");
+    }
+
+    [Fact]
     public async Task A_harmless_change_is_green()
     {
         await BeginAsync();

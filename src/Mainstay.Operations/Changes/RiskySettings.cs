@@ -9,7 +9,7 @@ namespace Mainstay.Operations.Changes;
 /// <summary>Finds valid settings that take a protection away, and that no plan and no health finding shows.</summary>
 internal static class RiskySettings
 {
-    private static readonly string[] s_localFileSystems = ["ext2", "ext3", "ext4", "xfs", "btrfs", "vfat", "f2fs"];
+    private static readonly string[] s_localFileSystems = ["ext2", "ext3", "ext4", "xfs", "btrfs", "vfat", "f2fs", "auto"];
 
     /// <summary>The risks that a change adds.</summary>
     public static IEnumerable<ApiReport> Find(ClusterFacts before, ClusterFacts after) =>
@@ -80,10 +80,28 @@ internal static class RiskySettings
     private static IEnumerable<Message> LoosenedConstraints(XDocument before, XDocument after)
     {
         var changes = new ObjectChanges(before, after);
-        return changes.Altered.Where(element => IsMandatory(changes.Old(element)!) && !IsMandatory(element))
-            .Select(CibTree.Id)
-            .Select(id => Message.Of("safety-constraint-loosened", $"The constraint {id:id} will become optional."));
+        foreach (var constraint in changes.Altered.Where(element => IsMandatory(changes.Old(element)!)))
+        {
+            var id = CibTree.Id(constraint);
+            if (!IsMandatory(constraint))
+            {
+                yield return Message.Of("safety-constraint-loosened", $"The constraint {id:id} will become optional.");
+            }
+            else if (DemandsOf(changes.Old(constraint)!).Except(DemandsOf(constraint)).Any())
+            {
+                yield return Message.Of(
+                    "safety-constraint-redirected", $"The mandatory constraint {id:id} will no longer demand what it demands now.");
+            }
+        }
     }
+
+    private static IEnumerable<(string Part, string? Value)> DemandsOf(XElement constraint) =>
+    [
+        ("first", constraint.Text("first") ?? constraint.Text("with-rsc")),
+        ("then", constraint.Text("then") ?? constraint.Text("rsc")),
+        ("sign", constraint.Text("score") is ['-', ..] ? "-" : "+"),
+        .. constraint.Descendants("resource_ref").Select(member => ("member", member.Text("id"))),
+    ];
 
     private static bool IsMandatory(XElement element) => element.Name.LocalName switch
     {
