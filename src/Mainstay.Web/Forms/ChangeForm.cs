@@ -51,6 +51,12 @@ public sealed record ChangeForm(string Title, Func<FormValues, IEnumerable<FormF
     /// <summary>Describes the change if its preview has no plan.</summary>
     public Func<FormValues, ChangeOutline>? Outline { get; init; }
 
+    /// <summary>Runs just before the change is applied. It throws if the facts that the form shows have changed.</summary>
+    public Func<Task>? Recheck { get; init; }
+
+    /// <summary>Adds to a text what others have changed since the form was opened.</summary>
+    public Func<ChangeRequest, Task<ChangeRequest>>? MergeText { get; init; }
+
     /// <summary>Whether the change creates the cluster, so that its dialog ends with the next step.</summary>
     public bool CreatesCluster { get; init; }
 

@@ -53,11 +53,12 @@ public abstract class FormKit(Words words, ClusterView state)
         var services = state.Resources
             .Where(service => service is { Parent: null, Kind: not "fence-device" })
             .Where(service => service.Nodes.Contains(node, StringComparer.Ordinal))
-            .Select(service => service.Id)
             .ToList();
-        return services.Count == 0
-            ? T("{0} runs no service now.", node)
-            : T("{1} will leave {0}.", node, words.Names(services, shownMax: 8));
+        if (services.Count == 0) return T("{0} runs no service now.", node);
+        var leaving = T("{1} will leave {0}.", node, words.Names(services.Select(service => service.Id), shownMax: 8));
+        var primaries = services.Where(service => service.Promoted.Contains(node, StringComparer.Ordinal))
+            .Select(service => T("The primary of {0} has to move.", service.Id));
+        return string.Join(' ', primaries.Prepend(leaving));
     }
 
     protected string T(string text, params object?[] values) => words.T(text, values);

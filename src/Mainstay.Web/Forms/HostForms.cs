@@ -212,12 +212,18 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
         };
 
     /// <summary>Gives quorum to the nodes that are on the ring with this one.</summary>
-    /// <exception cref="ApiException">They have quorum again.</exception>
+    /// <exception cref="ApiException">They have quorum again, or no member is missing.</exception>
     public ChangeForm ContinueWithoutQuorum(NetworkView ring)
     {
         if (ring.HasQuorum) throw new ApiException(ApiCodes.InvalidRequest, T("The cluster has quorum again."));
         var present = ring.Voters.Where(voter => !voter.IsDevice).Select(voter => voter.Name).ToList();
         var missing = Members.Select(node => node.Name).Except(present, StringComparer.Ordinal).ToList();
+        if (missing.Count == 0)
+        {
+            var reason = T("All members are present, so other votes are missing. Check the quorum device and the expected votes.");
+            throw new ApiException(ApiCodes.InvalidRequest, reason);
+        }
+
         var steps = new List<ChangeStep>();
         if (ring.IsWaitingForAll) steps.Add(ChangeStep.Of("quorum unblock").With("yes"));
         if (steps.Count == 0 || ring.Votes < ring.VotesNeeded)
@@ -236,7 +242,7 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
                 T("Check the power of {0} first. A node that does not answer may still run.", absent),
                 fences
                     ? T("The cluster then tries to fence the lost nodes, and starts the services if that succeeds.")
-                    : T("Nobody will switch the missing nodes off. The cluster starts the services at once."),
+                    : T("Nobody will switch the missing nodes off. The cluster may start the services at once."),
                 T("Keep the missing nodes off until they can reach {0} again.", State.Node)),
         };
     }

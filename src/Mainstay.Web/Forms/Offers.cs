@@ -1,4 +1,5 @@
 using Mainstay.Web.Parts;
+using Mainstay.Web.Summaries;
 
 namespace Mainstay.Web.Forms;
 
@@ -32,7 +33,7 @@ public sealed class Offers(Visitor visitor)
         { Kind: WayOutKind.AddDevice } => AddDevice(),
         { Kind: WayOutKind.ConfirmOff, Node: { } node } => ConfirmOff(node),
         { Kind: WayOutKind.ContinueWithoutQuorum } => ContinueWithoutQuorum(),
-        { Kind: WayOutKind.CleanUp, Resource: { } resource } => CleanUp(resource, way),
+        { Kind: WayOutKind.CleanUp, Resource: { } resource } => CleanUp(resource),
         { Kind: WayOutKind.Explain, Resource: { } resource } => Explain("resources", resource),
         { Kind: WayOutKind.Explain, Node: { } node } => Explain("nodes", node),
         _ => State.Health?.Findings.Where(finding => finding.Command == way.Command).Select(For).FirstOrDefault(),
@@ -42,9 +43,10 @@ public sealed class Offers(Visitor visitor)
     public Offer? For(HealthFinding finding) => finding switch
     {
         { Code: "operation-failed" or "resource-blocked" } or { Code: "service-down", Evidence.Count: > 0 } =>
-            Command(T("Clean up"), "resource cleanup", finding.Resource!),
+            CleanUp(finding.Resource!),
         { Code: "service-down" or "service-unpromoted" or "ticket-elsewhere" } =>
             Explain("resources", finding.Resource!),
+        { Code: "no-quorum" } => OnAllNodes(T("Start all nodes"), "cluster start", ApiScopes.Operate),
         { Code: "move-constraint" } => Command(T("Clear moves"), "resource clear", finding.Resource!),
         { Code: "node-offline" or "node-pending", Node: { } node } when Find(node) is { IsRemote: false } =>
             Command(T("Start"), "cluster start", node),
@@ -108,7 +110,7 @@ public sealed class Offers(Visitor visitor)
             Form(text, resource.Id, ApiScopes.Operate, Resources.Command(text, verb, [resource]));
         var isService = resource.Kind != "fence-device";
         var runs = resource.Nodes.Count > 0;
-        if (hasFailed) yield return Verb(T("Clean up"), "cleanup");
+        if (hasFailed) yield return CleanUp(resource.Id);
         if (isService && !resource.IsManaged) yield return Verb(T("Manage"), "manage");
         if (resource.State == "disabled") yield return Verb(T("Start"), "enable");
         if (runs && resource is { Parent: null, Kind: not ("fence-device" or "clone") })
@@ -117,7 +119,7 @@ public sealed class Offers(Visitor visitor)
         }
 
         if (runs && isService) yield return Verb(T("Restart"), "restart");
-        if (!hasFailed) yield return Verb(T("Clean up"), "cleanup");
+        if (!hasFailed) yield return CleanUp(resource.Id);
         if (resource.State != "disabled") yield return Verb(T("Stop"), "disable");
 
         // A resource can be disabled and still run, for example while it is unmanaged.
@@ -186,20 +188,45 @@ public sealed class Offers(Visitor visitor)
     {
         var present = State.Nodes.Where(node => node is { IsUp: true, IsRemote: false }).Select(node => node.Name);
         var text = T("Continue with {0} alone", visitor.Words.Names(present));
-        async Task<ChangeForm> ReadVotesAsync() =>
-            Hosts.ContinueWithoutQuorum(await visitor.Feed.Api.GetAsync<NetworkView>("/network"));
         return Editor(text, null, _ => ReadVotesAsync()) with { Scope = ApiScopes.Hosts, IsDangerous = true };
     }
 
-    // After a failed stop, a cleanup is right only under the condition that the way out states.
-    private Offer CleanUp(string resource, WayOut way)
+    private async Task<ChangeForm> ReadVotesAsync()
     {
-        var form = ChangeForm.Of($"{T("Clean up")}: {resource}", ChangeStep.Of("resource cleanup", resource)) with
+        var shown = await visitor.Feed.Api.GetAsync<NetworkView>("/network");
+        return Hosts.ContinueWithoutQuorum(shown) with { Recheck = RequireSameVotersAsync };
+
+        // The user vouches only for the nodes that were missing when the dialog opened.
+        async Task RequireSameVotersAsync()
         {
-            IsDangerous = way.IsDangerous,
-            Warning = visitor.Words.Of(way.Summary),
-        };
+            var present = await visitor.Feed.Api.GetAsync<NetworkView>("/network");
+            if (!present.HasQuorum && present.Voters.ToHashSet().SetEquals(shown.Voters)) return;
+            var reason = T("The votes have changed meanwhile. Nothing was applied. Close this dialog, and look again.");
+            throw new ApiException(ApiCodes.InvalidRequest, reason);
+        }
+    }
+
+    private Offer CleanUp(string resource)
+    {
+        var form = ChangeForm.Of($"{T("Clean up")}: {resource}", ChangeStep.Of("resource cleanup", resource));
+        if (HasFailedStop(resource))
+        {
+            var warning = T("A stop of {0} has failed. Stop it by hand first, or it can run twice.", resource);
+            form = form with { IsDangerous = true, Warning = warning };
+        }
+
         return Form(T("Clean up"), resource, ApiScopes.Operate, form);
+    }
+
+    private bool HasFailedStop(string resource)
+    {
+        var stops = State.Health?.Findings.Where(IsFailedStop).Select(finding => finding.Resource).ToList() ?? [];
+        if (stops.Count == 0) return false;
+        var tree = new ResourceTree(State.Resources);
+        return tree.Find(resource) is { } found && tree.PrimitivesOf(found).Any(part => stops.Contains(part.Id));
+
+        static bool IsFailedStop(HealthFinding finding) =>
+            finding is { Code: "operation-failed", Subject: { } key } && key.EndsWith("_stop_0", StringComparison.Ordinal);
     }
 
     private Offer TestDevice(string device) =>

@@ -60,11 +60,14 @@ public sealed partial class ChangeDialog
     private List<HostCheckResult> Doubts =>
         [.. _skipped.Values.SelectMany(checks => checks), .. _checks.Where(check => check.IsMet != true)];
 
-    private bool ShowsDifferenceFirst => _wasOvertaken && _change.Text is not null;
+    private bool ShowsDifferenceFirst => _wasOvertaken && ReplacesWholeObjects;
+
+    private bool ReplacesWholeObjects => _change.Text is not null && Form.MergeText is null;
 
     private PlanVerdict Judge => new(_preview!, Words)
     {
         Present = new ResourceTree(State.Resources),
+        HasQuorum = State.HasQuorum,
         Outline = Form.Outline?.Invoke(_values),
         HasOtherWarnings = Form.IsDangerous || Form.Warning is not null || Doubts.Count > 0 || ShowsDifferenceFirst,
     };
@@ -207,9 +210,9 @@ public sealed partial class ChangeDialog
         return PreviewAsync();
     });
 
-    // A text replaces whole objects and cannot be merged, so its conflict is left to the user.
+    // The conflict of a text that cannot be merged is left to the user.
     private bool MayRepeat(ApiException refusal, int attempt) =>
-        refusal.Problem.Code == ApiCodes.VersionConflict && _change.Text is null && attempt < AttemptsMax;
+        refusal.Problem.Code == ApiCodes.VersionConflict && !ReplacesWholeObjects && attempt < AttemptsMax;
 
     private async Task PreviewAsync()
     {
@@ -232,6 +235,7 @@ public sealed partial class ChangeDialog
         _change = Answers(Form.Change) with { Version = _version, Force = _isForced };
         var merge = new EditMerge(Api, _basis);
         if (_wasOvertaken) _change = await merge.MergeAsync(_change);
+        if (_wasOvertaken && Form.MergeText is { } mergeText) _change = await mergeText(_change);
         _conflicts = [.. merge.Conflicts.Except(_overruled)];
         if (_conflicts.Count > 0)
         {
@@ -278,6 +282,7 @@ public sealed partial class ChangeDialog
     private Task ApplyAsync() => AskAsync(async () =>
     {
         if (!IsVouched || _preview is not { } agreed) return;
+        if (Form.Recheck is { } recheck) await recheck();
         int? seconds = _isOnTrial && agreed.CanTakeBack ? TrialSeconds : null;
 
         // The user's consent also holds for a new version on which the change does exactly the same.

@@ -29,6 +29,9 @@ public sealed class PlanVerdict(ChangePreview preview, Words words)
     /// <summary>The resources before the change.</summary>
     public ResourceTree Present { get; init; } = new([]);
 
+    /// <summary>Whether the cluster has quorum before the change.</summary>
+    public bool HasQuorum { get; init; } = true;
+
     /// <summary>What the form says of a change that has no plan.</summary>
     public ChangeOutline? Outline { get; init; }
 
@@ -86,7 +89,8 @@ public sealed class PlanVerdict(ChangePreview preview, Words words)
 
         if (Has("would-lose-quorum"))
         {
-            return new Verdict("error", words.T("The cluster would lose its quorum."), Actions());
+            var quorum = HasQuorum ? words.T("The cluster would lose its quorum.") : words.T("The cluster would still lack its quorum.");
+            return new Verdict("error", quorum, Actions());
         }
 
         var services = preview.Moves.DistinctBy(move => move.Subject, StringComparer.Ordinal)
@@ -108,13 +112,18 @@ public sealed class PlanVerdict(ChangePreview preview, Words words)
         var answer =
             words.T("Nobody will switch {0} off. You state that it is off.", words.Names(preview.ConfirmedOff));
         var services = preview.Moves
-            .Where(move => move is { IsBlocked: false, Action: not ("stop" or "demote" or "fence") })
-            .Select(move => move.Service ?? move.Subject)
-            .ToList();
-        var result = services.Count > 0
-            ? words.T("The cluster then starts {0} on the other nodes.", words.Names(services))
-            : words.T("No service can start because of this alone.");
-        return new Verdict("error", answer, $"{result} {trouble?.Answer}".TrimEnd());
+            .Where(move => move is { IsBlocked: false, Action: "start" or "move" or "recover" or "promote" })
+            .ToLookup(move => move.Action == "promote", move => move.Service ?? move.Subject);
+        var sentences = new List<string>();
+        if (services.Contains(false))
+        {
+            sentences.Add(words.T("The cluster then starts {0} on the other nodes.", words.Names(services[false])));
+        }
+
+        if (services.Contains(true)) sentences.Add(words.T("The cluster then promotes {0}.", words.Names(services[true])));
+        if (services.Count == 0) sentences.Add(words.T("No service starts now. Its services may start later without a fencing."));
+        if (trouble is not null) sentences.Add(trouble.Answer);
+        return new Verdict("error", answer, string.Join(' ', sentences));
     }
 
     private string Actions()
@@ -149,7 +158,12 @@ public sealed class PlanVerdict(ChangePreview preview, Words words)
         HashSet<string> Places(string action) =>
             [.. moves.Where(move => move.Action == action).SelectMany(move => move.Places().TakeLast(1))];
         var stopped = Places("stop");
-        if (stopped.Count >= clone.Nodes.Count) return [];
+
+        // A node can run several instances of a unique clone, and each member of an instance has a stop of its own.
+        var running = Math.Max(clone.RunningParts, clone.Nodes.Count);
+        var members = Math.Max(1, Present.PrimitivesOf(clone).Count());
+        var lost = running == clone.Nodes.Count ? stopped.Count : moves.Count(move => move.Action == "stop") / members;
+        if (lost >= running) return [];
 
         var demoted = words.Names(clone.Promoted.Intersect(stopped.Concat(Places("demote")), StringComparer.Ordinal));
         var promoted = words.Names(Places("promote"));
@@ -161,7 +175,7 @@ public sealed class PlanVerdict(ChangePreview preview, Words words)
             _ => [words.T("The primary of {0} moves from {1} to {2}.", clone.Id, demoted, promoted)],
         };
         if (stopped.Count == 0) return sentences;
-        return [.. sentences, words.T("{0} loses {1} of {2} instances.", clone.Id, stopped.Count, clone.Nodes.Count)];
+        return [.. sentences, words.T("{0} loses {1} of {2} instances.", clone.Id, Math.Max(lost, 1), running)];
     }
 
     // A group that goes on running is not started, but only its new member.
