@@ -52,7 +52,18 @@ internal static class MaskedValues
             .ToList();
         if (!isFromText) return stored.Find(candidate => candidate.Id() == recipient.Id())?.Text("value");
         var alike = recipient.Parent!.Elements("recipient").Where(other => other.Text("value") == shown).ToList();
-        return alike.Count == stored.Count ? stored[alike.IndexOf(recipient)].Text("value") : null;
+        if (alike.Count != stored.Count) return null;
+        var counterpart = stored[alike.IndexOf(recipient)];
+        var settings = SettingsOf(recipient);
+        var hasChangedPlaces = SettingsOf(counterpart) != settings && stored.Exists(other => SettingsOf(other) == settings);
+        return hasChangedPlaces ? null : counterpart.Text("value");
+    }
+
+    private static string SettingsOf(XElement recipient)
+    {
+        var pairs = recipient.Descendants("nvpair")
+            .Select(pair => $"{pair.Text("name")}={SecretMask.Hide(pair.Text("name") ?? "", pair.Text("value") ?? "")}");
+        return string.Join('\n', pairs.Order(StringComparer.Ordinal).Append(recipient.Text("description")));
     }
 
     // The container of a bundle has no id of its own.

@@ -31,10 +31,15 @@ internal sealed class AlertMapping : ObjectMapping<AlertDefinition>
 
         // Recipients with an id choose first, so that one without an id cannot take their element.
         var unmatched = element.Elements("recipient").ToList();
-        foreach (var wanted in DefinitionShape.Items("recipients", definition.Recipients)
-            .OrderBy(recipient => recipient.Id is null))
+        var recipients = DefinitionShape.Items("recipients", definition.Recipients).OrderBy(recipient => recipient.Id is null).ToList();
+        foreach (var (index, wanted) in recipients.Index())
         {
-            var recipient = unmatched.Find(present => IsMeant(present, wanted))
+            var candidates = unmatched.FindAll(present => IsMeant(present, wanted));
+
+            // If some of several webhooks that look the same are left out, nothing tells which of them are to stay.
+            var webhooks = candidates.DistinctBy(present => present.Text("value"), StringComparer.Ordinal).Count();
+            if (webhooks > recipients.Skip(index).Count(other => other.Value == wanted.Value)) candidates.Clear();
+            var recipient = candidates.MaxBy(present => present.Text("description") == wanted.Description)
                 ?? AddRecipient(draft, element, wanted.Id);
             unmatched.Remove(recipient);
             recipient.SetText("value", wanted.Value);

@@ -90,6 +90,21 @@ public sealed class AnswerMaskTests : IDisposable
         Assert.Equal("value-invalid", refusal.Problem.Code);
     }
 
+    [Fact]
+    public void A_mask_that_could_stand_for_another_webhook_is_refused()
+    {
+        static string Alert(string first, string second) => $"alert chat /bin/true to {{ {first} }} to {{ {second} }}";
+        const string Masked = "\"https://b.invalid/******\"";
+        Apply(Alert("\"https://b.invalid/T/1\" meta timeout=1s", "\"https://b.invalid/T/2\" meta timeout=2s"));
+        Action[] edits =
+        [
+            () => Apply(Alert($"{Masked} meta timeout=2s", $"{Masked} meta timeout=1s")),
+            () => _api.Put("alerts/chat", $$"""{"path": "/bin/true", "recipients": [{"value": {{Masked}} }]}"""),
+        ];
+
+        Assert.All(edits, edit => Assert.Contains("no value to keep", Assert.Throws<ApiException>(edit).Message));
+    }
+
     private void Apply(string text) => _api.Start(new() { Version = "*", Text = text });
 
     private string Output(string command) => _api.Start(new() { Steps = [ChangeStep.Of(command)] }).Output;
