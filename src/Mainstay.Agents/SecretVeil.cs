@@ -47,7 +47,7 @@ public sealed class SecretVeil
         result with { Reason = HideReason(result.Reason), Output = HideStored(result.Output) };
 
     /// <summary>Masks an exit reason, and shortens a very long one.</summary>
-    public string HideReason(string reason) => EmbeddedSecrets.Hide(LongText.Shorten(HideAll(reason)));
+    public string HideReason(string reason) => EmbeddedSecrets.HideInSentence(LongText.Shorten(HideAll(reason)));
 
     internal RunOutcome Hide(RunOutcome outcome) => outcome with
     {

@@ -43,9 +43,29 @@ public static partial class EmbeddedSecrets
     }
 
     /// <summary>The value with a mask in place of each secret.</summary>
-    public static string Hide(string value)
+    public static string Hide(string value) => Replace(value, Find(value));
+
+    /// <summary>
+    /// Masks the words of a program. They keep the names of files, and may quote a setting without an equals sign.
+    /// </summary>
+    public static string HideInSentence(string sentence)
     {
-        foreach (var secret in Enumerable.Reverse(Find(value)))
+        var secrets = Find(sentence).FindAll(secret => !SecretMask.IsFilePath(secret.Text.Split(' ')[0]));
+        return Setting().Replace(Replace(sentence, secrets), HideSetting);
+    }
+
+    private static string HideSetting(Match setting)
+    {
+        // In 'password authentication failed', the next word is no secret.
+        var value = setting.Groups["value"].Value;
+        var isProse = !setting.Groups["directive"].Success && value.TrimEnd('.', ',', ':', ';', ')').All(char.IsLetter);
+        var isHarmless = isProse || value.StartsWith("***", StringComparison.Ordinal) || SecretMask.IsFilePath(value);
+        return isHarmless ? setting.Value : setting.Value[..^value.Length] + SecretMask.Mask;
+    }
+
+    private static string Replace(string value, List<EmbeddedSecret> secrets)
+    {
+        foreach (var secret in Enumerable.Reverse(secrets))
         {
             value = value.Remove(secret.Start, secret.Text.Length).Insert(secret.Start, SecretMask.Mask);
         }
@@ -109,6 +129,11 @@ public static partial class EmbeddedSecrets
 
     [GeneratedRegex("""^(?:'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*")""", RegexOptions.NonBacktracking)]
     private static partial Regex Quoted();
+
+    [GeneratedRegex(
+        """((?<directive>requirepass|masterauth)|password|passwd|passphrase|secret|api_?key)"?:? +["']?(?<value>[^\s"'=(-][^\s"']*)""",
+        RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
+    private static partial Regex Setting();
 
     // In 'db:1433;user=joe@site', what precedes the '@' is no password.
     [GeneratedRegex(@"^\d+[;?][\w.-]+=", RegexOptions.NonBacktracking)]

@@ -29,6 +29,9 @@ public sealed partial class SecretMask
     /// <summary>A value as it may be shown: a mask for a secret, else without the secrets inside it.</summary>
     public static string Hide(string name, string value) => IsSecret(name, value) ? Mask : EmbeddedSecrets.Hide(value);
 
+    /// <summary>The value of a node attribute as it may be shown.</summary>
+    public static string HideAttribute(string name, string value) => IsOwnAttribute(name, value) ? value : Hide(name, value);
+
     /// <summary>A copy of a CIB whose node attributes and exit reasons show no secrets.</summary>
     public static XDocument WithoutSecretAttributes(XDocument cib)
     {
@@ -38,8 +41,8 @@ public sealed partial class SecretMask
         var ids = IdIndex.OnDemand(copy.Root!);
         foreach (var (pair, name) in owners.SelectMany(owner => NamedValues(owner, ids)))
         {
-            if (pair.Value("value") is not { } value || IsOwnAttribute(name, value)) continue;
-            pair.SetAttributeValue("value", Hide(name, value));
+            if (pair.Value("value") is not { } value) continue;
+            pair.SetAttributeValue("value", HideAttribute(name, value));
         }
 
         return copy;
@@ -88,7 +91,7 @@ public sealed partial class SecretMask
     }
 
     /// <summary>Masks a sentence of an agent. It has no form to keep, so each value with a secret name goes.</summary>
-    public string ApplyToReason(string reason) => EmbeddedSecrets.Hide(Apply(reason));
+    public string ApplyToReason(string reason) => EmbeddedSecrets.HideInSentence(Apply(reason));
 
     /// <summary>Notes the secrets of a CIB, which is not changed.</summary>
     public void Learn(XDocument cib)
@@ -153,7 +156,7 @@ public sealed partial class SecretMask
         return isHarmless || isMasked ? assignment.Value : assignment.Value[..^value.Length] + Mask;
     }
 
-    private static bool IsFilePath(string value) =>
+    internal static bool IsFilePath(string value) =>
         value.Split('/', 3) is ["", { Length: >= 3 } folder, _]
         && folder.All(char.IsAsciiLetterLower)
         && !value.Contains(' ', StringComparison.Ordinal);
@@ -174,10 +177,14 @@ public sealed partial class SecretMask
         while (text.AsSpan(position).IndexOfAny(_search) is >= 0 and var distance)
         {
             masked ??= new StringBuilder();
-            masked.Append(text, position, distance).Append(Mask);
+            masked.Append(text, position, distance);
             var start = position + distance;
             var found = _values.Where(value => text.AsSpan(start).StartsWith(value, StringComparison.Ordinal));
             position = start + found.Max(value => value.Length);
+
+            // A mask in 'postgresql' would betray the password 'postgres'.
+            var beginsLongerWord = position < text.Length && !text.AsSpan(start..(position + 1)).ContainsAnyExceptInRange('a', 'z');
+            masked.Append(beginsLongerWord ? text.AsSpan(start..position) : Mask);
         }
 
         return masked?.Append(text.AsSpan(position)).ToString() ?? text;

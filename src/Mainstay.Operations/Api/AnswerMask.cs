@@ -124,7 +124,7 @@ public sealed class AnswerMask(ApiSession session, WorkOrder order)
         if (cib is not null) _known.Learn(cib);
 
         // An answer may repeat words of the request. A mask there would confirm a guessed password.
-        var request = ContractJson.Write(order);
+        var request = ContractJson.Write(order with { User = "", Scopes = [] });
         var unnamed = _known.Only(
             value => !request.Contains(JsonEncodedText.Encode(value).Value, StringComparison.Ordinal));
 

@@ -55,7 +55,7 @@ internal static class ConfigurationViews
     private static string? ShownAttribute(ApiSession session, ClusterNode node, string name)
     {
         var value = node.Attributes.GetValueOrDefault(name);
-        return value is null || session.SeesSecrets ? value : SecretMask.Hide(name, value);
+        return value is null || session.SeesSecrets ? value : SecretMask.HideAttribute(name, value);
     }
 
     private static ConfiguredObject View(XElement element, string text) =>

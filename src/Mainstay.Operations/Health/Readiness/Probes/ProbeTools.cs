@@ -33,7 +33,7 @@ internal sealed class ProbeTools(
 
     /// <summary>The line of a program's output that names its failure. Passwords in it are masked.</summary>
     public static Message ReasonOf(HostProgram result) =>
-        Message.Verbatim(EmbeddedSecrets.Hide(FailureLine.Choose($"{result.Error}\n{result.Output}")));
+        Message.Verbatim(EmbeddedSecrets.HideInSentence(FailureLine.Choose($"{result.Error}\n{result.Output}")));
 
     /// <summary>The text of a regular file. It is null for a binary or a very large file.</summary>
     public static string? ReadText(string path)
