@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib;
+using Mainstay.Operations.Changes;
 
 namespace Mainstay.Operations.Local;
 
@@ -40,11 +41,28 @@ public sealed class FencingRights(TimeProvider clock)
         var banned = Bans(after).Except<XElement>(Bans(before), XNode.EqualityComparer)
             .Select(ban => ban.Text("rsc"))
             .ToHashSet(StringComparer.Ordinal);
-        var unchanged = Devices(after).ToHashSet<XNode>(XNode.EqualityComparer);
+        var planned = Devices(after).ToLookup(CibTree.Id, StringComparer.Ordinal);
         return
             from device in Devices(before)
-            where !unchanged.Contains(device) || banned.Overlaps(device.AncestorsAndSelf().Select(CibTree.Id))
+            where !planned[CibTree.Id(device)].Any(later => IsSameOrReleased(device, later))
+                || banned.Overlaps(device.AncestorsAndSelf().Select(CibTree.Id))
             select CibTree.Id(device);
+    }
+
+    // To enable a device, or to manage it again, does not weaken the fencing.
+    private static bool IsSameOrReleased(XElement device, XElement later) =>
+        XNode.DeepEquals(WithoutSwitches(device), WithoutSwitches(later))
+        && !SwitchesOf(later).Where(ResourceHolds.IsHold).Except<XElement>(SwitchesOf(device), XNode.EqualityComparer).Any();
+
+    private static IEnumerable<XElement> SwitchesOf(XElement device) =>
+        device.Elements("meta_attributes").Elements("nvpair").Where(ResourceHolds.IsSwitch);
+
+    private static XElement WithoutSwitches(XElement device)
+    {
+        var copy = new XElement(device);
+        SwitchesOf(copy).Remove();
+        copy.Elements("meta_attributes").Where(set => !set.HasElements && set.Attribute("id-ref") is null).Remove();
+        return new XElement(copy.Name, copy.Attributes(), copy.Elements());
     }
 
     private static IEnumerable<XElement> Devices(XDocument cib) =>

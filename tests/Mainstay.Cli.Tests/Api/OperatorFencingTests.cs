@@ -14,7 +14,7 @@ public sealed class OperatorFencingTests : IDisposable
         rsc_template model stonith:fence_test params ip=192.0.2.4
         primitive derived @model
         primitive spare stonith:fence_test params ip=192.0.2.5 meta target-role=Stopped
-        tag all g power
+        tag all g power spare
         location shunned derived -5: n1
         location cli-prefer-derived derived inf: n1
         location cli-ban-power-on-n3 power -inf: n3
