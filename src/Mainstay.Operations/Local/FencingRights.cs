@@ -1,7 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib;
-using Mainstay.Operations.Changes;
 
 namespace Mainstay.Operations.Local;
 
@@ -52,10 +51,12 @@ public sealed class FencingRights(TimeProvider clock)
     // To enable a device, or to manage it again, does not weaken the fencing.
     private static bool IsSameOrReleased(XElement device, XElement later) =>
         XNode.DeepEquals(WithoutSwitches(device), WithoutSwitches(later))
-        && !SwitchesOf(later).Where(ResourceHolds.IsHold).Except<XElement>(SwitchesOf(device), XNode.EqualityComparer).Any();
+        && !SwitchesOf(later).Where(IsHold).Except<XElement>(SwitchesOf(device), XNode.EqualityComparer).Any();
 
     private static IEnumerable<XElement> SwitchesOf(XElement device) =>
-        device.Elements("meta_attributes").Elements("nvpair").Where(ResourceHolds.IsSwitch);
+        device.Elements("meta_attributes").Elements("nvpair").Where(pair => pair.Text("name") is "target-role" or "is-managed");
+
+    private static bool IsHold(XElement pair) => pair.Text("value") is not ("Started" or "true");
 
     private static XElement WithoutSwitches(XElement device)
     {
