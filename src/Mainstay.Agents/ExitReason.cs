@@ -28,7 +28,7 @@ internal static class ExitReason
 
         // An init script also complains on its standard output.
         var isOcf = action.Agent.Standard == AgentStandard.Ocf;
-        return FailureLine.Choose(isOcf ? exit.StandardError : $"{exit.StandardOutput}\n{exit.StandardError}");
+        return isOcf ? FailureLine.OfOcfAgent(exit.StandardError) : FailureLine.Choose($"{exit.StandardOutput}\n{exit.StandardError}");
     }
 
     /// <summary>The reason of an agent that a signal ended.</summary>

@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace Mainstay.Agents;
 
 /// <summary>Picks the line of a program's output that most likely says why it has failed.</summary>
-public static class FailureLine
+public static partial class FailureLine
 {
     private const int LengthMax = 300;
     private const int TailLength = 16 * 1024;
@@ -11,6 +13,20 @@ public static class FailureLine
         "emerg", "fatal", "alert", "syntax error", "unrecognized", "invalid", "no such", "not found", "denied", "already in use",
         "cannot", "can't", "could not", "couldn't", "unable to",
     ];
+
+    /// <summary>The time and the process id in a line of nginx, HAProxy or PostgreSQL. They would make equal reasons differ.</summary>
+    [GeneratedRegex(@"\d{4}[/-]\d\d[/-]\d\d \d\d:[\d:.]+ (?:[A-Z]{3,4} \[\d+\] )?|\d+#\d+: | +\(\d+\) :", RegexOptions.NonBacktracking)]
+    private static partial Regex Stamp { get; }
+
+    /// <summary>Like <see cref="Choose"/>, but what an OCF agent logs as an error outranks the noise of its commands.</summary>
+    public static string OfOcfAgent(string output)
+    {
+        var errors = output.Split('\n').Where(line => !line.StartsWith('+'))
+            .Select(line => line.Split("ERROR: ", 2))
+            .Where(parts => parts.Length == 2)
+            .Select(parts => parts[1]);
+        return Choose(string.Join('\n', errors)) is { Length: > 0 } error ? error : Choose(output);
+    }
 
     /// <summary>The first line with a specific complaint, else with a general one, else the last. It may be empty.</summary>
     public static string Choose(string output)
@@ -27,6 +43,7 @@ public static class FailureLine
         if (index < 0) return "";
         var isContinued = lines[index].EndsWith(':') && index + 1 < lines.Count;
         var chosen = isContinued ? $"{lines[index]} {lines[index + 1]}" : lines[index];
+        chosen = Stamp.Replace(chosen, "");
         if (chosen.Length <= LengthMax) return chosen;
 
         // The cut lies between words, because a part of a password would not be recognised and masked.

@@ -8,9 +8,19 @@ public sealed class FailureLineTests
     [InlineData("INFO: starting\nnginx: [emerg] unknown directive\nnginx: test failed\n", "nginx: [emerg] unknown directive")]
     [InlineData("Syntax error on line 3:\nUnknown command\nbye", "Syntax error on line 3: Unknown command")]
     [InlineData("[WARNING] cannot tune\n[ALERT] no listener", "[ALERT] no listener")]
+    [InlineData("2027/01/01 08:03:25 [emerg] 1026#1026: unknown directive", "[emerg] unknown directive")]
+    [InlineData("[ALERT]    (4022) : config : no backend", "[ALERT] config : no backend")]
     [InlineData("one\ntwo", "two")]
     [InlineData("+ password=invalid\nDEBUG: rc 1", "")]
     public void The_specific_complaint_is_chosen(string output, string line) => Assert.Equal(line, FailureLine.Choose(output));
+
+    [Fact]
+    public void The_error_of_an_agent_comes_before_the_noise_of_its_commands()
+    {
+        const string Output = "ls: cannot access '/etc/nginx/conf.d/*.conf'\nJan 01 08:03:25 ERROR: [emerg] unknown directive\n";
+
+        Assert.Equal("[emerg] unknown directive", FailureLine.OfOcfAgent(Output));
+    }
 
     [Fact]
     public void The_words_of_a_service_come_before_those_of_systemd()
