@@ -77,18 +77,23 @@ internal sealed class Incident(string kind, string node, Message cause, long det
         foreach (var (index, outage) in _outages.Index().ToList())
         {
             var isOfResource = Scheduler.ResourceStatus.BaseId(outage.Resource) == resource;
-            if (isOfResource && IsOpen(outage)) _outages[index] = outage with { IsDeleted = true };
+            if (isOfResource && outage.To is null) _outages[index] = outage with { IsDeleted = true };
         }
     }
 
-    /// <summary>Gives up waiting for the resources that an administrator has disabled.</summary>
-    public void Release(IReadOnlySet<string> disabled)
+    /// <summary>Gives up waiting for the resources that an administrator has disabled, and returns them.</summary>
+    public List<string> Release(IReadOnlySet<string> disabled)
     {
-        foreach (var (index, outage) in _outages.Index().ToList())
+        var released = new List<string>();
+        for (var index = 0; disabled.Count > 0 && index < _outages.Count; index++)
         {
-            var isDisabled = disabled.Contains(Scheduler.ResourceStatus.BaseId(outage.Resource));
-            if (isDisabled && IsOpen(outage)) _outages[index] = outage with { IsDisabled = true };
+            var resource = Scheduler.ResourceStatus.BaseId(_outages[index].Resource);
+            if (!disabled.Contains(resource) || !IsOpen(_outages[index])) continue;
+            _outages[index] = _outages[index] with { IsDisabled = true };
+            released.Add(resource);
         }
+
+        return released;
     }
 
     /// <summary>Notes a further failure.</summary>

@@ -49,7 +49,7 @@ public sealed class IncidentCollector(ManagerIdentity identity, long since)
             _tracker.Take(WithoutSecrets(trace), step.Time);
         }
 
-        if (step.IsIdle && _disabled.Count > 0) _tracker.Release(_disabled);
+        if (step.IsIdle) _tracker.Release(_disabled);
         if (step.IsIdle && _tracker.AwaitsRest) _tracker.Rest();
     }
 

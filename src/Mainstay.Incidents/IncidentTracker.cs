@@ -11,6 +11,9 @@ public sealed class IncidentTracker(string observer)
 
     private readonly List<Incident> _all = [];
     private readonly List<Incident> _open = [];
+
+    // A deletion disables its resource first. The last incident of each disabled resource therefore still hears of it.
+    private readonly Dictionary<string, Incident> _byDisabledResource = new(StringComparer.Ordinal);
     private readonly Dictionary<string, long> _lastHeard = new(StringComparer.Ordinal);
 
     // The loss and the fencing of a node belong to one incident, whichever comes first.
@@ -41,7 +44,7 @@ public sealed class IncidentTracker(string observer)
             if (incident.TakeChange() is { } view) changes.Add((incident.Number, view));
         }
 
-        var live = _open.Concat(_byNode.Values).ToHashSet();
+        var live = _open.Concat(_byNode.Values).Concat(_byDisabledResource.Values).ToHashSet();
         _all.RemoveAll(incident => !live.Contains(incident));
         return changes;
     }
@@ -59,12 +62,21 @@ public sealed class IncidentTracker(string observer)
     public void Forget(string resource)
     {
         foreach (var incident in _open) incident.Forget(resource);
+        if (_byDisabledResource.Remove(resource, out var closed)) closed.Forget(resource);
     }
 
     /// <summary>Notes the primitives that are disabled, so that their absence is no outage any more.</summary>
     public void Release(IReadOnlySet<string> disabled)
     {
-        foreach (var incident in _open) incident.Release(disabled);
+        foreach (var enabled in _byDisabledResource.Keys.Where(resource => !disabled.Contains(resource)).ToList())
+        {
+            _byDisabledResource.Remove(enabled);
+        }
+
+        foreach (var incident in _open)
+        {
+            foreach (var resource in incident.Release(disabled)) _byDisabledResource[resource] = incident;
+        }
     }
 
     /// <summary>Notes that the cluster has nothing to do. Later stops are no part of an earlier failure.</summary>
