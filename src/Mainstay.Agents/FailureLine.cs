@@ -18,6 +18,10 @@ public static partial class FailureLine
     [GeneratedRegex(@"\d{4}[/-]\d\d[/-]\d\d \d\d:[\d:.]+ (?:[A-Z]{3,4} \[\d+\] )?|\d+#\d+: | +\(\d+\) :", RegexOptions.NonBacktracking)]
     private static partial Regex Stamp { get; }
 
+    /// <summary>The line of a stack trace that has the message.</summary>
+    [GeneratedRegex(@"^(?:Caused by: )?[\w.]+(?:Error|Exception): ", RegexOptions.NonBacktracking)]
+    private static partial Regex NamedException { get; }
+
     /// <summary>Like <see cref="Choose"/>, but what an OCF agent logs as an error outranks the noise of its commands.</summary>
     public static string OfOcfAgent(string output)
     {
@@ -32,23 +36,28 @@ public static partial class FailureLine
     public static string Choose(string output)
     {
         // Lines that begin with a plus sign are the trace of a shell, which shows the values of variables.
+        // Redis frames its complaint with a banner and with the wrong line itself, which may hold a password.
         var lines = output[Math.Max(0, output.Length - TailLength)..]
             .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Skip(output.Length > TailLength ? 1 : 0)
-            .Where(line => !line.StartsWith('+') && !Mentions(line, "DEBUG:", "INFO:"))
+            .Where(line => !line.StartsWith('+') && !Mentions(line, "DEBUG:", "INFO:", "FATAL CONFIG FILE ERROR", ">>> "))
             .ToList();
-        var index = lines.FindIndex(line => !Mentions(line, "warn", "AH00558") && Mentions(line, s_graveWords));
+        var index = lines.FindLastIndex(NamedException.IsMatch);
+        if (index < 0) index = lines.FindIndex(IsPlaceInRedisFile);
+        if (index < 0) index = lines.FindIndex(line => !Mentions(line, "warn", "AH00558") && Mentions(line, s_graveWords));
         if (index < 0) index = lines.FindIndex(line => Mentions(line, "error", "fail"));
         if (index < 0) index = lines.Count - 1;
         if (index < 0) return "";
-        var isContinued = lines[index].EndsWith(':') && index + 1 < lines.Count;
-        var chosen = isContinued ? $"{lines[index]} {lines[index + 1]}" : lines[index];
+        var isContinued = (lines[index].EndsWith(':') || IsPlaceInRedisFile(lines[index])) && index + 1 < lines.Count;
+        var chosen = isContinued ? $"{lines[index].TrimEnd(':')}: {lines[index + 1]}" : lines[index];
         chosen = Stamp.Replace(chosen, "");
         if (chosen.Length <= LengthMax) return chosen;
 
         // The cut lies between words, because a part of a password would not be recognised and masked.
         return chosen[..Math.Max(0, chosen.LastIndexOf(' ', LengthMax))] + " ...";
     }
+
+    private static bool IsPlaceInRedisFile(string line) => Mentions(line, "Reading the configuration file, at line");
 
     private static bool Mentions(string line, params string[] words) =>
         Array.Exists(words, word => line.Contains(word, StringComparison.OrdinalIgnoreCase));

@@ -10,6 +10,10 @@ public sealed class FailureLineTests
     [InlineData("[WARNING] cannot tune\n[ALERT] no listener", "[ALERT] no listener")]
     [InlineData("2027/01/01 08:03:25 [emerg] 1026#1026: unknown directive", "[emerg] unknown directive")]
     [InlineData("[ALERT]    (4022) : config : no backend", "[ALERT] config : no backend")]
+    [InlineData("Traceback:\n  with open(errors=errors) as f:\nOSError: Read-only file system", "OSError: Read-only file system")]
+    [InlineData(
+        "*** FATAL CONFIG FILE ERROR ***\nReading the configuration file, at line 9\n>>> 'requirpass word'\nBad directive",
+        "Reading the configuration file, at line 9: Bad directive")]
     [InlineData("one\ntwo", "two")]
     [InlineData("+ password=invalid\nDEBUG: rc 1", "")]
     public void The_specific_complaint_is_chosen(string output, string line) => Assert.Equal(line, FailureLine.Choose(output));
