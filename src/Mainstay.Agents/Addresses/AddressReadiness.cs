@@ -8,6 +8,9 @@ namespace Mainstay.Agents.Addresses;
 /// <param name="IsPresent">Whether the host has the address already.</param>
 public sealed record AddressReadiness(string? Obstacle, bool IsPresent)
 {
+    /// <summary>Whether an administrator has set the interface down.</summary>
+    public bool IsInterfaceDown { get; init; }
+
     /// <summary>Asks the kernel. It changes nothing.</summary>
     /// <exception cref="System.ComponentModel.Win32Exception">The kernel does not answer.</exception>
     /// <exception cref="FormatException"><c>ocf:mainstay:Address</c> would refuse a parameter.</exception>
@@ -18,8 +21,9 @@ public sealed record AddressReadiness(string? Obstacle, bool IsPresent)
         var settings = AddressSettings.Read(call);
         using var network = new HostNetwork();
         var site = new AddressSite(call, settings, network);
-        var obstacle = site.FindPlace() is { } place ? site.FaultOf(place.Link) ?? LackOfIpv6(place) : site.WhyNoPlace();
-        return new AddressReadiness(obstacle, IsPresent: site.FindCopies().Count > 0);
+        var place = site.FindPlace();
+        var obstacle = place is not null ? site.FaultOf(place.Link) ?? LackOfIpv6(place) : site.WhyNoPlace();
+        return new AddressReadiness(obstacle, IsPresent: site.FindCopies().Count > 0) { IsInterfaceDown = place?.Link.IsUp == false };
     }
 
     private static string? LackOfIpv6(AddressPlace place)

@@ -8,6 +8,14 @@ public sealed class ProbeParsingTests
 {
     private const string Input = "chain input {\ntype filter hook input priority 0; policy ";
 
+    [Fact]
+    public void Only_the_unconditional_imports_of_a_script_count()
+    {
+        const string Code = "import os.path, yaml as y\nfrom flask.json import dumps\nfrom . import own\ntry:\n    import ujson\n";
+
+        Assert.Equal(["os", "yaml", "flask"], PythonProbe.ImportsOf(Code));
+    }
+
     [Theory]
     [InlineData(Input + "accept;\ntcp dport 80 drop", true)]
     [InlineData(Input + "accept;\ntcp dport { 22, 70-90 } counter reject", true)]

@@ -195,6 +195,20 @@ public sealed class ReadinessTests
         Assert.Equal(HealthSeverity.Warning, Check().Verdict);
     }
 
+    [Theory]
+    [InlineData("a duplicate default server for 192.0.2.1:80", "service-not-ready")]
+    [InlineData("bind() to 192.0.2.1:80 failed (99: Cannot assign requested address)", null)]
+    public void A_floating_address_excuses_only_a_failed_bind(string complaint, string? code)
+    {
+        _standby.Found.Add(new(ObservationKind.Network, "192.0.2.1", Need.Expected, "show") { Provider = "vip" });
+        _standby.Found.Add(new(ObservationKind.ConfigurationTest, "nginx", Need.Required, "test")
+        {
+            Problem = Message.Verbatim(complaint),
+        });
+
+        Assert.Equal(code, OfStandby(Check())?.Code);
+    }
+
     private static HostObservation File(Need need) => new(ObservationKind.Path, "/tank/key", need, "show");
 
     private static HealthFinding? OfStandby(HealthReport report) =>

@@ -28,7 +28,7 @@ internal sealed class PortComparison(ServiceOnNode own, ServiceOnNode? model)
     public IEnumerable<ReadinessIssue> FindClosed()
     {
         if (own.Host.Firewall is not { } firewall || model?.Host.Firewall is not { } open) yield break;
-        var outside = NeededPorts().Where(port => port.Address is not ("127.0.0.1" or "::1"));
+        var outside = NeededPorts().Where(IsReachable);
         foreach (var port in outside.Where(port => firewall.Drops(port) && !open.Drops(port)))
         {
             var reason = Message.Of(
@@ -37,6 +37,20 @@ internal sealed class PortComparison(ServiceOnNode own, ServiceOnNode? model)
             yield return own.Issue(ReadinessIssueKind.Unfit, $"firewall:{port.Number}", reason, "nft list ruleset");
         }
     }
+
+    /// <summary>The ports that clients reach on the working node, and that this node's configuration binds only to loopback.</summary>
+    public IEnumerable<ReadinessIssue> FindLocalOnly()
+    {
+        foreach (var port in model?.Service.Ports.Where(IsReachable) ?? [])
+        {
+            if (!Declares(own, port) || own.Service.Ports.Where(IsReachable).Any(port.HasSameNumber)) continue;
+            var reason = Message.Of(
+                "ready-port-local", $"its configuration opens port {port.Number:port} only on loopback, unlike on {model!.Node:model}");
+            yield return own.Issue(ReadinessIssueKind.Unfit, $"loopback:{port.Number}", reason, $"ss -lntup sport = {port.Number}");
+        }
+    }
+
+    private static bool IsReachable(ServicePort port) => port.Address is not ("127.0.0.1" or "::1");
 
     private static bool Declares(ServiceOnNode node, ServicePort port) => node.Service.Ports.Any(port.HasSameNumber);
 

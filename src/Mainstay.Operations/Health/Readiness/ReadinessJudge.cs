@@ -74,6 +74,7 @@ internal sealed class ReadinessJudge(ReadinessQuestions questions)
         var ports = new PortComparison(own, model);
         _issues.AddRange(comparison.Find());
         _issues.AddRange(ports.FindTaken(questions.Relations));
+        _issues.AddRange(ports.FindLocalOnly());
         if (!questions.ManagesFirewall) _issues.AddRange(ports.FindClosed());
         if (!comparison.IsTestIncomplete) return;
         _gaps.Add(Message.Of("ready-gap-test", $"a part of the configuration of {own.Question.Resource:resource}"));

@@ -123,6 +123,7 @@ internal sealed class ReadinessQuestions
             MayBeActive = active.Count > 0 || IsClusterBusy || !primitive.IsManaged || !_instances.Contains(id),
             Works = active.Exists(instance => instance is { IsFailed: false, PendingTask: null or "monitor" }),
             IsPlainClone = ResourceFamily.TopOf(primitive) is { Variant: ResourceVariant.Clone, IsPromotable: false },
+            IsGuestConnection = _wanted.State.FindNode(id) is { IsGuest: true },
             FollowsUnknownProvider = _afterUnknownProvider.Contains(id),
         };
     }

@@ -26,6 +26,9 @@ public sealed record ServiceQuestion(string Resource, string Agent, IReadOnlyDic
     /// <summary>Whether it is meant to run on several nodes at once, without roles.</summary>
     public bool IsPlainClone { get; init; }
 
+    /// <summary>Whether it is the connection to a guest node.</summary>
+    public bool IsGuestConnection { get; init; }
+
     /// <summary>Whether an earlier resource may bring devices or files that no <see cref="Provision"/> names.</summary>
     public bool FollowsUnknownProvider { get; init; }
 

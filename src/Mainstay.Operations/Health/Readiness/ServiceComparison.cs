@@ -110,5 +110,10 @@ internal sealed class ServiceComparison(ServiceOnNode own, ServiceOnNode? model)
     // The output of a server is the only place that names the file at which its test has stopped.
     private bool IsExcusedTest(HostObservation found) =>
         found is { Kind: ObservationKind.ConfigurationTest, Problem.Text: var output }
-        && own.Service.Observations.Any(entry => IsProvided(entry) && output.Contains(entry.Subject, StringComparison.Ordinal));
+        && own.Service.Observations.Any(entry => IsProvided(entry) && ComplainsOfLack(output, entry));
+
+    // A complaint such as 'duplicate default server' names the address too.
+    private static bool ComplainsOfLack(string output, HostObservation entry) =>
+        output.Contains(entry.Subject, StringComparison.Ordinal)
+        && (entry.Kind != ObservationKind.Network || output.Contains("assign requested address", StringComparison.Ordinal));
 }

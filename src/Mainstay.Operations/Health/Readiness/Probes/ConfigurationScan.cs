@@ -26,7 +26,7 @@ internal sealed class ConfigurationScan(PathProbe paths, KnownServer? server)
     private ServiceCheck Service => paths.Service;
 
     // The server's own test decides about all that it reads.
-    private Need InputNeed => server is { Test.Count: > 0 } ? Need.Optional : Need.Possible;
+    private Need InputNeed => server is { Test.Count: > 0, SyntaxErrors: [] } ? Need.Optional : Need.Possible;
 
     private Need SettingNeed => server is null ? Need.Possible : Need.Expected;
 

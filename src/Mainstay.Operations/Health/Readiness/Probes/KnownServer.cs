@@ -13,6 +13,9 @@ internal sealed record KnownServer(string Name, IReadOnlyList<string> Files)
     /// <summary>The words with which the test accepts the configuration before it tries to write files.</summary>
     public string? Approval { get; init; }
 
+    /// <summary>The only complaints that count, for a test that judges the settings and not the files that they name.</summary>
+    public IReadOnlyList<string> SyntaxErrors { get; init; } = [];
+
     /// <summary>The real server, if the command is a wrapper.</summary>
     public string? Program { get; init; }
 
@@ -36,7 +39,7 @@ internal sealed record KnownServer(string Name, IReadOnlyList<string> Files)
             case "httpd" or "apache2" or "apachectl" or "apache2ctl":
                 return Apache(program, Values("-f").LastOrDefault(), arguments);
             case "redis-server" or "valkey-server":
-                return new KnownServer("redis", [.. arguments.Take(1).Where(word => word.StartsWith('/'))]);
+                return arguments is [['/', ..] redisFile, ..] ? Redis(program, redisFile) : new KnownServer("redis", []);
             case "mysqld" or "mariadbd" or "mysqld_safe" or "mariadbd-safe":
                 var usualFile = Directory.Exists("/etc/mysql") ? "/etc/mysql/my.cnf" : "/etc/my.cnf";
                 return new KnownServer("mysql", [Values("--defaults-file").LastOrDefault(usualFile)]);
@@ -56,6 +59,14 @@ internal sealed record KnownServer(string Name, IReadOnlyList<string> Files)
     public static KnownServer PostgreSql(string? program, string dataFolder, string file) => new("postgres", [file])
     {
         Test = program is null ? [] : [program, "-C", "port", "-D", dataFolder, "-c", $"config_file={file}"],
+    };
+
+    // Redis has no test. It reads its options after the file, and ends at the first wrong value before it does any work.
+    private static KnownServer Redis(string program, string file) => new("redis", [file])
+    {
+        Test = [program, file, "--daemonize", "only-a-test"],
+        Approval = "only-a-test",
+        SyntaxErrors = ["Bad directive", "argument", "Unbalanced quotes"],
     };
 
     private static KnownServer DebianPostgreSql(string version, string name)

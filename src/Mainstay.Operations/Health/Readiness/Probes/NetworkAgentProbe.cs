@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.NetworkInformation;
 using Mainstay.Agents.Addresses;
 using Mainstay.Operations.Health.Rules;
@@ -8,6 +9,7 @@ namespace Mainstay.Operations.Health.Readiness.Probes;
 internal static class NetworkAgentProbe
 {
     private const string ShowAddresses = "ip -brief address";
+    private const int UsualRemotePort = 3121;
 
     public static void CheckAddress(ServiceCheck probe, bool isOwnAgent)
     {
@@ -28,6 +30,13 @@ internal static class NetworkAgentProbe
 
         // The other agents accept more than Mainstay's own, so the working node has to confirm the obstacle.
         var need = isOwnAgent ? Need.Required : Need.Expected;
+
+        // IPaddr2 brings up the interface that it is given.
+        if (!isOwnAgent && found.IsInterfaceDown && parameters.ContainsKey("nic") && parameters.ContainsKey("cidr_netmask"))
+        {
+            need = Need.Optional;
+        }
+
         var problem = found.Obstacle is { } obstacle && !question.FollowsNetworkProvider ? Message.Verbatim(obstacle) : null;
         probe.Note(ObservationKind.Network, address, need, ShowAddresses, problem);
         if (!found.IsPresent || question.MayBeActive || question.IsPlainClone) return;
@@ -63,8 +72,25 @@ internal static class NetworkAgentProbe
         var parameters = probe.Question.Parameters;
         var server = parameters.GetValueOrDefault("addr") ?? parameters.GetValueOrDefault("server", probe.Question.Resource);
         var problem = Message.Of("ready-name-unknown", $"the host name {server:name} cannot be resolved");
-        var isKnown = HostAddresses.Resolve(server).Count > 0;
+        var addresses = HostAddresses.Resolve(server);
+        var isKnown = addresses.Count > 0;
         var command = HealthRules.Command("getent ahosts", server);
         probe.Note(ObservationKind.Network, server, Need.Expected, command, isKnown ? null : problem);
+
+        // A guest moves together with its connection, so only its present host may be able to reach it.
+        if (!isKnown || probe.Question is { IsGuestConnection: true } or { FollowsNetworkProvider: true }) return;
+        var port = ListenSetting.Parse(parameters.GetValueOrDefault("port", "")).Port ?? UsualRemotePort;
+        CheckRoute(probe, server, addresses, port);
+    }
+
+    // The check sends no packet, because a second connection can end that of the owner (docs/spec/remote.md).
+    private static void CheckRoute(ServiceCheck probe, string server, IReadOnlyList<IPAddress> addresses, int port)
+    {
+        if (ProbeTools.FindProgram("ip") is null) return;
+        var lookUps = addresses.Select(address => $"ip route get {address} ipproto tcp dport {port}").ToList();
+        var isRefused = lookUps.TrueForAll(
+            lookUp => probe.Tools.Run(lookUp.Split(' ')).Error.StartsWith("RTNETLINK answers", StringComparison.Ordinal));
+        var problem = Message.Of("ready-remote-unreachable", $"the node has no route to port {port:port} of {server:name}");
+        probe.Note(ObservationKind.Network, $"{server}:{port}", Need.Possible, lookUps[0], isRefused ? problem : null);
     }
 }

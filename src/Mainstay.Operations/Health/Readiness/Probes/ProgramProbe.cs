@@ -37,6 +37,7 @@ internal sealed partial class ProgramProbe(PathProbe paths, IReadOnlyDictionary<
         }
 
         var argumentNeed = need == Need.Optional ? need : Need.Possible;
+        PythonOf(program)?.CheckArguments(arguments, argumentNeed);
         foreach (var argument in arguments)
         {
             CheckPathsIn(argument, argumentNeed);
@@ -91,6 +92,10 @@ internal sealed partial class ProgramProbe(PathProbe paths, IReadOnlyDictionary<
         script, "/bin", "/sbin", "/lib", "/usr/bin", "/usr/sbin", "/usr/share", "/usr/libexec",
         "/usr/lib/ocf/resource.d/heartbeat", "/usr/lib/ocf/resource.d/pacemaker");
 
+    private PythonProbe? PythonOf(string? program) => program is not null && PythonProbe.IsInterpreter(program)
+        ? new PythonProbe(paths, program, variables.GetValueOrDefault("PYTHONPATH", ""))
+        : null;
+
     private string? Search(string name) => variables.GetValueOrDefault("PATH", "").Split(':')
         .Where(folder => folder.StartsWith('/'))
         .Select(folder => Path.Join(folder, name))
@@ -137,14 +142,15 @@ internal sealed partial class ProgramProbe(PathProbe paths, IReadOnlyDictionary<
     {
         if (firstLine.EndsWith('\r')) return Message.Of("ready-crlf", $"{path:path} has the line endings of Windows");
         var words = firstLine.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
-        if (words is [var interpreter, ..]) CheckProgram(interpreter, need);
-        if (words is ["/usr/bin/env", [not '-', ..] named]) CheckProgram(named, need);
+        var interpreter = words is [var first, ..] ? CheckProgram(first, need) : null;
+        if (words is ["/usr/bin/env", [not '-', ..] named]) interpreter = CheckProgram(named, need);
         if (paths.IsDenied('r', path))
         {
             return Message.Of("ready-unreadable", $"the user {paths.User!.Name:user} cannot read {path:path}");
         }
 
         if (IsOfDistribution(path) || need == Need.Optional || ProbeTools.ReadText(path) is not { } text) return null;
+        PythonOf(interpreter)?.CheckScript(path, Need.Possible);
         var code = Comment.Replace(text, "");
         foreach (var line in code.Split('\n')) Service.Created.AddRange(CreatingCommand.PathsOf(line));
         CheckPathsIn(code, Need.Possible);

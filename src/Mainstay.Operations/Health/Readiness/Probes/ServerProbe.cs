@@ -23,13 +23,20 @@ internal sealed class ServerProbe(PathProbe paths, KnownServer server, IReadOnly
         var isComplete = !areReadable.Contains(false) && !scan.LacksIncludedFiles;
         if (server.Test.Count == 0 || !isComplete || WouldLeaveForeignFile)
         {
-            paths.Service.Note(ObservationKind.SkippedTest, server.Name, Need.Optional, command: "", problem: null);
+            NoteSkippedTest();
             return;
         }
 
         var result = paths.Run([.. server.Test], [.. variables.Where(IsPassedOn).Select(pair => $"{pair.Key}={pair.Value}")]);
         var output = result.Error + result.Output;
         var hasPassed = result.Code == 0 || (server.Approval is { } words && output.Contains(words, StringComparison.Ordinal));
+        if (hasPassed && server.Name == "postgres") new PostgreSqlProbe(paths, server.Test).Check();
+        var isConclusive = server.SyntaxErrors is [] || server.SyntaxErrors.Any(error => output.Contains(error, StringComparison.Ordinal));
+        if (!hasPassed && !isConclusive)
+        {
+            NoteSkippedTest();
+            return;
+        }
 
         // nginx first complains that this user cannot open its log.
         var relevant = output.Split('\n').Where(line => !line.Contains("open error log", StringComparison.Ordinal));
@@ -41,6 +48,9 @@ internal sealed class ServerProbe(PathProbe paths, KnownServer server, IReadOnly
         paths.Service.Note(
             ObservationKind.ConfigurationTest, server.Name, need, ShellScript.Words(server.Test), hasPassed ? null : problem);
     }
+
+    private void NoteSkippedTest() =>
+        paths.Service.Note(ObservationKind.SkippedTest, server.Name, Need.Optional, command: "", problem: null);
 
     // The output of the test could repeat a password.
     private static bool IsPassedOn(KeyValuePair<string, string> variable) =>

@@ -39,6 +39,13 @@ internal sealed class UnitExecutionProbe(ServiceCheck probe, UnitDefinition unit
         }
 
         foreach (var command in unit.Raw("ExecCondition")) CheckCommand(command, paths);
+
+        // The unit starts without these programs, so a missing one is only a difference.
+        foreach (var words in unit.All("ExecStop").Concat(unit.All("ExecStopPost")).Select(UnitDefinition.Split))
+        {
+            if (words is [['/', ..] program, ..]) new ProgramProbe(_asRoot, _variables).CheckProgram(program, Need.Optional);
+        }
+
         var values = string.Join('\n', _variables.Where(pair => pair.Key != "PATH").Select(pair => pair.Value));
         new ProgramProbe(paths, _variables).CheckPathsIn(values, need == Need.Required ? Need.Possible : Need.Optional);
     }
