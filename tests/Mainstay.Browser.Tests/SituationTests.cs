@@ -195,6 +195,7 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
         await demo.RunAsync("resource disable", "files");
         await Expect(page.Answer("running")).ToContainTextAsync(new Regex(@"No\s*Down.*wiki"));
         await Expect(page.Locator("[data-service]").First).ToHaveAttributeAsync("data-service", "wiki");
+        await Expect(page.Locator("[data-emergency] .cause")).ToContainTextAsync("wiki has to run with files, which is disabled.");
         await page.CheckBothWidthsAsync("4-colocation");
 
         await demo.DefineAsync("""
@@ -205,6 +206,7 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
         await Expect(page.Answer("running")).ToContainTextAsync(new Regex(@"Down since \d\d:\d\d:\d\d: ldap, smtp and wiki. .*start of smtp-disk has failed"));
         await Expect(page.Answer("running")).ToHaveAttributeAsync("data-verdict", "error");
         await Expect(page.Locator("[data-finding=operation-failed]")).ToHaveCountAsync(0);
+        await Expect(page.Locator("[data-emergency] .cause")).ToContainTextAsync("The start of smtp-disk has failed");
         await page.CheckBothWidthsAsync("5-start-fails");
     }
 

@@ -28,7 +28,9 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
     /// <summary>Returns null unless a finding is critical.</summary>
     public Emergency? Find()
     {
-        var root = findings.Where(finding => finding.Severity == HealthSeverity.Critical).MinBy(RankOf);
+        // A service without a failure of its own usually waits for one that has failed.
+        var root = findings.Where(finding => finding.Severity == HealthSeverity.Critical)
+            .MinBy(finding => (RankOf(finding), finding.Evidence.Count == 0));
         if (root is null) return null;
         var (cause, ways) = root.Code switch
         {
@@ -74,7 +76,23 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
     private static Message DescribeOthers(List<string> services) =>
         Message.Of("emergency-other-outages", $"Apart from that, a start of {HealthRules.Few(services):resources} has failed.");
 
-    private static Message DescribeOutage(HealthFinding root) => root.Evidence is [var failure, ..] ? failure : root.Summary;
+    private Message DescribeOutage(HealthFinding root)
+    {
+        if (root.Evidence is [var failure, ..]) return Message.Of("emergency-failure", $"The {failure:failure}");
+        return root.Code == "service-down" && FindDisabledPartner(root.Resource!) is { } partner
+            ? Message.Of("emergency-partner-disabled", $"{root.Resource:resource} has to run with {partner:partner}, which is disabled.")
+            : root.Summary;
+    }
+
+    private string? FindDisabledPartner(string service)
+    {
+        static IEnumerable<string> IdsOf(ClusterResource resource) =>
+            ResourceStatus.Primitives(resource).Select(ResourceFamily.ConfiguredId);
+        var own = cluster.State.Resources.Where(resource => resource.Id == service).SelectMany(IdsOf).ToList();
+        var disabled = cluster.State.Resources.Where(resource => ResourceStatus.Primitives(resource).All(ResourceStatus.IsDisabled));
+        var relations = new Readiness.ServiceRelations(cluster);
+        return disabled.FirstOrDefault(resource => relations.BoundTo(IdsOf(resource)).Overlaps(own))?.Id;
+    }
 
     private bool IsBeingFenced(string node) => cluster.Fencing.Any(entry => entry.Target == node && entry.State == "pending");
 
