@@ -79,6 +79,9 @@ REPEATED = re.compile(r"mainstay (status|resource status|stonith history|constra
 # The host may be off before this command has returned.
 POWER_CUT = re.compile(r"/proc/sysrq-trigger")
 
+# Before the first of these commands, the cluster is complete. The lab then demands a good verdict of the health check.
+TRIAL = re.compile(r"sysrq-trigger|node standby|stonith fence")
+
 # These parts of the output differ from run to run. Spaces and empty lines are not compared either.
 VARIABLE_PARTS = [
     r"(?<=invitation=)\S+|(?<=sha256:)\S+",
@@ -147,6 +150,13 @@ def read_steps(page: Path) -> list[Step]:
     if not steps:
         raise Failure(f"{page} has no commands")
     return steps
+
+
+def with_health_check(steps: list[Step], ends_there: bool) -> list[Step]:
+    """Returns the steps with a health check before the first trial of the cluster."""
+    index = next(index for index, step in enumerate(steps) if TRIAL.search(step.command))
+    check = Step(steps[index].line, "node1", "mainstay health", ["..."])
+    return [*steps[:index], check, *([] if ends_there else steps[index:])]
 
 
 def comparable(lines: list[str]) -> list[str]:
@@ -275,7 +285,7 @@ class Reader:
 
 def run(options: argparse.Namespace) -> int:
     """Types the page on fresh hosts, and returns the number of commands with another output."""
-    steps = read_steps(options.page)
+    steps = with_health_check(read_steps(options.page), options.until_health)
     reader = Reader(options.limit)
     vmlab("down")
     try:
@@ -296,6 +306,7 @@ def main() -> int:
     parser.add_argument("--package", type=Path, required=True, help="Mainstay's Debian package")
     parser.add_argument("--limit", type=float, default=900, help="seconds that one command may take (900)")
     parser.add_argument("--logs", type=Path, help="folder that gets the hosts' console logs at the end")
+    parser.add_argument("--until-health", action="store_true", help="end after the health check of the new cluster")
     parser.add_argument("--keep", action="store_true", help="leave the hosts running at the end")
     options = parser.parse_args()
     os.environ.setdefault("LAB_DIR", "/srv/vmlab-tutorial")

@@ -42,8 +42,10 @@ internal sealed partial class TutorialHosts : IDisposable
         Assert.NotEmpty(steps);
         using var hosts = new TutorialHosts();
         hosts.Prepare();
+        var firstTrial = steps.Find(step => step.Command == PowerCut) ?? steps[^1];
         foreach (var step in steps)
         {
+            if (ReferenceEquals(step, firstTrial)) await hosts.RequireNoAlarmAsync();
             var names = step.Host == "each" ? s_nodes : [step.Host];
             await Task.WhenAll(names.Select(name => Task.Run(() => hosts.TypeAsync(step with { Host = name }))));
         }
@@ -81,6 +83,14 @@ internal sealed partial class TutorialHosts : IDisposable
         TestContext.Current.TestOutputHelper?.WriteLine($"{DateTime.UtcNow:mm:ss.f} {step.Host}# {step.Command}\n{printed}");
         if (Invitation().Match(printed) is { Success: true } invitation) _invitations[step.Host] = invitation.Value;
     }
+
+    // The agents of a database may still be setting their scores, so the check is repeated.
+    private Task RequireNoAlarmAsync() => LabCluster.UntilAsync("a health check without an alarm", s_limit, () =>
+    {
+        var result = RunOnTerminal("n1", "mainstay health");
+        TestContext.Current.TestOutputHelper?.WriteLine(result.Output);
+        return (result.ExitCode == 0, result.Output);
+    });
 
     private string WithInvitation(string command) =>
         Invitation().Match(command) is { Success: true } join ? _invitations[join.Groups["node"].Value] : command;
