@@ -29,7 +29,9 @@ public sealed class ClusterVerdicts(ClusterView state, Words words, Func<long, s
     public Verdict Running()
     {
         if (IsOutdated || state.Condition != "running") return NotRunning();
-        var lost = _tree.Services.Where(service => service.State == "unknown").Select(service => service.Id).ToList();
+        var lost = _tree.Services.Where(service => service is { State: "unknown", Kind: not "fence-device" })
+            .Select(service => service.Id)
+            .ToList();
         var outages = _findings.Where(IsOutage).ExceptBy(lost, finding => finding.Resource, StringComparer.Ordinal).ToList();
         if (lost.Count > 0)
         {

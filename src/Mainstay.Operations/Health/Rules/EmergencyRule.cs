@@ -113,6 +113,7 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
 
     private bool FollowsFrom(HealthFinding root, HealthFinding finding)
     {
+        if (root.Evidence.Contains(finding.Summary)) return true;
         if (root.Area == HealthArea.Service) return finding.Resource == root.Resource && RankOf(finding) < s_causes.Length;
         if (RankOf(root) == s_causes.Length) return false;
         return finding.Code switch
