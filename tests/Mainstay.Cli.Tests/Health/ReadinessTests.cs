@@ -209,6 +209,14 @@ public sealed class ReadinessTests
         Assert.Equal(code, OfStandby(Check())?.Code);
     }
 
+    [Fact]
+    public void A_node_on_which_the_start_has_failed_is_not_ready()
+    {
+        _cluster.Record("start", result: 1);
+
+        Assert.Equal(ReadinessState.NotReady, Check().Readiness[0].State);
+    }
+
     private static HostObservation File(Need need) => new(ObservationKind.Path, "/tank/key", need, "show");
 
     private static HealthFinding? OfStandby(HealthReport report) =>

@@ -50,6 +50,12 @@ internal sealed class ReadinessRules(ClusterFacts cluster, HealthSurvey? survey)
         var isCurrent = survey?.Situation == cluster.Situation;
         var issues = _readiness.Issues.ToLookup(issue => (issue.Resource, issue.Node), issue => issue.Kind);
         var lastRuns = (survey?.LastRuns ?? []).ToLookup(run => (run.Resource, run.Node), run => (long?)run.Time);
+
+        // A real failure outweighs all checks. The exit codes 2 to 6 say that the service cannot run there as it is set up.
+        var failed = cluster.State.FailedOperations
+            .Where(failure => failure is { Task: "start" } or { ExitStatus: >= 2 and <= 6, IsMaskableProbe: false })
+            .Select(failure => (ResourceStatus.BaseId(failure.ResourceId), failure.Node.Name))
+            .ToHashSet();
         var views = _readiness.Services.SelectMany(node => node.Value.Where(_instances.Contains), (node, id) => ViewOf(id, node.Key))
             .OrderBy(view => view.Resource, StringComparer.Ordinal)
             .ThenBy(view => view.Node, StringComparer.Ordinal)
@@ -61,14 +67,16 @@ internal sealed class ReadinessRules(ClusterFacts cluster, HealthSurvey? survey)
         ReadinessView ViewOf(string resource, string node)
         {
             var kinds = issues[(resource, node)].ToList();
+            var isRunning = _instances[resource].Any(instance =>
+                !instance.IsFailed && instance.ActiveNodes.Any(host => host.Name == node && host.Online));
             var isBroken = WithoutAgent.Contains((resource, node))
+                || (!isRunning && failed.Contains((resource, node)))
                 || kinds.Exists(kind => kind is ReadinessIssueKind.Defect or ReadinessIssueKind.Unfit);
             var isKnown = isCurrent && _readiness.WasChecked(node) && !kinds.Contains(ReadinessIssueKind.Unknown);
             var unlessBroken = isKnown ? ReadinessState.Ready : ReadinessState.Unknown;
             return new ReadinessView(resource, node, isBroken ? ReadinessState.NotReady : unlessBroken)
             {
-                IsRunning = _instances[resource].Any(instance =>
-                    !instance.IsFailed && instance.ActiveNodes.Any(host => host.Name == node && host.Online)),
+                IsRunning = isRunning,
                 LastRanAt = lastRuns[(resource, node)].Max(),
             };
         }
