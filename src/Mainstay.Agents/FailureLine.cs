@@ -41,6 +41,7 @@ public static partial class FailureLine
             .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Skip(output.Length > TailLength ? 1 : 0)
             .Where(line => !line.StartsWith('+') && !Mentions(line, "DEBUG:", "INFO:", "FATAL CONFIG FILE ERROR", ">>> "))
+            .Where(line => !IsAboutEmptyPattern(line))
             .ToList();
         var index = lines.FindLastIndex(NamedException.IsMatch);
         if (index < 0) index = lines.FindIndex(IsPlaceInRedisFile);
@@ -56,6 +57,9 @@ public static partial class FailureLine
         // The cut lies between words, because a part of a password would not be recognised and masked.
         return chosen[..Math.Max(0, chosen.LastIndexOf(' ', LengthMax))] + " ...";
     }
+
+    // The nginx agent lists its included files with ls in every action, also in those that succeed.
+    private static bool IsAboutEmptyPattern(string line) => Mentions(line, "ls: cannot access") && Mentions(line, "*");
 
     private static bool IsPlaceInRedisFile(string line) => Mentions(line, "Reading the configuration file, at line");
 
