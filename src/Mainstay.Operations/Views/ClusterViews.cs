@@ -176,8 +176,8 @@ internal static class ClusterViews
         var primitives = instances.SelectMany(ResourceStatus.Primitives)
             .Where(primitive => !primitive.IsRemoved || primitive.ActiveNodes.Count > 0)
             .ToList();
-        var parts = instances.Count > 1 ? instances.ToList() : [.. first.Children];
-        parts.RemoveAll(part => part.IsRemoved);
+        var parts = instances.Where(instance => !instance.IsRemoved).ToList();
+        if (parts.Count <= 1) parts = [.. first.Children.Where(child => !child.IsRemoved)];
         views.Add(new ResourceView(
             id,
             Kind(first),
