@@ -30,9 +30,10 @@ public sealed record FencingLoss(Report Report, bool NeedsForce)
         var nodes = Nodes(after);
         var bare = nodes.FindAll(node => !HasDevice(will, node, plannedUse) && !HasWatchdog(will, node));
         var hasWatchdogs = nodes.Count > 0 && bare.Count == 0;
-        var losesLastDevice = !will.Devices.Any(device => device.IsMeans && plannedUse.HasUser(device, lost: null))
+        var losesLastDevice = was.Devices.Count > 0 && will.Devices.Count == 0;
+        var losesLastMeans = !will.Devices.Any(device => device.IsMeans && plannedUse.HasUser(device, lost: null))
             && was.Devices.Any(device => device.IsMeans && presentUse.HasUser(device, lost: null));
-        if (losesLastDevice && !hasWatchdogs) return new FencingLoss(s_noMeans, NeedsForce: true);
+        if ((losesLastDevice || losesLastMeans) && !hasWatchdogs) return new FencingLoss(s_noMeans, NeedsForce: true);
         if (bare.FindAll(node => HasWatchdog(was, node)) is { Count: > 0 } unwatched)
         {
             return new FencingLoss(
