@@ -7,10 +7,13 @@ public sealed class ReasonMaskTests
     [Theory]
     [InlineData("invalid line: 'requirepass hunter'", "invalid line: 'requirepass ******'")]
     [InlineData("cannot parse db_password: S3cr3t!x", "cannot parse db_password: ******")]
+    [InlineData("mount -o credentials=/etc/cifs/a,pass=hunter2 failed", "mount -o credentials=****** failed")]
     [InlineData("mysql -ppostgres failed", "mysql -p****** failed")]
     public void A_quoted_setting_loses_its_secret(string reason, string shown) => Assert.Equal(shown, Hide(reason));
 
     [Theory]
+    [InlineData("secret \"db-creds\" not found")]
+    [InlineData("/etc/nginx/.htpasswd: Input/output error")]
     [InlineData("keyfile=/etc/ssl/a.key does not exist")]
     [InlineData("password authentication failed (using password: YES)")]
     [InlineData("/usr/lib/postgresql/15/bin/pg_ctl is missing")]

@@ -50,7 +50,8 @@ public static partial class EmbeddedSecrets
     /// </summary>
     public static string HideInSentence(string sentence)
     {
-        var secrets = Find(sentence).FindAll(secret => !SecretMask.IsFilePath(secret.Text.Split(' ')[0]));
+        var secrets = Find(sentence)
+            .FindAll(secret => !SecretMask.IsFilePath(secret.Text.Split(' ')[0]) || Find(secret.Text).Count > 0);
         return Setting().Replace(Replace(sentence, secrets), HideSetting);
     }
 
@@ -59,7 +60,10 @@ public static partial class EmbeddedSecrets
         // In 'password authentication failed', the next word is no secret.
         var value = setting.Groups["value"].Value;
         var isProse = !setting.Groups["directive"].Success && value.TrimEnd('.', ',', ':', ';', ')').All(char.IsLetter);
-        var isHarmless = isProse || value.StartsWith("***", StringComparison.Ordinal) || SecretMask.IsFilePath(value);
+        var isHarmless = isProse
+            || value is "is" or "and/or" or "Input/output" or "Read-only"
+            || value.StartsWith("***", StringComparison.Ordinal)
+            || SecretMask.IsFilePath(value);
         return isHarmless ? setting.Value : setting.Value[..^value.Length] + SecretMask.Mask;
     }
 
@@ -131,7 +135,7 @@ public static partial class EmbeddedSecrets
     private static partial Regex Quoted();
 
     [GeneratedRegex(
-        """((?<directive>requirepass|masterauth)|password|passwd|passphrase|secret|api_?key)"?:? +["']?(?<value>[^\s"'=(-][^\s"']*)""",
+        """((?<directive>requirepass|masterauth)|password|passwd|passphrase|secret"?:|api_?key)"?:? +["']?(?<value>[^\s"'=(-][^\s"']*)""",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
     private static partial Regex Setting();
 
