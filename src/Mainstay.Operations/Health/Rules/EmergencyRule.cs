@@ -99,7 +99,7 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
     private IEnumerable<string> UncleanNodes() => cluster.State.Nodes.Where(node => node.Unclean).Select(node => node.Name);
 
     private bool HasOwnCause(HealthFinding root, HealthFinding outage) =>
-        outage.Resource != root.Resource && ServicesWithFailedStart.Contains(outage.Resource!);
+        root.Code != "no-quorum" && outage.Resource != root.Resource && ServicesWithFailedStart.Contains(outage.Resource!);
 
     private HashSet<string> FindServicesWithFailedStart()
     {
