@@ -25,11 +25,14 @@ public static partial class FailureLine
     /// <summary>Like <see cref="Choose"/>, but what an OCF agent logs as an error outranks the noise of its commands.</summary>
     public static string OfOcfAgent(string output)
     {
-        var errors = output.Split('\n').Where(line => !line.StartsWith('+'))
+        var errors = output.Split('\n').Where(line => !line.StartsWith('+') && !Mentions(line, "DEBUG:", "INFO:"))
             .Select(line => line.Split("ERROR: ", 2))
             .Where(parts => parts.Length == 2)
             .Select(parts => parts[1]);
-        return Choose(string.Join('\n', errors)) is { Length: > 0 } error ? error : Choose(output);
+        var own = Choose(string.Join('\n', errors));
+        var any = Choose(output);
+        var saysLess = own is "" or [.., ':'] || (!Mentions(own, s_graveWords) && Mentions(any, s_graveWords));
+        return saysLess ? any : own;
     }
 
     /// <summary>The first line with a specific complaint, else with a general one, else the last. It may be empty.</summary>

@@ -27,6 +27,10 @@ public sealed class FailureLineTests
     }
 
     [Fact]
+    public void A_general_error_of_an_agent_does_not_hide_the_cause() =>
+        Assert.Equal("mount: permission denied", FailureLine.OfOcfAgent("mount: permission denied\nERROR: start failed"));
+
+    [Fact]
     public void The_words_of_a_service_come_before_those_of_systemd()
     {
         const string OfSystemd = """
