@@ -29,6 +29,9 @@ internal sealed class ProbeTools(
 
     public HostPaths Paths { get; } = HostPaths.Of(context.Environment);
 
+    /// <summary>Whether a resource of the cluster may mount a file system on this host.</summary>
+    public bool HasClusterStorage { get; } = provisions.Any(provision => provision.Kind == ProvisionKind.Path);
+
     public PathResolver Resolver => field ??= new PathResolver(provisions);
 
     /// <summary>The line of a program's output that names its failure. Passwords in it are masked.</summary>

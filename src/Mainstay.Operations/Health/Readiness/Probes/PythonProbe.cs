@@ -48,10 +48,10 @@ internal sealed partial class PythonProbe(PathProbe paths, string interpreter, s
 
     private void CheckModules(List<string> modules, string ownFolder, Need need)
     {
-        // A module that only an earlier resource provides would be found on the working node alone.
-        if (modules.Count == 0 || (searchPath.Length > 0 && paths.Service.Question.FollowsUnknownProvider)) return;
-        var folders = searchPath.Split(':').Append(ownFolder).Where(folder => folder.StartsWith('/')).ToList();
-        if (folders.Exists(folder => paths.Service.Tools.Resolver.Resolve(folder).Provider is not null)) return;
+        // Python's own search path can lead to a shared disk, on which only the working node would find the module.
+        if (modules.Count == 0 || paths.Service.Tools.HasClusterStorage) return;
+        if (paths.Service.Question.FollowsUnknownProvider) need = Need.Optional;
+        var folders = searchPath.Split(':').Append(ownFolder).Where(folder => folder.StartsWith('/'));
         var result = paths.Run([interpreter, "-B", "-s", "-c", PrintMissing, string.Join(':', folders), .. modules]);
         if (result.Code != 0) return;
         var missing = result.Output.Split();

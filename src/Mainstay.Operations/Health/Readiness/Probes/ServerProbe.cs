@@ -9,6 +9,10 @@ internal sealed class ServerProbe(PathProbe paths, KnownServer server, IReadOnly
     // With fs.protected_regular, root cannot open a file that the test has created in /tmp as another user.
     private bool WouldLeaveForeignFile => server.Approval is not null && paths.User is null && paths.Service.HasOutputInPublicFolder;
 
+    // Redis changes into its folder while it reads its file, and versions before 7 also open their log.
+    private bool WouldEnterClusterStorage => server.Name == "redis"
+        && paths.Service.Answer().Observations.Any(found => found is { Provider: not null, Kind: not ObservationKind.Network });
+
     public void Check()
     {
         if (server.Name == "apache" && paths.Service.Question.Agent.StartsWith("systemd:", StringComparison.Ordinal))
@@ -21,7 +25,7 @@ internal sealed class ServerProbe(PathProbe paths, KnownServer server, IReadOnly
 
         // The test of a configuration whose parts a resource provides would fail, or would keep that resource busy.
         var isComplete = !areReadable.Contains(false) && !scan.LacksIncludedFiles;
-        if (server.Test.Count == 0 || !isComplete || WouldLeaveForeignFile)
+        if (server.Test.Count == 0 || !isComplete || WouldLeaveForeignFile || WouldEnterClusterStorage)
         {
             NoteSkippedTest();
             return;
