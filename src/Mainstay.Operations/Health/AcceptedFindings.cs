@@ -6,7 +6,11 @@ using Mainstay.Operations.Records;
 namespace Mainstay.Operations.Health;
 
 /// <summary>A finding that an administrator has accepted until a time, in milliseconds since 1970.</summary>
-public sealed record AcceptedFinding(string Key, string Reason, long Until);
+public sealed record AcceptedFinding(string Key, string Reason, long Until)
+{
+    /// <summary>The code of the finding's own reason. Another defect of the same file has the same key, and is not accepted.</summary>
+    public string? Cause { get; init; }
+}
 
 /// <summary>The accepted findings. Each is a cluster property, so all nodes know it, and the history names its author.</summary>
 /// <param name="properties">The section <c>crm_config</c>.</param>
@@ -56,7 +60,7 @@ public sealed class AcceptedFindings(XElement? properties, long now)
         if (until <= now) throw CommandFailure.Of("finding-end-passed", "the end lies in the past: give a later date");
         var ended = Read(CibTree.FindSection(cib, "crm_config")).FindAll(old => old.Until <= now.ToUnixTimeMilliseconds());
         foreach (var old in ended) Withdraw(cib, old.Key);
-        var record = new AcceptedFinding(finding.Key, reason.Trim(), until.ToUnixTimeMilliseconds());
+        var record = new AcceptedFinding(finding.Key, reason.Trim(), until.ToUnixTimeMilliseconds()) { Cause = CauseOf(finding) };
         RoutineEdits.SetProperty(cib, PropertyOf(finding.Key), HealthJson.Write(record));
     }
 
@@ -65,13 +69,17 @@ public sealed class AcceptedFindings(XElement? properties, long now)
 
     /// <summary>The acceptance of a finding, or null. It does not cover a finding that has become critical.</summary>
     public FindingAcceptance? Find(HealthFinding finding) =>
-        finding.Severity != HealthSeverity.Critical && _inForce[finding.Key].FirstOrDefault() is { } accepted
+        finding.Severity != HealthSeverity.Critical
+        && _inForce[finding.Key].FirstOrDefault(record => record.Cause == CauseOf(finding)) is { } accepted
             ? new FindingAcceptance(accepted.Reason, accepted.Until)
             : null;
 
     /// <summary>Turns an accepted finding into a notice.</summary>
     public HealthFinding Apply(HealthFinding finding) =>
         Find(finding) is { } accepted ? finding with { Severity = HealthSeverity.Notice, Accepted = accepted } : finding;
+
+    private static string? CauseOf(HealthFinding finding) =>
+        finding.Summary.Arguments.Where(argument => argument.Name == "reason").Select(argument => argument.Message?.Code).FirstOrDefault();
 
     private static string PropertyOf(string key) => ReservedRecords.AcceptedPrefix + HostInspector.DigestOf(key)[..12];
 

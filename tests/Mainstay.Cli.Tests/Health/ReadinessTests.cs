@@ -217,6 +217,19 @@ public sealed class ReadinessTests
         Assert.Equal(ReadinessState.NotReady, Check().Readiness[0].State);
     }
 
+    [Fact]
+    public void An_acceptance_does_not_cover_another_defect_of_the_same_file()
+    {
+        _standby.Found.Add(File(Need.Required) with { Problem = Message.Of("ready-crlf", "it has the wrong line endings") });
+        var now = DateTimeOffset.FromUnixTimeMilliseconds(SampleCluster.Start);
+        AcceptedFindings.Accept(new XDocument(_cluster.Cib), OfStandby(Check())!, "a script converts it", now.AddDays(1), now);
+        Assert.Equal(HealthSeverity.Ok, Check().Verdict);
+
+        _standby.Found[0] = File(Need.Required) with { Problem = s_missing };
+
+        Assert.Equal(HealthSeverity.Warning, Check().Verdict);
+    }
+
     private static HostObservation File(Need need) => new(ObservationKind.Path, "/tank/key", need, "show");
 
     private static HealthFinding? OfStandby(HealthReport report) =>
