@@ -106,7 +106,7 @@ internal sealed class ConfigurationScan(PathProbe paths, KnownServer? server)
         var mayBeAbsent = key == "listen_addresses" || values.Contains("transparent") || values.Contains("freebind");
         foreach (var setting in values.Select(ListenSetting.Parse).TakeWhile(setting => setting != default))
         {
-            if (setting.Address is { } address) Service.CheckListenAddress(address, mayBeAbsent ? Need.Optional : SettingNeed);
+            if (setting.Address is { } address) Service.CheckListenAddress(address, mayBeAbsent ? Need.Optional : Need.Expected);
             var protocol = values.Contains("udp") || values.Contains("quic") ? "udp" : "tcp";
             if (server is not null && setting.ToPort(protocol) is { } port) Service.Ports.Add(port);
         }
