@@ -49,7 +49,7 @@ public sealed class FenceDeviceTests
             ["nodename=node2", "plug=outlet2", "ip=1.2.3.4", "action=reboot"],
             device.LinesFor("reboot", "node2", Both).Select(l => $"{l.Key}={l.Value}"));
         Assert.Equal("port", device.LinesFor("off", "node2", Metadata("port"))[1].Key);
-        Assert.Equal(["nodename", "ip", "action"], device.LinesFor("off", "node2", null).Select(l => l.Key));
+        Assert.Equal(["nodename", "ip", "action"], device.LinesFor("off", "node2", Metadata("ip")).Select(l => l.Key));
         Assert.Equal(["ip", "action"], device.LinesFor("monitor", string.Empty, Both).Select(l => l.Key));
     }
 

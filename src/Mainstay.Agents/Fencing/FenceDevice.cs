@@ -133,7 +133,7 @@ public sealed record FenceDevice
     public IReadOnlyList<KeyValuePair<string, string>> LinesFor(string command, string target, AgentMetadata? metadata)
     {
         var lines = new List<KeyValuePair<string, string>>();
-        var argument = target.Length == 0 ? null : HostArgumentWith(metadata);
+        var argument = target.Length == 0 ? null : HostArgumentFor(target, metadata);
         if (target.Length > 0) lines.Add(new("nodename", target));
         if (argument is not null && Parameters.GetValueOrDefault(argument, "dynamic") == "dynamic")
         {
@@ -153,9 +153,12 @@ public sealed record FenceDevice
     public static IReadOnlyList<string> ParseTargets(string output) =>
         output.Split(ListSeparators, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 
-    private string? HostArgumentWith(AgentMetadata? metadata)
+    private string? HostArgumentFor(string target, AgentMetadata? metadata)
     {
         if (HostArgument is { } own) return string.Equals(own, "none", StringComparison.OrdinalIgnoreCase) ? null : own;
+
+        // The meta-data can time out on a busy host. The agent would then take the node's name for its mapped plug.
+        if (metadata is null && AliasOf(target) != target && !Parameters.ContainsKey("plug")) return "port";
         foreach (var name in (ReadOnlySpan<string>)["plug", "port"])
         {
             if (metadata is not null && metadata.Parameters.Any(p => p.Name == name)) return name;
