@@ -79,11 +79,11 @@ REPEATED = re.compile(r"mainstay (status|resource status|stonith history|constra
 # The host may be off before this command has returned.
 POWER_CUT = re.compile(r"/proc/sysrq-trigger")
 
-# Before the first of these commands, the cluster is complete. The health check must then give no warning.
+# Before the first of these commands, the cluster is complete. The health check must then give a good verdict.
 TRIAL = re.compile(r"sysrq-trigger|node standby|stonith fence")
 
-# An emulated host can exceed the time limit of the checks, which gives the verdict "unknown" and the exit code 3.
-HEALTH_CHECK = "mainstay health || mainstay health || [ $? = 3 ]"
+# An emulated host can exceed the time limit of the checks, so the check gets a second try.
+HEALTH_CHECK = "mainstay health || mainstay health"
 
 # These parts of the output differ from run to run. Spaces and empty lines are not compared either.
 VARIABLE_PARTS = [
