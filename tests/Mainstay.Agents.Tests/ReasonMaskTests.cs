@@ -7,6 +7,8 @@ public sealed class ReasonMaskTests
     [Theory]
     [InlineData("invalid line: 'requirepass hunter'", "invalid line: 'requirepass ******'")]
     [InlineData("cannot parse db_password: S3cr3t!x", "cannot parse db_password: ******")]
+    [InlineData("line 3: password: swordfish is too short", "line 3: password: ****** is too short")]
+    [InlineData("unknown option near PASSWORD 'swordfish'", "unknown option near PASSWORD '******'")]
     [InlineData("mount -o credentials=/etc/cifs/a,pass=hunter2 failed", "mount -o credentials=****** failed")]
     [InlineData("mysql -ppostgres failed", "mysql -p****** failed")]
     public void A_quoted_setting_loses_its_secret(string reason, string shown) => Assert.Equal(shown, Hide(reason));

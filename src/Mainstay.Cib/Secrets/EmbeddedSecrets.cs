@@ -14,6 +14,10 @@ public sealed record EmbeddedSecret(string Label, int Start, string Text);
 /// </summary>
 public static partial class EmbeddedSecrets
 {
+    /// <summary>Words that follow a colon in error messages, as in '/etc/passwd: Permission denied'.</summary>
+    private static readonly string[] s_wordsOfErrors =
+        ["yes", "no", "not", "permission", "operation", "invalid", "cannot", "missing", "required", "authentication"];
+
     /// <summary>The secrets of a value, in their order.</summary>
     public static List<EmbeddedSecret> Find(string value)
     {
@@ -57,10 +61,12 @@ public static partial class EmbeddedSecrets
 
     private static string HideSetting(Match setting)
     {
-        // In 'password authentication failed', the next word is no secret.
+        // In 'password authentication failed', the next word is no secret. After a colon or a quote, it may be one.
         var value = setting.Groups["value"].Value;
-        var isProse = !setting.Groups["directive"].Success && value.TrimEnd('.', ',', ':', ';', ')').All(char.IsLetter);
-        var isHarmless = isProse
+        var word = value.TrimEnd('.', ',', ':', ';', ')');
+        var isAssigned = setting.Value.AsSpan(0, setting.Length - value.Length).ContainsAny(':', '"', '\'');
+        var isProse = isAssigned ? s_wordsOfErrors.Contains(word, StringComparer.OrdinalIgnoreCase) : word.All(char.IsLetter);
+        var isHarmless = (isProse && !setting.Groups["directive"].Success)
             || value is "is" or "and/or" or "Input/output" or "Read-only"
             || value.StartsWith("***", StringComparison.Ordinal)
             || SecretMask.IsFilePath(value);
