@@ -119,7 +119,7 @@ internal sealed class PathProbe(ServiceCheck probe, ServiceUser? user)
 
     /// <summary>Whether the kernel refuses the user a right. The letter is that of test(1).</summary>
     public bool IsDenied(char right, string path) =>
-        user is not null && probe.Tools.RunAs(user, ["test", $"-{right}", path]).Code == 1;
+        user is not null && probe.Tools.DeniedRights(user, path).Contains(right, StringComparison.Ordinal);
 
     private static Message NotAFolder(string path) => Message.Of("ready-not-a-folder", $"{path:path} is not a folder");
 

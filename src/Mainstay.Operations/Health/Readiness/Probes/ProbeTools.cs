@@ -13,7 +13,7 @@ internal sealed class ProbeTools(
     private const long TextBytesMax = 1 << 20;
 
     private readonly ConcurrentDictionary<string, string> _digests = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, HostProgram> _runs = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, Lazy<HostProgram>> _runs = new(StringComparer.Ordinal);
     private readonly ILookup<(ProvisionKind, string), string> _providers =
         provisions.ToLookup(provision => (provision.Kind, provision.Name), provision => provision.Resource);
 
@@ -72,7 +72,17 @@ internal sealed class ProbeTools(
             ? ""
             : $"{ShellScript.Words(["export", .. assignments])}\n{ShellScript.Words(["exec", .. command])}\n";
         string[] clean = ["env", "-i", "LC_ALL=C", $"PATH={string.Join(':', ProgramFolders)}", .. script.Length == 0 ? command : ["sh"]];
-        if (!Environment.IsPrivilegedProcess) return RunOnce(clean, script);
+        return RunOnce([.. PrefixOf(user), .. clean], script);
+    }
+
+    /// <summary>The letters of test(1) for the rights that the kernel refuses a user. One process tries all three.</summary>
+    public string DeniedRights(ServiceUser user, string path) =>
+        Run([.. PrefixOf(user), "sh", "-c", """for right in r w x; do test -$right "$1" || echo $right; done""", "sh", path]).Output;
+
+    /// <summary>The words that make a command run as a user.</summary>
+    private string[] PrefixOf(ServiceUser? user)
+    {
+        if (!Environment.IsPrivilegedProcess) return [];
         string[] identity = user is null
             ? [$"--reuid={ServiceUser.Nobody.Id}", $"--regid={ServiceUser.Nobody.Id}", "--clear-groups",
                 "--inh-caps=+dac_read_search", "--ambient-caps=+dac_read_search"]
@@ -81,14 +91,13 @@ internal sealed class ProbeTools(
 
         // A host that cannot change the user must not look like one with a broken service.
         Run([.. prefix, "true"]).OrFail("'setpriv'");
-        return RunOnce([.. prefix, .. clean], script);
+        return prefix;
     }
 
     private HostProgram RunOnce(string[] command, string input) => _runs.GetOrAdd(
         string.Join('\0', command.Append(input)),
-        static (_, call) => HostProgram.Run(
-            call.command[0], call.command[1..], input: call.input, limit: HostProbe.Limit, cancellation: call.ended),
-        (command, input, ended));
+        new Lazy<HostProgram>(
+            () => HostProgram.Run(command[0], command[1..], input: input, limit: HostProbe.Limit, cancellation: ended))).Value;
 }
 
 /// <summary>The user of a service other than root. The first group is the primary one.</summary>

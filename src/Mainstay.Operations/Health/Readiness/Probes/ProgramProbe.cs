@@ -162,7 +162,7 @@ internal sealed partial class ProgramProbe(PathProbe paths, IReadOnlyDictionary<
         if (ProbeTools.FindProgram("ldd") is not { } ldd) return null;
         var folders = variables.GetValueOrDefault("LD_LIBRARY_PATH", "");
         if (folders.Split(':').Any(folder => Service.Tools.Resolver.Resolve(folder).Provider is not null)) return null;
-        var result = paths.Run([ldd, path], $"LD_LIBRARY_PATH={folders}");
+        var result = paths.Run([ldd, path], folders.Length == 0 ? [] : [$"LD_LIBRARY_PATH={folders}"]);
         var faults = $"{result.Output}\n{result.Error}".Split('\n').Where(line =>
             line.Contains("not found", StringComparison.Ordinal)
             || line.Contains("error while loading", StringComparison.Ordinal));
