@@ -23,6 +23,7 @@ requested_fencings: list[str] = []
 def set_up_tutorial(package: Path, package_of_spare: Path, has_watchdogs: bool) -> None:
     install(HOSTS, package)
     install([SPARE], package_of_spare)
+    lab.run_on([*HOSTS, SPARE], "systemctl disable --now apache2")
     packaged.invite(lab, HOSTS[1:])
     packaged.set_up(lab, HOSTS, "--enable" if has_watchdogs else "--enable --without-watchdog")
     packaged.add_fence_device(lab)
