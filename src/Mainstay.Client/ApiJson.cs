@@ -25,5 +25,7 @@ namespace Mainstay.Client;
 [JsonSerializable(typeof(SecretUpdate))]
 [JsonSerializable(typeof(SecretValue))]
 [JsonSerializable(typeof(SecretResult))]
+[JsonSerializable(typeof(DurableRecord))]
+[JsonSerializable(typeof(DurableRecordUpdate))]
 [JsonSerializable(typeof(ManagerError))]
 public sealed partial class ApiJson : JsonSerializerContext;

@@ -172,6 +172,18 @@ public sealed class ManagerClient
         UnixHttp.Read(
             await _http.PostAsync("/v1/secrets/sync", [], cancellationToken).ConfigureAwait(false), ApiJson.Default.SecretResult);
 
+    /// <summary>Reads a durable record. Each change of it causes an event of the kind <c>storage</c>, with the name as subject.</summary>
+    public Task<DurableRecord> GetRecordAsync(string name, CancellationToken cancellationToken = default) =>
+        GetAsync("/v1/records?name=" + Uri.EscapeDataString(name), ApiJson.Default.DurableRecord, cancellationToken);
+
+    /// <summary>Changes a durable record if it is unchanged. Returns when the present nodes have the change on disk.</summary>
+    public Task SetRecordAsync(DurableRecordUpdate update, CancellationToken cancellationToken = default) =>
+        _http.PostAsync("/v1/records", Serialize(update, ApiJson.Default.DurableRecordUpdate), cancellationToken);
+
+    /// <summary>Lets the present nodes store records again. If absent nodes may have newer values, all records are dropped.</summary>
+    public Task ForceRecordsAsync(CancellationToken cancellationToken = default) =>
+        _http.PostAsync("/v1/records/force", [], cancellationToken);
+
     /// <summary>Events from now on; ends when the manager does.</summary>
     public async IAsyncEnumerable<ManagerEvent> EventsAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
     {

@@ -8,6 +8,7 @@ using Mainstay.Manager.Core;
 using Mainstay.Manager.Libraries;
 using Mainstay.Manager.Local;
 using Mainstay.Manager.Recording;
+using Mainstay.Manager.Records;
 using Mainstay.Manager.Remote;
 using Mainstay.Manager.Secrets;
 using Mainstay.Manager.Storage;
@@ -103,6 +104,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         SecretFiles = new SecretFiles(agentOptions.SecretsDirectory);
         var deleted = new SecretFiles(Path.Combine(arguments.StateDirectory, "deleted-secrets"));
         Secrets = new SecretExchange(connect, arguments.RunDirectory, identity.NodeId, new SecretBook(SecretFiles, deleted), logger);
+        Records = new RecordService(this, connect, logger);
     }
 
     public ManagerIdentity Identity { get; }
@@ -121,6 +123,9 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
 
     /// <summary>Synchronises the CIB secrets of all nodes.</summary>
     public SecretExchange Secrets { get; }
+
+    /// <summary>The durable records.</summary>
+    public RecordService Records { get; }
 
     public ConfigurationStore Store => _store;
 
@@ -155,6 +160,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         [
             Task.Run(() => Loop.RunAsync(this, _stopping.Token)),
             Task.Run(() => Secrets.RunAsync(_stopping.Token)),
+            Task.Run(() => Records.RunAsync(_stopping.Token)),
             Task.Run(() => JoinAsync(ring)),
             Task.Run(() => _storing.RunAsync(_stopping.Token)),
             Task.Run(() => new StorageWatch(Loop, _store, Identity.NodeName, _logger).RunAsync(_stopping.Token)),
@@ -179,7 +185,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         // The others fence a node at once if its manager leaves with resources running. After a crash they wait a moment for the
         // next manager, so a manager that has failed only drops its connection, and does not wait for its alerts.
         if (end.ExitCode == ExitCodes.Failed) await _hurrying.CancelAsync().ConfigureAwait(false);
-        else await _ring.LeaveAsync().ConfigureAwait(false);
+        else await Task.WhenAll(_ring.LeaveAsync(), Records.LeaveAsync()).ConfigureAwait(false);
         await _stopping.CancelAsync().ConfigureAwait(false);
         await Task.WhenAll(essential.Append(watching).Select(AwaitEndAsync)).ConfigureAwait(false);
         await _alerts.EndAsync(alerting, _hurrying.Token).ConfigureAwait(false);
@@ -341,6 +347,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     {
         NodeNames = nodes.ToDictionary(node => node.NodeId, node => node.Name);
         Loop.Post(new NodeListInput(nodes));
+        Records.FollowNodeList();
     }
 
     private static async Task AwaitEndAsync(Task task)

@@ -16,6 +16,7 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
     private static readonly TimeSpan RequestLimit = TimeSpan.FromSeconds(120);
 
     private readonly SecretRoutes _secrets = new(daemon);
+    private readonly RecordRoutes _records = new(daemon);
 
     public async Task HandleAsync(HttpContext context)
     {
@@ -98,6 +99,9 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
                 _secrets.GetAsync(context, Uri.UnescapeDataString(resource), Uri.UnescapeDataString(parameter)),
             ("POST", ["v1", "secrets"]) => _secrets.SetAsync(context),
             ("POST", ["v1", "secrets", "sync"]) => _secrets.SyncAsync(context),
+            ("GET", ["v1", "records"]) => _records.GetAsync(context),
+            ("POST", ["v1", "records"]) => _records.SetAsync(context),
+            ("POST", ["v1", "records", "force"]) => _records.ForceAsync(context),
             ("GET", ["v1", "events"]) => StreamEventsAsync(context),
             ("POST", ["v1", "shutdown"]) => ShutDownAsync(context),
             _ => throw new RequestRefusedException(404, AnswerCodes.Usage, Message.Of(

@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Mainstay.Manager.Core.Records;
 
 namespace Mainstay.Manager.Storage;
 
@@ -13,4 +14,6 @@ internal sealed record FormatHeader(int Format);
 [JsonSerializable(typeof(FormatHeader))]
 [JsonSerializable(typeof(ForkFile))]
 [JsonSerializable(typeof(PromiseFile))]
+[JsonSerializable(typeof(RecordFile))]
+[JsonSerializable(typeof(RecordMessage))]
 internal sealed partial class StorageJson : JsonSerializerContext;
