@@ -1,0 +1,47 @@
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Mainstay.Databases.Core;
+
+/// <summary>The names that the keepers, the tools and the servers share. They are stored, so they must never change.</summary>
+public static class DatabaseNames
+{
+    /// <summary>The account with which a keeper controls its own server. It cannot log in over the network.</summary>
+    public const string KeeperAccount = "mainstay_keeper";
+
+    /// <summary>The account with which a node reads the log and the data of another.</summary>
+    public const string ReplicaAccount = "mainstay_replica";
+
+    /// <summary>How the names of <see cref="Standby"/> begin.</summary>
+    public const string StandbyPrefix = "mainstay__";
+
+    /// <summary>The longest name of a database. It is a part of a socket's path.</summary>
+    public const int LengthMax = 48;
+
+    /// <summary>Whether a name is fit for a database. It becomes a resource's id and a file's name.</summary>
+    public static bool IsValid(string? name) =>
+        name is { Length: > 0 and <= LengthMax } && char.IsAsciiLetter(name[0])
+        && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_' or '.');
+
+    /// <summary>The durable record of a database.</summary>
+    public static string Record(string database) => $"database/{database}";
+
+    /// <summary>The private node attribute with a keeper's report.</summary>
+    public static string ReportAttribute(string database) => $"mainstay-database-{database}";
+
+    /// <summary>The node attribute with the promotion score.</summary>
+    public static string ScoreAttribute(string database) => $"master-{database}";
+
+    /// <summary>The node attribute that places the address for readers.</summary>
+    public static string ReadersAttribute(string database) => $"mainstay-readers-{database}";
+
+    /// <summary>The name under which a node acknowledges commits. It has at most 32 characters, and needs no quotes.</summary>
+    public static string Standby(string node)
+    {
+        var readable = string.Concat(node.Where(char.IsAsciiLetterOrDigit).Take(13)).ToLowerInvariant();
+        return $"{StandbyPrefix}{readable}_{ServerId(node):x8}";
+    }
+
+    /// <summary>The <c>server_id</c> of a node. It lies above the small numbers that people choose.</summary>
+    public static uint ServerId(string node) => (BitConverter.ToUInt32(SHA256.HashData(Encoding.UTF8.GetBytes(node))) >> 2) | (1U << 30);
+}

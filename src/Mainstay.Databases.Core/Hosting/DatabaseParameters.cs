@@ -1,0 +1,132 @@
+using System.Globalization;
+
+namespace Mainstay.Databases.Core.Hosting;
+
+/// <summary>Reads and writes the parameters of the agents.</summary>
+public sealed class DatabaseParameters(Func<string, string?> valueOf)
+{
+    /// <summary>The parameter with the password of Mainstay's accounts.</summary>
+    public const string Password = "password";
+
+    private readonly List<Message> _problems = [];
+
+    /// <summary>What was wrong with the values that were read so far. Each was replaced by its default.</summary>
+    public IReadOnlyList<Message> Problems => _problems;
+
+    /// <summary>The engine of an agent such as <c>ocf:mainstay:MariaDB</c>; null for any other agent.</summary>
+    public static DatabaseEngine? EngineOf(string? provider, string? type) =>
+        provider == "mainstay" && Enum.TryParse<DatabaseEngine>(type, out var engine) && engine.ToString() == type ? engine : null;
+
+    /// <summary>The word for a mode in parameters and outputs.</summary>
+    public static string WordOf(ReplicationMode mode) => mode.ToString().ToLowerInvariant();
+
+    /// <summary>Reads a boolean as the cluster's configuration writes it.</summary>
+    public static bool? ParseSwitch(string? word) => word?.ToLowerInvariant() switch
+    {
+        "true" or "yes" or "y" or "on" or "1" => true,
+        "false" or "no" or "n" or "off" or "0" => false,
+        _ => null,
+    };
+
+    /// <summary>The parameters of a new resource, without those that have their default.</summary>
+    public static IEnumerable<(string Name, string Value)> Write(ServerInstallation server, DatabasePolicy policy)
+    {
+        (string Name, object? Value)[] all =
+        [
+            ("program", server.Program),
+            ("data", server.DataFolder),
+            ("user", server.User),
+            ("port", server.Port),
+            ("socket", server.Socket),
+            ("config", server.Configuration),
+            ("options", server.Options is [_, ..] words ? string.Join(' ', words.Select(Escape)) : null),
+            ("unit", server.Unit),
+            ("binary_log", server.BinaryLog),
+            ("events", server.RunsEvents ? "true" : null),
+            ("log_size", server.LogMegabytes),
+            ("spare", server.SpareFolder),
+            ("copy_port", server.CopyPort),
+            ("replication", WordOf(policy.Mode)),
+            ("max_lag", policy.MaxLagSeconds == DatabasePolicy.Default.MaxLagSeconds ? null : policy.MaxLagSeconds),
+            ("auto_rebuild", policy.RebuildsAutomatically ? null : "false"),
+        ];
+        return all.Where(pair => pair.Value is not null).Select(pair => (pair.Name, $"{pair.Value}"));
+    }
+
+    /// <summary>The parameters whose change restarts the servers.</summary>
+    public ServerInstallation ReadServer(DatabaseEngine engine)
+    {
+        var isPostgreSql = engine == DatabaseEngine.PostgreSQL;
+        var user = Text("user") ?? (isPostgreSql ? "postgres" : "mysql");
+        var port = Number("port", ushort.MaxValue) ?? (isPostgreSql ? 5432 : 3306);
+        return new ServerInstallation(engine, RequiredPath("program"), RequiredPath("data"), user, port, RequiredPath("socket"))
+        {
+            Configuration = isPostgreSql ? RequiredPath("config") : Path("config"),
+            Options = Text("options")?.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(Uri.UnescapeDataString).ToList(),
+            Unit = Text("unit"),
+            BinaryLog = Path("binary_log"),
+            RunsEvents = Switch("events") ?? false,
+            LogMegabytes = Number("log_size", int.MaxValue),
+            SpareFolder = Path("spare"),
+            CopyPort = Number("copy_port", ushort.MaxValue),
+        };
+    }
+
+    /// <summary>The parameters that can change while the servers run.</summary>
+    public DatabasePolicy ReadPolicy()
+    {
+        const int DaySeconds = 86_400;
+        var usual = DatabasePolicy.Default;
+        var word = Text("replication")?.ToLowerInvariant() ?? WordOf(usual.Mode);
+        var modes = Enum.GetValues<ReplicationMode>();
+        var mode = modes.FirstOrDefault(candidate => WordOf(candidate) == word, usual.Mode);
+        if (WordOf(mode) != word) Refuse("replication", Message.Join(ListStyle.Or, modes.Select(WordOf)));
+        return new DatabasePolicy(
+            mode,
+            Number("max_lag", DaySeconds, least: 3) ?? usual.MaxLagSeconds,
+            Switch("auto_rebuild") ?? Text("auto_rebuild") is null,
+            Number("hang_timeout", DaySeconds, least: 5) ?? usual.HangSeconds);
+    }
+
+    private static string Escape(string word) =>
+        word.Replace("%", "%25", StringComparison.Ordinal).Replace(" ", "%20", StringComparison.Ordinal);
+
+    private string? Text(string name) => valueOf(name) is { Length: > 0 } text ? text : null;
+
+    private string RequiredPath(string name)
+    {
+        if (Text(name) is null) _problems.Add(Message.Of("database-parameter-missing", $"the parameter {name:parameter} is missing"));
+        return Path(name) ?? "";
+    }
+
+    /// <summary>An absolute path, or null.</summary>
+    public string? Path(string name)
+    {
+        var path = Text(name)?.TrimEnd('/');
+        if (path is null || (path.StartsWith('/') && !path.Any(char.IsControl))) return path;
+        Refuse(name, Message.Of("database-absolute-path", "an absolute path"));
+        return null;
+    }
+
+    private int? Number(string name, int most, int least = 1)
+    {
+        if (Text(name) is not { } text) return null;
+        if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most)
+        {
+            return number;
+        }
+
+        Refuse(name, Message.Of("database-number-range", $"a number from {least:least} to {most:most}"));
+        return null;
+    }
+
+    private bool? Switch(string name)
+    {
+        var value = ParseSwitch(Text(name));
+        if (value is null && Text(name) is not null) Refuse(name, Message.Join(ListStyle.Or, ["true", "false"]));
+        return value;
+    }
+
+    private void Refuse(string name, Message expected) => _problems.Add(
+        Message.Of("database-parameter-invalid", $"{name:parameter} must be {expected:expected}, not '{valueOf(name):value}'"));
+}

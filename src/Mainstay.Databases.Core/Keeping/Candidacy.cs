@@ -1,0 +1,131 @@
+using static Mainstay.Databases.Core.Keeping.KeeperDecision;
+
+namespace Mainstay.Databases.Core.Keeping;
+
+/// <summary>
+/// One promotion. The node opens an election, fetches what it lacks from the best voter, and records itself as the primary. Only
+/// then does its server accept writes. So the scheduler may choose any member, and constraints keep their meaning.
+/// </summary>
+internal sealed class Candidacy
+{
+    private const long PatienceMs = 10_000;
+
+    private readonly List<string> _uselessSources = [];
+    private readonly ConditionTimer _impasse = new();
+    private readonly Drainer _drainer = new();
+    private (string Node, ulong Count, long Since)? _fetch;
+    private long? _electionGeneration;
+    private long? _wonGeneration;
+    private long _opened;
+    private IReadOnlyList<string> _firstStandbys = [];
+
+    public KeeperDecision Decide(KeeperView view, bool ownsRecord)
+    {
+        if (view.Record is not { } record) return Stuck(KeeperPhase.Promoting, KeeperProblems.RecordUnknown);
+        if (record.Generation == _wonGeneration && record is { Candidate: null } && record.Primary == view.Node && view.Server.IsDrained)
+        {
+            return Next(ownsRecord ? new KeeperStep.Promote(FirstRule(view, record)) : new KeeperStep.WriteRecord(record));
+        }
+
+        if (record.Candidate == view.Node && record.Generation == _electionGeneration) return Count(view, record);
+
+        // The manager has demoted or fenced the primary. An election would block its commits if that was not true.
+        if (view.ServingPrimary is not null) return Stuck(KeeperPhase.Promoting, KeeperProblems.OtherPrimary(record.Primary));
+        _electionGeneration = record.Generation + 1;
+        _wonGeneration = null;
+        _opened = view.Now;
+        return Next(
+            new KeeperStep.WriteRecord(record with { Generation = record.Generation + 1, Candidate = view.Node, Successor = null }));
+    }
+
+    private static KeeperDecision Next(KeeperStep? step) => Of(KeeperPhase.Promoting, step);
+
+    private KeeperDecision Count(KeeperView view, DatabaseRecord record)
+    {
+        var ballot = new Ballot(view, record);
+        var own = view.Server.Applied;
+        if (IsStillFetching(view, ballot)) return Next(step: null);
+        if (!view.Server.IsDrained) return Stuck(KeeperPhase.Promoting, KeeperProblems.Backlog, _drainer.Step(view, hurries: true));
+        var best = ballot.Votes
+            .Where(vote => vote.Value.Position.Contains(own) && !own.Contains(vote.Value.Position) && !_uselessSources.Contains(vote.Key))
+            .OrderByDescending(vote => vote.Value.Position.Count)
+            .Select(vote => vote.Key)
+            .FirstOrDefault();
+
+        // MariaDB refuses a replica that has applied more than its source.
+        if (best is not null && !ballot.Votes[best].IsApplied) return Stuck(KeeperPhase.Promoting, KeeperProblems.AwaitsVotes([best]));
+        if (best is not null)
+        {
+            _fetch = (best, own.Count, view.Now);
+            return Next(new KeeperStep.Follow(new ReplicationSource(best, Acknowledges: false)));
+        }
+
+        if (ballot.Proves(own)) return Next(AwaitsOptionalVote(view, record, ballot) ? null : Close(view, record, ballot));
+        var missing = record.Members.Where(node => !ballot.Covers(own, node)).ToList();
+        var problem = missing.Count > 0 ? KeeperProblems.AwaitsVotes(missing) : KeeperProblems.NotComplete;
+        var isBusy = missing.Exists(node => view.ReportOf(node) is { Vote: not { IsApplied: true } } report && report.CanVote());
+        var givesUp = _impasse.HasLasted(!isBusy, view.Now, PatienceMs);
+        return Stuck(KeeperPhase.Promoting, problem, givesUp ? new KeeperStep.Fail(problem) : null);
+    }
+
+    private bool IsStillFetching(KeeperView view, Ballot ballot)
+    {
+        if (_fetch is not var (source, count, since)) return false;
+        _fetch = null;
+        var applied = view.Server.Applied;
+        if (!ballot.Votes.TryGetValue(source, out var vote) || applied.Contains(vote.Position)) return false;
+        if (applied.Count != count) since = view.Now;
+        if (view.Now - since < PatienceMs) _fetch = (source, applied.Count, since);
+        else _uselessSources.Add(source);
+        return _fetch is not null;
+    }
+
+    /// <summary>
+    /// The members' votes reveal a primary whose data was replaced by a backup. Without synchronous replication, only the vote of the
+    /// former primary makes a switchover lossless.
+    /// </summary>
+    private bool AwaitsOptionalVote(KeeperView view, DatabaseRecord record, Ballot ballot)
+    {
+        if (view.Now - _opened >= PatienceMs) return false;
+        return record.Primary == view.Node ? record.Members.Any(IsAboutToVote) : record.IsAsynchronous && IsAboutToVote(record.Primary);
+
+        bool IsAboutToVote(string node) => !ballot.Votes.ContainsKey(node)
+            && (view.ReportOf(node) is { } report ? report.CanVote() || report.Phase == KeeperPhase.Starting : !view.IsDown(node));
+    }
+
+    private KeeperStep.WriteRecord Close(KeeperView view, DatabaseRecord record, Ballot ballot)
+    {
+        var own = view.Server.Applied;
+        var suspects = view.Peers.Select(peer => SuspectAfter(peer.Node, record, ballot, own)).OfType<SuspectCopy>();
+        _wonGeneration = record.Generation + 1;
+        _firstStandbys = [.. view.Peers.Select(peer => peer.Node).Where(node => ballot.Covers(own, node))];
+
+        // After a restart in place, the members still have every acknowledged commit. They can take over if the restart fails.
+        var members = record.Primary == view.Node ? record.Members : [];
+        return new KeeperStep.WriteRecord(record.Clear(view.Node) with
+        {
+            Generation = record.Generation + 1,
+            Primary = view.Node,
+            Candidate = null,
+            Members = members,
+            Base = members.Count > 0 ? record.Base : own,
+            Suspects = [.. suspects],
+        });
+    }
+
+    private static SuspectCopy? SuspectAfter(string node, DatabaseRecord record, Ballot ballot, LogPosition own)
+    {
+        if (record.SuspectOf(node) is { } earlier) return earlier with { Fork = earlier.Fork ?? own };
+        if (ballot.Covers(own, node) || ballot.CoversPrimary(own)) return null;
+        var surplus = record.IsAsynchronous ? SurplusKind.AcceptedLoss : SurplusKind.Unacknowledged;
+        return new SuspectCopy(node, surplus) { Fork = own, WasPrimary = node == record.Primary };
+    }
+
+    private CommitRule FirstRule(KeeperView view, DatabaseRecord record)
+    {
+        if (record is { Members.Count: > 0, IsAsynchronous: false }) return new CommitRule(Waits: true, record.Members);
+        var mode = view.Policy.Mode;
+        var waits = mode == ReplicationMode.Strict || (mode == ReplicationMode.Synchronous && _firstStandbys.Count > 0);
+        return new CommitRule(waits, _firstStandbys);
+    }
+}

@@ -1,0 +1,133 @@
+using static Mainstay.Databases.Core.Keeping.KeeperDecision;
+
+namespace Mainstay.Databases.Core.Keeping;
+
+/// <summary>
+/// The rules for one copy of a database (docs/internals/databases.md). The shell observes, asks for a decision, publishes its
+/// report, carries out its step, and begins again. Safety rests on the record and the observation, so a new keeper can take over.
+/// </summary>
+/// <param name="wasPromoted">Whether the node has the promoted role when this keeper begins.</param>
+public sealed class Keeper(bool wasPromoted)
+{
+    private const long RetryPauseMs = 500;
+
+    private readonly ServerSupervision _supervision = new();
+    private readonly Rebuilder _rebuilder = new();
+    private readonly StandbyScore _score = new();
+    private Follower _follower = new();
+    private PrimaryRole? _primary;
+    private Candidacy? _candidacy;
+    private KeeperReport _report = new(KeeperPhase.Starting);
+    private (Type Kind, Message Reason, long Time)? _failure;
+    private bool _ownsRecord;
+
+    /// <summary>Whether the node has had the promoted role, and its server has not been demoted since.</summary>
+    public bool MayAcceptWrites { get; private set; } = wasPromoted;
+
+    /// <summary>How well the node suits the address for readers; null if its data may be old. The primary is the last choice.</summary>
+    public int? ReadersScore => _report switch
+    {
+        { Phase: KeeperPhase.Primary } => 1,
+        _ => _report.CanVote() && _score.HasCaughtUp ? KeeperScores.CaughtUp : null,
+    };
+
+    /// <summary>Decides on the report and the next step.</summary>
+    public KeeperDecision Decide(KeeperView view)
+    {
+        var decision = Choose(view);
+        if (_failure is var (kind, reason, time) && decision.Step?.GetType() == kind)
+        {
+            var step = view.Now - time < RetryPauseMs ? null : decision.Step;
+            decision = new KeeperDecision(decision.Report with { Problem = reason }, step);
+        }
+
+        _report = decision.Report with { Crashes = _supervision.Crashes };
+        return decision with { Report = _report };
+    }
+
+    /// <summary>A step has ended, or a background step has begun. A failed step may still have had its effect.</summary>
+    public void NoteStep(long now, KeeperStep step, Message? failure)
+    {
+        if (step is KeeperStep.WriteRecord) _ownsRecord = failure is null;
+        else _failure = failure is null ? null : (step.GetType(), failure, now);
+        if (step is KeeperStep.Demote && failure is null) MayAcceptWrites = false;
+        _supervision.NoteStep(step);
+    }
+
+    /// <summary>A comparison has ended, with a relation or a failure.</summary>
+    public void NoteComparison(long now, KeeperStep.Compare step, CopyRelation? relation, Message? failure) =>
+        _follower.NoteComparison(now, step, relation, failure);
+
+    /// <summary>A rebuild has ended.</summary>
+    public void NoteRebuild(long now, Message? failure)
+    {
+        _rebuilder.NoteEnd(now, failure);
+        _follower = new Follower();
+    }
+
+    private KeeperDecision Choose(KeeperView view)
+    {
+        var state = view.Server.State;
+        if (state is ServerState.Stopped or ServerState.ReadOnly) _primary = null;
+        if (!view.IsPromoted || state is ServerState.Stopped or ServerState.Writable) _candidacy = null;
+        if (view.IsPromoted && ReasonAgainstRole(view) is { } reason) return Of(KeeperPhase.Stopped, new KeeperStep.Fail(reason));
+        if (view.Copy == CopyState.Unprepared) return Stuck(KeeperPhase.Held, KeeperProblems.Unprepared);
+        if (_rebuilder.Continue(view) is { } rebuilding) return rebuilding;
+        MayAcceptWrites |= view.IsPromoted;
+        if (view.IsPromoted) return AsPrimary(view);
+
+        // A server that recovers or hangs now could accept writes in a moment, so it is demoted whatever its state.
+        if (MayAcceptWrites) return Of(KeeperPhase.Starting, new KeeperStep.Demote());
+
+        // Only an administrator can have promoted a server in maintenance.
+        if (state == ServerState.Writable && view.Copy != CopyState.Missing && !view.Server.IsForeign)
+        {
+            var isLeftAlone = view.IsUnmanaged && view.Record?.Primary != view.Node;
+            return isLeftAlone ? Stuck(KeeperPhase.Held, KeeperProblems.Writable) : Of(KeeperPhase.Starting, new KeeperStep.Demote());
+        }
+
+        var decision = AsStandby(view);
+        return decision.WithScore(decision.Report.CanVote() ? _score.Of(view) : null);
+    }
+
+    private static Message? ReasonAgainstRole(KeeperView view)
+    {
+        if (view.Copy != CopyState.Complete) return KeeperProblems.NotComplete;
+        if (view.Record is not { } record || record.Primary == view.Node) return null;
+        if (view.Server.State == ServerState.Writable) return KeeperProblems.OtherPrimary(record.Primary);
+        return record.IsMember(view.Node) && !record.IsReleased ? null : KeeperProblems.NotComplete;
+    }
+
+    private KeeperDecision AsPrimary(KeeperView view)
+    {
+        if (_supervision.Decide(view, _report) is { } trouble) return trouble.WithScore(KeeperScores.Promoted);
+        if (view.Server.State == ServerState.Writable)
+        {
+            _primary ??= new PrimaryRole(view.Now);
+            return _primary.Decide(view, _ownsRecord);
+        }
+
+        if (view.IsUnmanaged) return Of(KeeperPhase.Waiting).WithScore(KeeperScores.Promoted);
+        _candidacy ??= new Candidacy();
+        return _candidacy.Decide(view, _ownsRecord).WithScore(KeeperScores.Promoted) with { IsUrgent = true };
+    }
+
+    private KeeperDecision AsStandby(KeeperView view)
+    {
+        var record = view.Record;
+        if (view.ServingPrimary is not null && record!.OrderOf(view.Node) is not null) return _rebuilder.Request(view, RebuildNeed.Order);
+        if (view.Copy == CopyState.Missing) return _rebuilder.Request(view, RebuildNeed.NoData);
+        if (view.Copy == CopyState.Diverged && record?.Primary == view.Node)
+        {
+            return Of(KeeperPhase.Starting, new KeeperStep.NoteCopy(CopyState.Complete));
+        }
+
+        if (_supervision.Decide(view, _report) is { } trouble) return trouble;
+        if (view.Copy == CopyState.Diverged)
+        {
+            return Stuck(KeeperPhase.Held, KeeperProblems.Diverged, view.Server.Source is null ? null : new KeeperStep.Detach(false));
+        }
+
+        return _follower.Decide(view, _rebuilder);
+    }
+}

@@ -1,0 +1,68 @@
+namespace Mainstay.Databases.Core.Keeping;
+
+/// <summary>Looks after a server that accepts writes. For a switchover it gives up its score, and the manager does the rest.</summary>
+internal sealed class PrimaryRole
+{
+    /// <summary>A switchover is given up if the manager has not taken its next step within this time.</summary>
+    public const long SwitchoverLimitMs = 15_000;
+
+    private readonly LagMeter _lags = new();
+    private readonly ConditionTimer _yielding = new();
+    private readonly SynchronousSet _set;
+    private bool _isPrepared;
+
+    public PrimaryRole(long now) => _set = new SynchronousSet(_lags, now);
+
+    public KeeperDecision Decide(KeeperView view, bool ownsRecord)
+    {
+        var server = view.Server;
+        _lags.Observe(view.Now, server);
+        var report = new KeeperReport(KeeperPhase.Primary)
+        {
+            Score = KeeperScores.Promoted,
+            Standbys = _lags.Report(view.Policy),
+            Problem = server.IsDiskFull ? KeeperProblems.DiskFull : null,
+        };
+        if (server.HasForeignAcknowledger) report = report with { Problem = KeeperProblems.ForeignReplica };
+        if (view.Record is not { } record) return new KeeperDecision(report);
+        if (record.Candidate is not null) return Write(report, record with { Generation = record.Generation + 1, Candidate = null });
+
+        // An earlier change with an unknown outcome could still arrive, and contradict the next rule. A new version rules that out.
+        if (!ownsRecord) return Write(report, record);
+
+        // An administrator can confirm a running primary, in which case no election has noted its position.
+        if (record.Suspects.Any(suspect => suspect.Fork is null))
+        {
+            var suspects = record.Suspects.Select(suspect => suspect with { Fork = suspect.Fork ?? server.Applied });
+            return Write(report, record with { Suspects = [.. suspects] });
+        }
+
+        if (_set.Next(view, record) is { } step) return new KeeperDecision(report, step);
+        if (server.IsDiskFull && !view.IsUnmanaged && record.Members.Any(node => view.ReportOf(node)?.Score is not null))
+        {
+            return new KeeperDecision(report, new KeeperStep.Fail(KeeperProblems.DiskFull));
+        }
+
+        return HandOver(view, record, report) ?? new KeeperDecision(report) { IsUrgent = _set.IsChanging };
+    }
+
+    private static KeeperDecision Write(KeeperReport report, DatabaseRecord record) => new(report, new KeeperStep.WriteRecord(record));
+
+    private KeeperDecision? HandOver(KeeperView view, DatabaseRecord record, KeeperReport report)
+    {
+        _isPrepared &= record.Successor is not null;
+        var isReady = _isPrepared && view.Server.IsSettled;
+        var isOverdue = _yielding.HasLasted(isReady, view.Now, SwitchoverLimitMs);
+        if (record.Successor is not { } successor) return null;
+        var isFit = record.IsMember(successor) && report.LagOf(successor) is { HasCaughtUp: true };
+        if (isOverdue || !isFit) return Write(report, record with { Successor = null });
+        if (!_isPrepared)
+        {
+            _isPrepared = true;
+            return new KeeperDecision(report, new KeeperStep.PrepareDemotion());
+        }
+
+        var yields = isReady && view.ReportOf(successor)?.Score == KeeperScores.Successor;
+        return new KeeperDecision(yields ? report with { Score = null } : report) { IsUrgent = !isReady };
+    }
+}
