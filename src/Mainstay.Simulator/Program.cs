@@ -13,7 +13,8 @@ try
     if (args is ["large", .. var ofLarge]) return LargeClusterTool.Run(terminal, ofLarge);
     if (args is ["quorum", .. var ofQuorum]) return DeviceSimulationTool.Run(terminal, ofQuorum);
     if (args is ["predictions", .. var ofPredictions]) return PredictionTool.Run(terminal, ofPredictions);
-    terminal.Error.WriteLine("usage: mainstay-sim ring|cluster|large|quorum|predictions [OPTION...]; each has a --help");
+    if (args is ["database", .. var ofDatabase]) return DatabaseSimulationTool.Run(terminal, ofDatabase);
+    terminal.Error.WriteLine("usage: mainstay-sim ring|cluster|large|quorum|predictions|database [OPTION...]; each has a --help");
     return 64;
 }
 catch (IOException)

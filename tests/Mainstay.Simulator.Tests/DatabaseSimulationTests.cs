@@ -1,0 +1,40 @@
+using Mainstay.Simulator.Databases;
+using Mainstay.Testing;
+
+namespace Mainstay.Simulator.Tests;
+
+public sealed class DatabaseSimulationTests
+{
+    public static TheoryData<DatabaseMutation> Mutations => [.. Enum.GetValues<DatabaseMutation>().Except([DatabaseMutation.None])];
+
+    [Fact]
+    public void A_database_loses_no_commit_and_heals_after_each_storm()
+    {
+        var runs = Runs(40, DatabaseMutation.None).ToList();
+
+        Assert.All(runs, run => Assert.Null(run.Violation));
+        Assert.InRange(runs.Sum(run => run.Failovers), 100, int.MaxValue);
+    }
+
+    [Theory]
+    [MemberData(nameof(Mutations))]
+    [Suite(Suite.Long)]
+    public void The_checks_notice_each_broken_rule(DatabaseMutation mutation) =>
+        Assert.NotNull(Runs(1000, mutation).FirstOrDefault(run => run.Violation is not null));
+
+    [Fact]
+    public void A_seed_repeats_its_run()
+    {
+        using var first = new StringWriter();
+        using var second = new StringWriter();
+
+        new DatabaseSimulation(7, trace: first).Run();
+        new DatabaseSimulation(7, trace: second).Run();
+
+        Assert.Contains("fault", first.ToString(), StringComparison.Ordinal);
+        Assert.Equal(first.ToString(), second.ToString());
+    }
+
+    private static IEnumerable<DatabaseRun> Runs(int count, DatabaseMutation mutation) =>
+        Enumerable.Range(1, count).Select(seed => new DatabaseSimulation((ulong)seed, mutation).Run());
+}
