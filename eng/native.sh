@@ -39,7 +39,7 @@ sysroot=$(bash eng/sysroot.sh "$arch")
 tree=$PWD/artifacts/native$suffix
 sources=(src eng/BannedSymbols.* global.json .editorconfig Directory.*)
 # The largest programs come first, so that both lanes end at about the same time.
-projects=(Cli Web Manager Node Simulator Qdevice Remote Ring)
+projects=(Cli Web Manager Node Databases Simulator Qdevice Remote Ring)
 options=(-c Release -r "$rid" -v quiet -nologo --self-contained
     -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false -p:RestoreLockedMode=false)
 
@@ -56,6 +56,8 @@ native() {
     [ "$project" != Web ] || aim=Size
     # The remote daemon runs in small guests and containers, and waits for agents.
     [ "$project" != Remote ] || aim=Size
+    # A keeper runs beside each database server, and waits for it.
+    [ "$project" != Databases ] || aim=Size
     dotnet "$verb" "$tree/src/Mainstay.$project" "${options[@]}" "${fixed[@]}" "$@" \
         -p:PublishAot=true -p:CppCompilerAndLinker="$tree/${compiler##*/}" "${linking[@]}" -p:OptimizationPreference="$aim"
 }
@@ -148,7 +150,7 @@ if [ -z "$folder" ]; then
     done <src/Mainstay.Cli/native-tools.txt
 fi
 mkdir -p "$folder"
-for program in mainstay mainstay-{ring,manager,remote,node,qdevice,qnetd,sim}; do
+for program in mainstay mainstay-{ring,manager,remote,node,qdevice,qnetd,database,sim}; do
     # In one step: somebody may be running the old one.
     cp "$tree/out/${program/qnetd/qdevice}" "$folder/.$program.new"
     mv "$folder/.$program.new" "$folder/$program"

@@ -11,7 +11,7 @@ write_man_pages() {
 }
 
 stage_programs() {
-    local arch=$1 root=$2 program tool section
+    local arch=$1 root=$2 program tool section engine
     local lib=$root/usr/lib/mainstay man=$root/usr/share/man/man8
     mkdir -p "$root/usr/sbin" "$man"
     bash eng/native.sh --arch "$arch" "$lib"
@@ -20,6 +20,9 @@ stage_programs() {
     # Both ends of the quorum device are one program.
     ln -f "$lib/mainstay-qdevice" "$lib/mainstay-qnetd"
     install -m 755 packaging/systemd/stop-manager packaging/host/activate "$lib/"
+    for engine in PostgreSQL MariaDB MySQL; do
+        install -D -m 755 packaging/ocf/database-agent "$root/usr/lib/ocf/resource.d/mainstay/$engine"
+    done
 
     write_man_pages "$arch"
     for program in mainstay mainstay-{ring,manager,remote,node,qdevice,qnetd}; do

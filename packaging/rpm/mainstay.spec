@@ -8,7 +8,7 @@ Name:           mainstay
 Version:        %{mainstay_version}
 Release:        1
 Summary:        High-availability cluster stack
-License:        Apache-2.0 AND MIT
+License:        Apache-2.0 AND MIT AND PostgreSQL
 Group:          System Environment/Daemons
 Packager:       The Mainstay developers <developers@mainstay.invalid>
 AutoReqProv:    no

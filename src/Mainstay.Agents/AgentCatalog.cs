@@ -151,8 +151,8 @@ public sealed class AgentCatalog
 
     private IEnumerable<string> ListOcf(string provider)
     {
-        if (provider == BuiltInAgents.Provider) return BuiltInAgents.Types;
-        return IsPlainName(provider) ? OcfFolders.SelectMany(folder => Executables(Path.Combine(folder, provider))) : [];
+        var files = IsPlainName(provider) ? OcfFolders.SelectMany(folder => Executables(Path.Combine(folder, provider))) : [];
+        return provider == BuiltInAgents.Provider ? BuiltInAgents.Types.Concat(files) : files;
     }
 
     private static IEnumerable<string> Executables(string folder)

@@ -6,13 +6,15 @@ namespace Mainstay.Platform;
 /// </summary>
 public sealed class MemoryTrimmer : IDisposable
 {
-    private const long GrowthMinBytes = 4 << 20;
     private static readonly TimeSpan s_period = TimeSpan.FromSeconds(1);
     private readonly ITimer _timer;
     private long _bytesAfterTrim;
 
     /// <summary>Begins to watch the heap of this process.</summary>
     public MemoryTrimmer(TimeProvider clock) => _timer = clock.CreateTimer(_ => TrimIfGrown(), null, s_period, s_period);
+
+    /// <summary>The least growth that causes a collection.</summary>
+    public long GrowthMinBytes { get; init; } = 4 << 20;
 
     /// <inheritdoc/>
     public void Dispose() => _timer.Dispose();

@@ -33,7 +33,11 @@ internal readonly record struct ProcessIdentity(int Pid, long StartTime)
 /// <param name="Parent">Its parent's pid.</param>
 /// <param name="Group">Its process group.</param>
 /// <param name="WaitStatus">The status in the format of <c>waitpid</c>. It is valid only for a zombie.</param>
-internal readonly record struct ProcessStatus(ProcessIdentity Identity, bool IsZombie, int Parent, int Group, int WaitStatus);
+internal readonly record struct ProcessStatus(ProcessIdentity Identity, bool IsZombie, int Parent, int Group, int WaitStatus)
+{
+    /// <summary>Whether a signal has suspended it.</summary>
+    public bool IsSuspended { get; init; }
+}
 
 /// <summary>Reads information about processes from <c>/proc</c>.</summary>
 /// <remarks>A <see cref="Shortage"/> is thrown, because a process that cannot be read for that reason may well be running.</remarks>
@@ -80,7 +84,10 @@ internal static class ProcessTable
         return new ProcessStatus(
             new ProcessIdentity(pid, start),
             fields[StateField] is "Z" or "X",
-            Number(ParentField), Number(GroupField), Number(WaitStatusField));
+            Number(ParentField), Number(GroupField), Number(WaitStatusField))
+        {
+            IsSuspended = fields[StateField] == "T",
+        };
 
         int Number(int field) => int.TryParse(fields[field], NumberStyles.AllowLeadingSign, null, out var value) ? value : 0;
     }

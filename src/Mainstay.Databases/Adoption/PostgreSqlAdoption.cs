@@ -1,0 +1,220 @@
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Mainstay.Databases.Adoption;
+
+/// <summary>Works through <c>psql</c> as the server's user, because that login needs no password on a usual installation.</summary>
+internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoption
+{
+    private const string Keeper = DatabaseNames.KeeperAccount;
+    private const string Replica = DatabaseNames.ReplicaAccount;
+    private const uint FirstUserObject = 16384;
+
+    private const string AccessRules = $"""
+        # Mainstay needs these four lines before all others.
+        local postgres {Keeper} scram-sha-256
+        host postgres,replication {Replica} all scram-sha-256
+        host all,replication {Keeper},{Replica} all reject
+        local all,replication {Keeper},{Replica} reject
+
+        """;
+
+    private readonly SettingsFiles _files = new(database);
+
+    public override string[] Tools => ["psql", "pg_basebackup", "pg_rewind"];
+
+    /// <summary>Adds the port and the socket of a running server.</summary>
+    public static ServerInstallation Locate(ServerInstallation server) =>
+        File.ReadAllLines(Path.Join(server.DataFolder, "postmaster.pid")) is [_, _, _, var port, ['/', ..] socket, ..]
+            ? server with { Port = int.Parse(port), Socket = socket }
+            : throw NoSocket();
+
+    /// <summary>The stored form of a password. A statement with it can be logged without harm.</summary>
+    public static string ScramVerifier(string password, byte[] salt)
+    {
+        const int Iterations = 4096;
+        var salted = Rfc2898DeriveBytes.Pbkdf2(password, salt, Iterations, HashAlgorithmName.SHA256, SHA256.HashSizeInBytes);
+        var storedKey = SHA256.HashData(HMACSHA256.HashData(salted, "Client Key"u8));
+        var serverKey = HMACSHA256.HashData(salted, "Server Key"u8);
+        var keys = $"{Convert.ToBase64String(storedKey)}:{Convert.ToBase64String(serverKey)}";
+        return $"SCRAM-SHA-256${Iterations}:{Convert.ToBase64String(salt)}${keys}";
+    }
+
+    public override SourceDescription Describe(SourceDescription found, string[] arguments)
+    {
+        var settings = Query("SELECT name || '=' || reset_val FROM pg_settings")
+            .Select(line => line.Split('=', 2))
+            .ToDictionary(pair => pair[0], pair => pair[1], StringComparer.Ordinal);
+        Check(settings);
+        var options = OwnOptions(arguments);
+        if (settings["wal_level"] == "minimal") options.Add("--wal_level=replica");
+        if (int.Parse(settings["max_wal_senders"]) < 10) options.Add("--max_wal_senders=10");
+        if (settings["synchronous_commit"] == "remote_apply") options.Add("--synchronous_commit=remote_apply");
+        var server = found.Server with
+        {
+            Configuration = settings["config_file"],
+            Options = options,
+            LogMegabytes = Math.Max(int.Parse(settings["wal_keep_size"]), LogMegabytesFor(found)),
+        };
+        var included = Query("SELECT DISTINCT sourcefile FROM pg_file_settings");
+        var files = _files.ReadOutsideData([settings["config_file"], settings["hba_file"], settings["ident_file"], .. included]);
+        return found with
+        {
+            Server = server,
+            Identity = SystemId(),
+            Files = files.ConvertAll(file => file.Path == settings["hba_file"] ? WithRules(file, AccessRules) : file),
+        };
+    }
+
+    public override StandbyContent ContentFor(SourceDescription source)
+    {
+        if (File.Exists(database.InData("standby.signal")) && SystemId() == source.Identity && database.Process.Main is not null)
+        {
+            if (Query("SHOW primary_slot_name") is [var slot])
+            {
+                Obstacles.Add(Message.Of(
+                    "database-replica-has-slot",
+                    $"Mainstay would leave the slot {slot:name} unused, which fills the primary's disk: reset primary_slot_name on this "
+                    + $"replica, and call pg_drop_replication_slot on the primary"));
+            }
+
+            if (Query("SELECT status FROM pg_stat_wal_receiver") is ["streaming"]) return StandbyContent.Replica;
+        }
+
+        // The files tell this also while the server is stopped.
+        var hasTables = FolderFacts.Files(database.InData("base"))
+            .Any(file => uint.TryParse(Path.GetFileName(file), out var id) && id >= FirstUserObject);
+        return hasTables || Directory.EnumerateFileSystemEntries(database.InData("pg_tblspc")).Any()
+            ? StandbyContent.Data
+            : StandbyContent.Nothing;
+    }
+
+    public override void CreateAccounts()
+    {
+        var missing = new[] { Keeper, Replica }.Except(Query("SELECT rolname FROM pg_roles"), StringComparer.Ordinal);
+        var verifier = ScramVerifier(database.Password, RandomNumberGenerator.GetBytes(16));
+        Query($"""
+            {string.Concat(missing.Select(role => $"CREATE ROLE {role};"))}
+            ALTER ROLE {Keeper} SUPERUSER LOGIN PASSWORD '{verifier}';
+            ALTER ROLE {Keeper} SET log_statement = 'none';
+            ALTER ROLE {Replica} REPLICATION LOGIN PASSWORD '{verifier}';
+            GRANT CONNECT ON DATABASE postgres TO {Replica};
+            GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), pg_read_binary_file(text),
+                pg_read_binary_file(text, bigint, bigint, boolean) TO {Replica}
+            """);
+        SetRules(AccessRules);
+    }
+
+    public override void AdmitAccounts()
+    {
+        var configuration = $"--config_file={database.Server.Configuration}";
+        var command = database.User.Prepare(
+            [database.Server.Program, "-C", "hba_file", "-D", database.Server.DataFolder, configuration, .. database.Server.Options ?? []]);
+        if (_files.Read(ServerTool.Run(command).Trim()) is { } file) _files.Replace(WithRules(file, AccessRules));
+    }
+
+    public override void DropAccounts()
+    {
+        foreach (var role in Query($"SELECT rolname FROM pg_roles WHERE rolname IN ('{Keeper}', '{Replica}')"))
+        {
+            Query($"DROP OWNED BY {role}; DROP ROLE {role}");
+        }
+
+        SetRules("");
+    }
+
+    public override List<string> PreparePlainStart()
+    {
+        var server = database.Server;
+        ServerTool.Run(database.User.Prepare("rm", "-f", database.InData("standby.signal")));
+        return ["-D", server.DataFolder, $"--config_file={server.Configuration}", .. server.Options ?? []];
+    }
+
+    private static SettingsFile WithRules(SettingsFile file, string rules)
+    {
+        // Latin-1 keeps every byte of the administrator's lines.
+        var text = Encoding.Latin1.GetString(file.Content).Replace(AccessRules, "", StringComparison.Ordinal);
+        return file with { Content = Encoding.Latin1.GetBytes(rules + text) };
+    }
+
+    /// <summary>The words of the command line, apart from those that name the data and the configuration.</summary>
+    private static List<string> OwnOptions(string[] arguments)
+    {
+        var options = new List<string>();
+        for (var index = 0; index < arguments.Length; index++)
+        {
+            var word = arguments[index];
+            if (word is "-D" or "-c" && index + 1 < arguments.Length)
+            {
+                index++;
+                word = word == "-c" ? $"--{arguments[index]}" : word;
+            }
+
+            var isKeepers =
+                word.Split('=')[0].Replace('-', '_') is "__config_file" or "__synchronous_commit" or "__synchronous_standby_names";
+            if (!isKeepers && !word.StartsWith("-D", StringComparison.Ordinal)) options.Add(word);
+        }
+
+        return options;
+    }
+
+    private void Check(Dictionary<string, string> settings)
+    {
+        if (Query("SELECT pg_is_in_recovery()") is ["t"]) Obstacles.Add(IsStandby());
+        Obstacles.AddRange(Query("SELECT pg_tablespace_location(oid) FROM pg_tablespace").Select(OutsideData));
+        if (new FileInfo(database.InData("pg_wal")).LinkTarget is { } log) Obstacles.Add(OutsideData(log));
+        else if (!FolderFacts.AreOnOneMount(database.Server.DataFolder, database.InData("pg_wal"))) Obstacles.Add(OutsideData("pg_wal"));
+        foreach (var name in Query("SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2"))
+        {
+            var tables = Query("SELECT oid::regclass FROM pg_class WHERE relpersistence = 'u' AND relkind = 'r'", name);
+            UnsafeTables.AddRange(tables.Select(table => $"{name}.{table} (unlogged)"));
+        }
+
+        if (Query("SELECT 1 FROM pg_db_role_setting WHERE setconfig::text ~ 'synchronous_commit=(off|local|remote_write)'").Count > 0)
+        {
+            Warnings.Add(Message.Of(
+                "database-weak-commits", "a role or a database lowers synchronous_commit, so a failover can lose its commits"));
+        }
+
+        if (Query("SELECT slot_name FROM pg_replication_slots") is [_, ..] slots)
+        {
+            Warnings.Add(Message.Of(
+                "database-slots-stay",
+                $"Mainstay ignores the replication slots {Message.Join(ListStyle.And, slots):names}, and an unused one fills the disk"));
+        }
+
+        if (settings["synchronous_standby_names"].Length > 0)
+        {
+            Warnings.Add(Message.Of("database-names-replaced", "Mainstay overrides the present synchronous_standby_names"));
+        }
+    }
+
+    private void SetRules(string rules)
+    {
+        if (_files.Read(Query("SHOW hba_file")[0]) is { } file) _files.Replace(WithRules(file, rules));
+        Query("SELECT pg_reload_conf()");
+    }
+
+    private string SystemId() => $"{BitConverter.ToUInt64(File.ReadAllBytes(database.InData("global/pg_control")))}";
+
+    /// <summary>Runs statements in one transaction, and returns the values that are not empty.</summary>
+    private List<string> Query(string sql, string name = "postgres")
+    {
+        var server = database.Server;
+        var start = database.User.Prepare(
+            database.Tool("psql"), "-XqAtw01", "-v", "ON_ERROR_STOP=1", "-h", server.Socket, "-p", $"{server.Port}", "-f", "-");
+        start.Environment["PGDATABASE"] = name;
+        start.Environment["PGCLIENTENCODING"] = "UTF8";
+        try
+        {
+            var output = ServerTool.Run(start, $"SET search_path = pg_catalog; SET synchronous_commit = local; {sql};");
+            return [.. output.Split('\0', StringSplitOptions.RemoveEmptyEntries)];
+        }
+        catch (DatabaseException failure)
+        {
+            throw new DatabaseException(Message.Of(
+                "database-psql-failed",
+                $"the user {server.User:user} must be able to run psql as a superuser without a password: {failure.Reason:reason}"));
+        }
+    }
+}

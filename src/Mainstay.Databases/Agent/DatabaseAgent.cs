@@ -1,0 +1,159 @@
+using Mainstay.Agents;
+using Mainstay.Databases.Keeping;
+
+namespace Mainstay.Databases.Agent;
+
+/// <summary>
+/// The OCF actions. They only tell the keeper its role, so that recovery, rewinds and copies need not fit into a timeout. An
+/// instance counts as running while it has a keeper. Demotion and stop also work without one.
+/// </summary>
+internal sealed class DatabaseAgent
+{
+    private readonly LocalDatabase _database;
+    private readonly KeeperFiles _files;
+    private readonly KeeperClient _keeper;
+    private readonly TimeSpan _timeout;
+
+    private DatabaseAgent(LocalDatabase database, DatabasePolicy policy)
+    {
+        _database = database;
+        _files = new KeeperFiles(database.Name);
+        _keeper = new KeeperClient(database, _files, policy);
+        _timeout = TimeSpan.FromMilliseconds(int.TryParse(AgentVariables.Parameter("CRM_meta_timeout"), out var given) ? given : 60_000);
+    }
+
+    public static int Run(DatabaseEngine engine, string action)
+    {
+        if (action == "meta-data")
+        {
+            Console.WriteLine(DatabaseAgentMetadata.Of(engine));
+            return OcfExitCode.Success;
+        }
+
+        var parameters = new DatabaseParameters(AgentVariables.Parameter);
+        var database = AgentVariables.ReadDatabase(parameters, engine);
+        var canStart = parameters.Problems.Count == 0;
+
+        // A mistyped policy has its default, because an error here would stop the database on all nodes.
+        var agent = new DatabaseAgent(database, parameters.ReadPolicy());
+        try
+        {
+            return action switch
+            {
+                "validate-all" =>
+                    parameters.Problems is [var first, ..] ? Fail(first.Text, OcfExitCode.NotConfigured) : OcfExitCode.Success,
+                "start" => canStart ? agent.Start() : Fail(parameters.Problems[0].Text, OcfExitCode.NotConfigured),
+                "stop" => agent.Stop(),
+                "monitor" => agent.Monitor(),
+                "promote" => agent.Promote(),
+                "demote" => agent.Demote(),
+                "reload-agent" => agent.Reload(),
+                "notify" => OcfExitCode.Success,
+                _ => OcfExitCode.Unimplemented,
+            };
+        }
+        catch (Exception error) when (DatabaseException.IsExpected(error))
+        {
+            return Fail(DatabaseException.ReasonOf(error, database.Password).Text);
+        }
+    }
+
+    private static int Fail(string reason, int code = OcfExitCode.Generic)
+    {
+        Console.Error.WriteLine($"ocf-exit-reason:{reason}");
+        return code;
+    }
+
+    private static void Remove(string file)
+    {
+        if (File.Exists(file)) File.Delete(file);
+    }
+
+    private int Start()
+    {
+        if (_database.Note.Read() is { } note) Adoption.DatabaseHost.TakeOver(_database, note, _timeout / 2);
+        _database.CreateRunFolder();
+        Directory.CreateDirectory(_files.Folder, LocalDatabase.PrivateFolder);
+        File.Create(_files.Started).Dispose();
+        return _keeper.Await(_timeout / 3, answer => answer.IsPublished) is null ? Fail(FailureReason()) : OcfExitCode.Success;
+    }
+
+    private int Stop()
+    {
+        _keeper.Kill();
+        if (File.Exists(_files.Promoted)) Demote();
+        if (OwnsServer()) _database.Process.Stop(_timeout / 2);
+        new KeeperLink(_database.Name).Withdraw();
+        if (Directory.Exists(_files.Folder)) Directory.Delete(_database.InRun(""), recursive: true);
+        return OcfExitCode.Success;
+    }
+
+    private int Monitor()
+    {
+        if (!File.Exists(_files.Started))
+        {
+            if (OwnsServer() && _database.Process.IsPresent()) return Fail("the server was started outside the cluster");
+            new KeeperLink(_database.Name).Withdraw();
+            return OcfExitCode.NotRunning;
+        }
+
+        // A manager that has just restarted needs the score before this result, or it would demote the primary.
+        var answer = _keeper.Await(_timeout / 2, answer => answer.IsPublished);
+        if (answer is null && !File.Exists(_files.Failed))
+        {
+            _keeper.Kill();
+            answer = _keeper.Await(_timeout / 3, answer => answer.IsPublished);
+        }
+
+        var isPromoted = File.Exists(_files.Promoted);
+        if (answer is not null && !File.Exists(_files.Failed)) return isPromoted ? OcfExitCode.RunningPromoted : OcfExitCode.Success;
+        return Fail(FailureReason(), isPromoted ? OcfExitCode.FailedPromoted : OcfExitCode.Generic);
+    }
+
+    /// <summary>Each question carries the policy, so the next monitor makes up for a lost one.</summary>
+    private int Reload()
+    {
+        _keeper.Await(_timeout / 2, _ => true, startsKeeper: false);
+        return OcfExitCode.Success;
+    }
+
+    private int Promote()
+    {
+        if (!File.Exists(_files.Started)) return Fail("the resource is not started", OcfExitCode.NotRunning);
+        File.Create(_files.Promoted).Dispose();
+        var answer = _keeper.Await(_timeout * 0.9, answer => answer is { Report.Phase: KeeperPhase.Primary, IsPublished: true });
+        if (answer is null || File.Exists(_files.Failed)) return Fail(FailureReason());
+        return answer.Report.Phase == KeeperPhase.Primary
+            ? OcfExitCode.Success
+            : Fail(answer.Report.Problem?.Text ?? "the election has not ended in time");
+    }
+
+    private int Demote()
+    {
+        Remove(_files.Promoted);
+        var answer = _keeper.Await(_timeout / 2, answer => !answer.MayAcceptWrites, startsKeeper: false);
+        if (answer is { MayAcceptWrites: false }) return OcfExitCode.Success;
+        _keeper.Kill();
+        if (OwnsServer()) _database.Process.Kill();
+        new KeeperLink(_database.Name).Withdraw();
+        return OcfExitCode.Success;
+    }
+
+    /// <summary>A host that was not given to the cluster may run a server of its own in the same place.</summary>
+    private bool OwnsServer()
+    {
+        try
+        {
+            return _database.Note.Read() is { AwaitsAdoption: false };
+        }
+        catch (Exception error) when (error is DatabaseException or IOException)
+        {
+            // Only a prepared host has the file. A failed stop would get the node fenced.
+            return true;
+        }
+    }
+
+    private string FailureReason() => File.Exists(_files.Failed)
+        ? File.ReadAllText(_files.Failed)
+        : $"the keeper does not answer; see 'journalctl -t {_database.LogTag}'";
+}

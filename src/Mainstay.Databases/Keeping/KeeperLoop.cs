@@ -1,0 +1,254 @@
+using System.Collections.Concurrent;
+using Mainstay.Databases.Servers;
+
+namespace Mainstay.Databases.Keeping;
+
+/// <summary>
+/// The process that looks after one server. One thread observes, asks the <see cref="Keeper"/>, and carries out its steps.
+/// </summary>
+internal sealed class KeeperLoop : IDisposable
+{
+    private const int UrgentPauseMs = 20;
+    private const int PrimaryPauseMs = 500;
+    private const int StandbyPauseMs = 1000;
+
+    private static readonly TimeSpan s_stopPatience = TimeSpan.FromSeconds(10);
+
+    private readonly LocalDatabase _database;
+    private readonly KeeperFiles _files;
+    private readonly DatabaseJournal _journal;
+    private readonly KeeperLink _cluster;
+    private readonly AgentQuestions _questions;
+    private readonly PeerDirectory _peers = new();
+    private readonly DatabaseServer _server;
+    private readonly CopyOffer _offer;
+    private readonly Keeper _keeper;
+    private readonly ManualResetEventSlim _wake = new(initialState: false, spinCount: 0);
+    private readonly ConcurrentQueue<Action> _results = new();
+    private DatabasePolicy _policy;
+    private RebuildJob? _rebuild;
+    private CopyNote? _note;
+    private string? _logged;
+    private long _lastCalm = Environment.TickCount64;
+
+    private KeeperLoop(LocalDatabase database, KeeperFiles files, DatabasePolicy policy)
+    {
+        _database = database;
+        _files = files;
+        _policy = policy;
+        _keeper = new Keeper(wasPromoted: File.Exists(files.Promoted));
+        _journal = new DatabaseJournal(database);
+        _cluster = new KeeperLink(database.Name);
+        _questions = new AgentQuestions(files, _wake.Set);
+        _server = DatabaseServer.Of(database, _peers);
+        _offer = new CopyOffer(database, _server);
+        database.Process.Ended = _wake.Set;
+    }
+
+    private static long Now => Environment.TickCount64;
+
+    public static int Run(DatabaseEngine engine, string name)
+    {
+        var files = new KeeperFiles(name);
+        using var single = ManagerLock.TryLock(files.Lock);
+        if (single is null || File.Exists(files.Failed)) return 1;
+        var parameters = new DatabaseParameters(AgentVariables.Parameter);
+        var database = AgentVariables.ReadDatabase(parameters, engine, name);
+        try
+        {
+            using var trimmer = new MemoryTrimmer(TimeProvider.System) { GrowthMinBytes = 512 << 10 };
+            using var loop = new KeeperLoop(database, files, parameters.ReadPolicy());
+            loop.RunUntilFailure();
+        }
+        catch (Exception error)
+        {
+            new DatabaseJournal(database).Write($"The keeper ends, and the next monitor starts another: {error}");
+        }
+
+        return 1;
+    }
+
+    public void Dispose()
+    {
+        _database.Process.Ended = null;
+        _offer.Dispose();
+        _server.Dispose();
+        _rebuild?.Dispose();
+        _wake.Dispose();
+    }
+
+    private void RunUntilFailure()
+    {
+        ServerProcess.KillAll(_database.User.Jobs);
+        _ = _cluster.WatchAsync(_wake.Set);
+        _ = _questions.ListenAsync();
+        while (true)
+        {
+            _wake.Reset();
+            var view = Look();
+            var decision = _keeper.Decide(view);
+            var report = decision.Report with { Percent = _rebuild?.Percent, Bytes = _offer.Update(view, decision.Report, _wake.Set) };
+            if (decision.Step is KeeperStep.Fail failure)
+            {
+                Fail(failure.Reason);
+                return;
+            }
+
+            Log(report);
+            var isPublished = _cluster.Publish(report, _keeper.ReadersScore);
+            var hasActed = decision.Step is { } step && Try(step);
+            _questions.Answer(new KeeperAnswer(report, isPublished, _keeper.MayAcceptWrites));
+            _wake.Wait(PauseAfter(decision, hasActed));
+        }
+    }
+
+    /// <summary>The pauses grow while a hurry lasts, so that a long recovery or a step that does not help costs little.</summary>
+    private int PauseAfter(KeeperDecision decision, bool hasActed)
+    {
+        const int GrowthDivisor = 100;
+        if (decision is { IsUrgent: false, Step: null })
+        {
+            _lastCalm = Now;
+            return decision.Report.Phase == KeeperPhase.Primary ? PrimaryPauseMs : StandbyPauseMs;
+        }
+
+        var growth = Math.Max(0, Now - _lastCalm - StandbyPauseMs) / GrowthDivisor;
+        return (int)Math.Min((hasActed ? 0 : UrgentPauseMs) + growth, PrimaryPauseMs);
+    }
+
+    private KeeperView Look()
+    {
+        while (_results.TryDequeue(out var take)) take();
+        if (_questions.Take() is { } policy)
+        {
+            _policy = policy;
+            _cluster.Invalidate();
+        }
+
+        var isPromoted = File.Exists(_files.Promoted);
+        _cluster.Refresh(Now);
+        _peers.Update(_cluster.Node, _cluster.Peers, Now);
+        var copy = ReadCopyState(isPromoted);
+
+        // A rebuild has the server to itself.
+        var server = _rebuild is null && copy != CopyState.Unprepared ? _server.Observe() : new ServerFacts(ServerState.Stopped);
+        return new KeeperView(Now, _cluster.Node, _policy, _cluster.Record, _cluster.Peers, server)
+        {
+            IsPromoted = isPromoted,
+            IsUnmanaged = _cluster.IsUnmanaged,
+            Copy = copy,
+        };
+    }
+
+    private CopyState ReadCopyState(bool isPromoted)
+    {
+        // A primary does not depend on the disk of the note.
+        if (!isPromoted || _note is null) _note = _database.Note.Read();
+        if (_note is { AwaitsAdoption: true }) _note = Adoption.DatabaseHost.TakeOver(_database, _note, s_stopPatience);
+        return _note?.Stage switch
+        {
+            null => CopyState.Unprepared,
+            CopyStage.Complete when _database.HasData => CopyState.Complete,
+            CopyStage.Diverged when _database.HasData => CopyState.Diverged,
+            _ => CopyState.Missing,
+        };
+    }
+
+    private void Log(KeeperReport report)
+    {
+        var line = report.Problem is { } problem ? $"{report.Phase}: {problem}" : $"{report.Phase}";
+        if (line != _logged) _journal.Write(line);
+        _logged = line;
+    }
+
+    private void Fail(Message reason)
+    {
+        _journal.Write($"The node gives up the promoted role: {reason}");
+        try
+        {
+            File.WriteAllText(_files.Failed, reason.Text);
+        }
+        finally
+        {
+            if (_note is not null) _database.Process.Kill();
+        }
+    }
+
+    private bool Try(KeeperStep step)
+    {
+        var failure = FailureOf(() => CarryOut(step));
+        if (failure is not null) _journal.Write($"The step {step.GetType().Name} has failed: {failure}");
+        _keeper.NoteStep(Now, step, failure);
+        return failure is null;
+    }
+
+    private Message? FailureOf(Action work)
+    {
+        try
+        {
+            work();
+            return null;
+        }
+        catch (Exception error)
+        {
+            // A background step that ended without a result would leave the keeper waiting for good.
+            if (!DatabaseException.IsExpected(error)) _journal.Write($"A step has met a defect in Mainstay: {error}");
+            return DatabaseException.ReasonOf(error, _database.Password);
+        }
+    }
+
+    private void CarryOut(KeeperStep step)
+    {
+        switch (step)
+        {
+            case KeeperStep.WriteRecord write: Write(write.Record); break;
+            case KeeperStep.NoteCopy note:
+                _database.Note.Write(_database.Server, note.State == CopyState.Diverged ? CopyStage.Diverged : CopyStage.Complete);
+                break;
+            case KeeperStep.Start start: _server.Start(start.DropsWaitingCommits); break;
+            case KeeperStep.Stop: _database.Process.Stop(s_stopPatience); break;
+            case KeeperStep.Detach detach: _server.Detach(detach.Hurries); break;
+            case KeeperStep.Follow follow: _server.Follow(follow.Source); break;
+            case KeeperStep.Promote promote: _server.Promote(promote.Rule); break;
+            case KeeperStep.SetRule set: _server.SetRule(set.Rule); break;
+            case KeeperStep.PrepareDemotion: _server.PrepareDemotion(); break;
+            case KeeperStep.Demote: _server.Demote(awaitsStandbys: _policy.Mode == ReplicationMode.Asynchronous); break;
+            case KeeperStep.Compare compare: Compare(compare); break;
+            case KeeperStep.Rebuild rebuild: Rebuild(rebuild); break;
+            case KeeperStep.CancelRebuild: _rebuild?.Cancel(); break;
+            default: throw new InvalidOperationException($"no way to carry out {step.GetType().Name}");
+        }
+    }
+
+    private void Write(DatabaseRecord record)
+    {
+        _cluster.Write(record);
+        _journal.Write($"Recorded {DatabaseJson.Write(record)}");
+    }
+
+    private void Compare(KeeperStep.Compare step)
+    {
+        CopyRelation? relation = null;
+        InBackground(
+            () => relation = _server.Compare(step.Source, step.Own), failure => _keeper.NoteComparison(Now, step, relation, failure));
+    }
+
+    private void Rebuild(KeeperStep.Rebuild step)
+    {
+        _rebuild = new RebuildJob(
+            _database, _server, step, () => _cluster.Peers.FirstOrDefault(peer => peer.Node == step.Source)?.Report?.Bytes);
+        InBackground(_rebuild.Run, failure =>
+        {
+            _rebuild.Dispose();
+            _rebuild = null;
+            _keeper.NoteRebuild(Now, failure);
+        });
+    }
+
+    private void InBackground(Action work, Action<Message?> takeResult) => _ = OwnThread.Run(() =>
+    {
+        var failure = FailureOf(work);
+        _results.Enqueue(() => takeResult(failure));
+        _wake.Set();
+    });
+}

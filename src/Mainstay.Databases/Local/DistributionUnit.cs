@@ -1,0 +1,59 @@
+using System.Text;
+
+namespace Mainstay.Databases.Local;
+
+/// <summary>The systemd unit that has run a server before the cluster did.</summary>
+internal sealed class DistributionUnit(string name)
+{
+    private string DropIn => $"/etc/systemd/system/{name}.d/mainstay-database.conf";
+
+    /// <summary>Returns null if the server has no unit, or the host has no systemd.</summary>
+    public static DistributionUnit? Of(ServerInstallation server) =>
+        server.Unit is { } unit && !unit.Contains('/', StringComparison.Ordinal) && Directory.Exists("/run/systemd/system")
+            ? new DistributionUnit(unit)
+            : null;
+
+    /// <summary>The service whose main process is one of some processes, or null.</summary>
+    public static string? Find(int pid, params int[] wrappers)
+    {
+        var unit = File.ReadAllText($"/proc/{pid}/cgroup")
+            .Split('/', '\n').LastOrDefault(part => part.EndsWith(".service", StringComparison.Ordinal));
+        if (unit is null || !int.TryParse(Control("show", "--value", "-p", "MainPID", "--", unit), out var main)) return null;
+        var isTransient = Control("show", "--value", "-p", "Transient", "--", unit).Trim() == "yes";
+        return (main == pid || wrappers.Contains(main)) && !isTransient ? unit : null;
+    }
+
+    /// <summary>Makes every start of the unit do nothing. A masked unit would make the scripts of some packages fail instead.</summary>
+    public void Block(string database)
+    {
+        var text = $"""
+            # Mainstay has taken this server over for the database {database}. The unit does not start while this file exists.
+            [Unit]
+            ConditionPathExists=!{DropIn}
+
+            """;
+        const UnixFileMode Readable = FileWriteOptions.OwnerOnly | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
+        DurableFile.CreateDirectory(Path.GetDirectoryName(DropIn)!);
+        DurableFile.Write(DropIn, Encoding.UTF8.GetBytes(text), Readable);
+        Control("daemon-reload");
+    }
+
+    /// <summary>Lets systemd stop the server, so that it does not start it again.</summary>
+    public void Stop(TimeSpan limit)
+    {
+        if (IsInactive()) return;
+        Control("stop", "--no-block", "--", name);
+        Waiter.Uninterrupted.Until(limit, IsInactive);
+    }
+
+    public void UnblockAndStart()
+    {
+        if (File.Exists(DropIn)) DurableFile.Delete(DropIn);
+        Control("daemon-reload");
+        ServerTool.Run(ServerTool.Prepare("systemctl", "start", "--", name), limit: ProcessRunner.NoLimit);
+    }
+
+    private static string Control(params string[] words) => ServerTool.Run(ServerTool.Prepare(["systemctl", .. words]));
+
+    private bool IsInactive() => Control("show", "--value", "-p", "ActiveState", "--", name).Trim() is "inactive" or "failed";
+}

@@ -1,0 +1,68 @@
+using System.Diagnostics;
+using System.Runtime.InteropServices;
+using Mainstay.Agents.Processes;
+
+namespace Mainstay.Databases.Local;
+
+/// <summary>
+/// Does work as the server's user. Root never writes in that user's folders, where a link could lead it to any file of the host.
+/// </summary>
+internal sealed partial class ServerUser(string name, string database)
+{
+    /// <summary>The variable by which the programs of a dead keeper are found.</summary>
+    public const string JobVariable = "MAINSTAY_DATABASE_JOB";
+
+    private DirectoryUser Entry => field ??= new SystemUserDirectory().FindUser(name)
+        ?? throw new DatabaseException(Message.Of("database-user-missing", $"the user {name:user} does not exist: install the server"));
+
+    /// <summary>The words that make a command run as this user.</summary>
+    public string[] Prefix => ["setpriv", $"--reuid={Entry.Id}", $"--regid={Entry.Group}", "--init-groups", "--"];
+
+    public bool Owns(string path) => FileStatus.Find(path)?.Owner == Entry.Id;
+
+    /// <summary>Whether the user can write in a folder or above it, and could therefore make its path lead elsewhere.</summary>
+    public bool Controls(string folder) => CanWriteAlong(folder) || CanWriteAlong(FolderFacts.RealPath(folder));
+
+    public ProcessStartInfo Prepare(params IEnumerable<string> command)
+    {
+        var start = ServerTool.Prepare([.. Prefix, .. command]);
+        start.Environment[JobVariable] = database;
+        return start;
+    }
+
+    /// <summary>Prepares a fixed script. Paths are its arguments, so they stay text.</summary>
+    public ProcessStartInfo Script(string script, params IEnumerable<string> arguments) =>
+        Prepare(["sh", "-ec", script, "sh", .. arguments]);
+
+    /// <summary>The programs that keepers of this database have started, apart from the server.</summary>
+    public List<ProcessIdentity> Jobs() => ServerProcess.Find(pid =>
+        ProcessTable.StartEnvironment(pid).Contains($"{JobVariable}={database}", StringComparer.Ordinal)
+        && ServerProcess.UserOf(pid) is { } user && (user == 0 || user == Entry.Id));
+
+    public string ReadFile(string path) => ServerTool.Run(Prepare("cat", "--", path));
+
+    /// <summary>Gives the user a file in a folder of root.</summary>
+    public void TakeOver(string path)
+    {
+        if (ChangeOwner(path, Entry.Id, Entry.Group) != 0) throw new IOException($"{path}: {Marshal.GetLastPInvokeErrorMessage()}");
+    }
+
+    /// <summary>Creates a folder that belongs to the user, unless it exists.</summary>
+    public void CreateFolder(string path, string mode = "700")
+    {
+        if (Directory.Exists(path)) return;
+        ServerTool.Run(Controls(path)
+            ? Prepare("install", "-d", "-m", mode, path)
+            : ServerTool.Prepare("install", "-d", "-m", mode, "-o", $"{Entry.Id}", "-g", $"{Entry.Group}", path));
+    }
+
+    private bool CanWriteAlong(string? folder) =>
+        folder is not null && ((FileStatus.Find(folder) is { } status && CanWrite(status)) || CanWriteAlong(Path.GetDirectoryName(folder)));
+
+    private bool CanWrite(FileStatus folder) => folder.Owner == Entry.Id
+        || folder.Mode.HasFlag(UnixFileMode.OtherWrite)
+        || (folder.Group == Entry.Group && folder.Mode.HasFlag(UnixFileMode.GroupWrite));
+
+    [LibraryImport("libc", EntryPoint = "lchown", StringMarshalling = StringMarshalling.Utf8, SetLastError = true)]
+    private static partial int ChangeOwner(string path, uint owner, uint group);
+}

@@ -1,0 +1,139 @@
+using Mainstay.Agents.Processes;
+using Mainstay.Databases.Servers.MySql;
+using Mainstay.Databases.Servers.PostgreSql;
+
+namespace Mainstay.Databases.Servers;
+
+/// <summary>Carries out the steps of a keeper on one kind of server. <see cref="KeeperStep"/> says what each must achieve.</summary>
+internal abstract class DatabaseServer(LocalDatabase database, PeerDirectory peers, SqlSession session) : IDisposable
+{
+    private const long FullBytes = 1 << 20;
+
+    private DateTimeOffset _lastSeen = DateTimeOffset.UtcNow;
+    private string? _lastWords = "";
+    private bool _isStarting;
+
+    protected LocalDatabase Database => database;
+
+    protected PeerDirectory Peers => peers;
+
+    /// <summary>The session of the keeper's thread with the local server.</summary>
+    protected SqlSession Session => session;
+
+    public static DatabaseServer Of(LocalDatabase database, PeerDirectory peers) => database.Server.Engine switch
+    {
+        DatabaseEngine.PostgreSQL => new PostgreSqlServer(database, peers),
+        DatabaseEngine.MariaDB => new MariaDbServer(database, peers),
+        _ => new OracleMySqlServer(database, peers),
+    };
+
+    public ServerFacts Observe()
+    {
+        if (database.Process.Main is not { } main)
+        {
+            _lastWords ??= _isStarting ? new DatabaseJournal(database).ErrorsSince(_lastSeen).FirstOrDefault("") : "";
+            return new ServerFacts(ServerState.Stopped) { Error = _lastWords };
+        }
+
+        // An open session of PostgreSQL keeps working while the main process is suspended, but no client can connect.
+        if (ProcessTable.Read(main.Pid) is { IsSuspended: true }) return new ServerFacts(ServerState.Silent);
+        try
+        {
+            if (_isStarting && SaysItStarts()) return new ServerFacts(ServerState.Starting);
+            var facts = Query();
+            _isStarting = false;
+            return facts with { IsDiskFull = FolderFacts.FreeBytes(database.Server.DataFolder) < FullBytes };
+        }
+        catch (Exception error) when (DatabaseException.IsExpected(error))
+        {
+            return new ServerFacts(Diagnose()) { Error = DatabaseException.ReasonOf(error, database.Password).Text };
+        }
+    }
+
+    public void Start(bool dropsWaitingCommits) => Launch(PrepareStart(dropsWaitingCommits));
+
+    public abstract void Detach(bool hurries);
+
+    public abstract void Follow(ReplicationSource source);
+
+    public abstract void Promote(CommitRule rule);
+
+    public abstract void SetRule(CommitRule rule);
+
+    public virtual void PrepareDemotion()
+    {
+        // Only PostgreSQL has to stop for a demotion.
+    }
+
+    public abstract void Demote(bool awaitsStandbys);
+
+    /// <summary>Runs on another thread, beside all other methods.</summary>
+    public abstract CopyRelation Compare(string source, LogPosition own);
+
+    /// <summary>Lets other nodes copy this primary until the result is disposed. It is null if the server does that by itself.</summary>
+    public virtual IDisposable? OfferCopy() => null;
+
+    /// <summary>Copies a primary into a new folder. The folder above it is free for other files of the job.</summary>
+    public abstract void Fetch(string source, string folder, CancellationToken cancellation);
+
+    /// <summary>Starts the server on new or rewound data, and brings that into a state from which it can start alone.</summary>
+    public abstract void FinishRebuild(string source, CancellationToken cancellation);
+
+    public virtual void Dispose() => session.Dispose();
+
+    /// <summary>Makes the files for a start, and returns the server's arguments.</summary>
+    protected abstract List<string> PrepareStart(bool dropsWaitingCommits);
+
+    protected virtual bool SaysItStarts() => false;
+
+    protected abstract ServerFacts Query();
+
+    /// <summary>What the failure of a login says about a server whose process exists.</summary>
+    protected abstract ServerState StateAfter(Exception error);
+
+    protected void Launch(List<string> arguments)
+    {
+        session.Close();
+        _lastSeen = DateTimeOffset.UtcNow;
+        _lastWords = null;
+        _isStarting = true;
+        database.Process.Launch(arguments);
+    }
+
+    /// <summary>Waits until a server that was just launched accepts queries.</summary>
+    protected void AwaitStart(CancellationToken cancellation)
+    {
+        var facts = Observe();
+        new Waiter(TimeProvider.System, cancellation).Until(TimeSpan.FromHours(6), () => (facts = Observe()).State != ServerState.Starting);
+        cancellation.ThrowIfCancellationRequested();
+        if (facts.State == ServerState.ReadOnly) return;
+        throw new DatabaseException(Message.Of(
+            "database-new-data-unusable", $"the server does not start on its new data: {facts.Error:reason}"));
+    }
+
+    /// <summary>A lock can hold up the keeper's queries while clients are served. Only a server that answers nothing is silent.</summary>
+    private ServerState Diagnose()
+    {
+        try
+        {
+            session.Run("SELECT 1");
+            var state = _isStarting ? ServerState.Starting : ServerState.Refusing;
+            _isStarting = false;
+            return state;
+        }
+        catch (Exception error) when (DatabaseException.IsExpected(error))
+        {
+            var state = StateAfter(error);
+            return state == ServerState.Silent && _isStarting ? ServerState.Starting : state;
+        }
+    }
+}
+
+/// <summary>A server that can undo its surplus without a new copy.</summary>
+internal interface IRewindingServer
+{
+    /// <summary>Waits for the source, tries the rewind out, and saves the log that it discards. The data does not change.</summary>
+    void PrepareRewind(string source, string logFolder, CancellationToken cancellation);
+
+    void Rewind(string source, CancellationToken cancellation);
+}

@@ -1,0 +1,160 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Security.Cryptography;
+using System.Text;
+using MySqlConnector;
+
+namespace Mainstay.Databases.Servers.MySql;
+
+/// <summary>The statements and names in which MariaDB and MySQL differ.</summary>
+internal sealed class MySqlDialect(LocalDatabase database)
+{
+    /// <summary>The keeper's statements must reach neither the replicas nor a log, because some have the password.</summary>
+    private const string Opening =
+        "SET sql_log_off = 1, sql_log_bin = 0, long_query_time = 31536000, sql_mode = '', lock_wait_timeout = 2, autocommit = 1";
+
+    public bool IsMariaDb { get; } = database.Server.Engine == DatabaseEngine.MariaDB;
+
+    /// <summary>The server's word for a primary in the names of variables and columns.</summary>
+    public string Source => IsMariaDb ? "master" : "source";
+
+    /// <summary>The server's word for a standby.</summary>
+    public string Replica => IsMariaDb ? "slave" : "replica";
+
+    /// <summary>The clause that gives an account the password. MariaDB would write a plain one into its binary log.</summary>
+    [SuppressMessage("Security", "CA5350", Justification = "MariaDB's usual login prescribes this digest, and the password is random.")]
+    public string Identified => IsMariaDb
+        ? $"IDENTIFIED BY PASSWORD '*{Convert.ToHexString(SHA1.HashData(SHA1.HashData(Encoding.UTF8.GetBytes(database.Password))))}' "
+            + "PASSWORD EXPIRE NEVER"
+        : $"IDENTIFIED BY {Quote(database.Password)} PASSWORD EXPIRE NEVER";
+
+    /// <summary>Quotes a text for a local session, in which a backslash escapes.</summary>
+    public static string Quote(string text) => $"'{MySqlHelper.EscapeString(text)}'";
+
+    /// <summary>Ends a session, unless it has ended by itself.</summary>
+    public static void Kill(SqlSession session, SqlRow process)
+    {
+        try
+        {
+            session.Run($"KILL CONNECTION {process.Number("Id")}");
+        }
+        catch (MySqlException error) when (error.ErrorCode == MySqlErrorCode.NoSuchThread)
+        {
+            // The session has gone, as it should.
+        }
+    }
+
+    /// <summary>The sessions of the database's users.</summary>
+    public static List<SqlRow> Clients(SqlSession session) => session.Rows("SHOW PROCESSLIST").FindAll(process =>
+        process["User"] is not ("system user" or "event_scheduler" or "unauthenticated user")
+        && process["User"] is not (DatabaseNames.KeeperAccount or DatabaseNames.ReplicaAccount)
+        && process["Command"] is "Sleep" or "Query" or "Execute" or "Prepare");
+
+    public SqlSession ConnectToSocket(string socket, string user, string password)
+    {
+        var settings = Settings(socket, user, password);
+        settings.ConnectionProtocol = MySqlConnectionProtocol.UnixSocket;
+        return new SqlSession(() => OpenSocket(settings), Opening);
+    }
+
+    public SqlSession ConnectLocally() => ConnectToSocket(database.Server.Socket, DatabaseNames.KeeperAccount, database.Password);
+
+    public SqlSession ConnectTo(string address, bool needsTls)
+    {
+        // These sessions carry only positions. Without TLS, the keeper need not load its library.
+        var settings = Settings(address, DatabaseNames.ReplicaAccount, database.Password);
+        settings.Port = (uint)database.Server.Port;
+        if (needsTls) settings.SslMode = MySqlSslMode.Required;
+        return new SqlSession(() => new MySqlConnection(settings.ConnectionString));
+    }
+
+    /// <summary>The changes in a server's data. On a primary, the commits that wait for a replica count too.</summary>
+    public LogPosition Applied(SqlSession session, bool isPrimary)
+    {
+        if (IsMariaDb) return GtidText.ParseMariaDb(session.Row("SELECT CONCAT(@@gtid_binlog_state, ',', @@gtid_slave_pos) AS ids")["ids"]);
+
+        // A transaction goes from the first variable to the second, so this order misses none.
+        var waiting = isPrimary ? session.Row("SELECT @@global.gtid_owned AS ids")["ids"] : "";
+        return GtidText.ParseMySql($"{waiting},{session.Row("SELECT @@global.gtid_executed AS ids")["ids"]}");
+    }
+
+    /// <summary>Returns null if the server has no source.</summary>
+    public ReplicaStatus? StatusOf(SqlSession session)
+    {
+        if (session.Rows("SHOW REPLICA STATUS").Find(row => row["Channel_Name"].Length == 0) is not { } row) return null;
+        return new ReplicaStatus(
+            row[$"{Source}_Host"],
+            row[$"{Source}_User"],
+            IsMariaDb ? GtidText.ParseMariaDb(row["Gtid_IO_Pos"]) : GtidText.ParseMySql(row["Retrieved_Gtid_Set"]))
+        {
+            HasReceiver = row[$"{Replica}_IO_Running"] != "No",
+            IsConnected = row.IsOn($"{Replica}_IO_Running"),
+            HasApplier = row.IsOn($"{Replica}_SQL_Running"),
+            UsesFilePosition = row["Using_Gtid"] == "No",
+            SourceId = row.Number($"{Source}_Server_Id"),
+            Progress = row.Number($"Read_{Source}_Log_Pos"),
+            ReceiverError = row["Last_IO_Error"],
+            LacksLog = row["Last_IO_Errno"] is "1236" or "13114",
+            ApplierError = row.Number("Last_SQL_Errno"),
+        };
+    }
+
+    private static MySqlConnectionStringBuilder Settings(string server, string user, string password) => new()
+    {
+        Server = server,
+        UserID = user,
+        Password = password,
+        SslMode = MySqlSslMode.None,
+        Pooling = false,
+        AutoEnlist = false,
+        AllowUserVariables = true,
+        AllowPublicKeyRetrieval = true,
+        GuidFormat = MySqlGuidFormat.None,
+        ConnectionTimeout = SqlSession.UsualSeconds,
+        CancellationTimeout = -1,
+    };
+
+    /// <summary>
+    /// At the first login after its start, MySQL expects the plain password on a socket, but the library sends an encrypted one. A
+    /// login of MySQL's own client fills the server's cache, after which the library succeeds.
+    /// </summary>
+    private MySqlConnection OpenSocket(MySqlConnectionStringBuilder settings)
+    {
+        var connection = new MySqlConnection(settings.ConnectionString);
+        try
+        {
+            connection.Open();
+        }
+        catch (MySqlException error) when (error.ErrorCode == MySqlErrorCode.AccessDenied && !IsMariaDb && settings.Password.Length > 0)
+        {
+            var login = database.User.Prepare(
+                database.Tool("mysql"), "--no-defaults", $"--socket={settings.Server}", $"--user={settings.UserID}");
+            login.Environment["MYSQL_PWD"] = settings.Password;
+            new ProcessRunner(login, TimeSpan.FromSeconds(SqlSession.UsualSeconds)).Run(CancellationToken.None);
+        }
+
+        return connection;
+    }
+}
+
+/// <summary>The result of <c>SHOW REPLICA STATUS</c>.</summary>
+internal sealed record ReplicaStatus(string Host, string User, LogPosition Retrieved)
+{
+    public bool HasReceiver { get; init; }
+
+    public bool IsConnected { get; init; }
+
+    public bool HasApplier { get; init; }
+
+    public bool UsesFilePosition { get; init; }
+
+    public ulong SourceId { get; init; }
+
+    public ulong Progress { get; init; }
+
+    public string ReceiverError { get; init; } = "";
+
+    public bool LacksLog { get; init; }
+
+    /// <summary>Only the number is kept, because the text can have the values of a row.</summary>
+    public ulong ApplierError { get; init; }
+}

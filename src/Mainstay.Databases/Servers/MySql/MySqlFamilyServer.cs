@@ -1,0 +1,217 @@
+using System.Diagnostics;
+using MySqlConnector;
+
+namespace Mainstay.Databases.Servers.MySql;
+
+/// <summary>What MariaDB and MySQL have in common: semi-synchronous replication with global transaction ids.</summary>
+internal abstract class MySqlFamilyServer : DatabaseServer
+{
+    protected const int SlowSeconds = 10;
+
+    private readonly SemiSyncRule _rule;
+    private readonly PeerSessions _sessions;
+    private readonly ReplicaPoller _poller;
+    private readonly BinaryLogLimit _logLimit;
+    private long? _lastRetry;
+    private volatile bool _needsTls;
+
+    protected MySqlFamilyServer(LocalDatabase database, PeerDirectory peers)
+        : base(database, peers, new MySqlDialect(database).ConnectLocally())
+    {
+        Dialect = new MySqlDialect(database);
+        _rule = new SemiSyncRule(Session, Dialect, peers);
+        _sessions = new PeerSessions(peers, address => Dialect.ConnectTo(address, _needsTls));
+        _poller = new ReplicaPoller(Dialect, peers, _sessions);
+        _logLimit = new BinaryLogLimit(database, Dialect);
+    }
+
+    protected MySqlDialect Dialect { get; }
+
+    /// <summary>The strongest variable that refuses writes.</summary>
+    protected abstract string ReadOnlyVariable { get; }
+
+    /// <summary>The first words of a command line, which select the administrator's settings.</summary>
+    public static string[] UsualArguments(ServerInstallation server) =>
+        [.. server.Configuration is { } file ? [$"--defaults-file={file}"] : Array.Empty<string>(), .. server.Options ?? []];
+
+    public override void Detach(bool hurries)
+    {
+        if (Dialect.StatusOf(Session) is not { } status) return;
+        if (status.HasReceiver)
+        {
+            Session.Run("STOP REPLICA IO_THREAD", SlowSeconds);
+            return;
+        }
+
+        var hasJustFailed = status.ApplierError != 0 && _lastRetry is { } last && Stopwatch.GetElapsedTime(last).TotalSeconds < SlowSeconds;
+        if (hasJustFailed) return;
+        _lastRetry = Stopwatch.GetTimestamp();
+        ApplyBacklog(status);
+
+        // A dump or a long query may hold a lock that the applier needs.
+        if (hurries && Session.Rows("SHOW PROCESSLIST").Exists(IsBlockedApplier)) EndClients();
+    }
+
+    public override void Follow(ReplicationSource source)
+    {
+        ForgetSource();
+        _rule.SwitchOff();
+        Session.Run($"SET GLOBAL rpl_semi_sync_{Dialect.Replica}_enabled = {(source.Acknowledges ? 1 : 0)}, GLOBAL sync_relay_log = 1");
+        Session.Run($"SET GLOBAL {ReadOnlyVariable} = 1");
+        var user = source.Acknowledges ? DatabaseNames.Standby(Peers.Own) : DatabaseNames.ReplicaAccount;
+        var hasTls = Session.Row("SELECT @@ssl_cert AS certificate")["certificate"].Length > 0 || _needsTls;
+        string[] options =
+        [
+            $"HOST = {MySqlDialect.Quote(Peers.AddressOf(source.Node))}", $"PORT = {Database.Server.Port}", $"USER = '{user}'",
+            $"PASSWORD = {MySqlDialect.Quote(Database.Password)}", "CONNECT_RETRY = 1", "HEARTBEAT_PERIOD = 1",
+            $"SSL = {(hasTls ? 1 : 0)}", "SSL_VERIFY_SERVER_CERT = 0",
+        ];
+        ChangeSource(string.Join(", ", options.Select(option => $"{Dialect.Source}_{option}")));
+        Session.Run("START REPLICA", SlowSeconds);
+    }
+
+    public override void Promote(CommitRule rule)
+    {
+        ForgetSource();
+        if (!Dialect.IsMariaDb) Session.Run("SET GLOBAL super_read_only = 0");
+        _rule.Set(rule);
+        Session.Run("SET GLOBAL read_only = 0");
+        if (Database.Server.RunsEvents) Session.Run("SET GLOBAL event_scheduler = ON");
+    }
+
+    public override void SetRule(CommitRule rule) => _rule.Set(rule);
+
+    /// <summary>The server becomes read-only only when no commit waits. Most ways to end that wait would let the commit succeed.</summary>
+    public override void Demote(bool awaitsStandbys)
+    {
+        try
+        {
+            if (Database.Server.RunsEvents) Session.Run("SET GLOBAL event_scheduler = OFF");
+
+            // Old sessions may hold locks. A session in its commit is left alone, because it may be waiting for a replica.
+            var blockers = MySqlDialect.Clients(Session).Where(client => client.Number("Time") > 0 && !MayBeCommitting(client));
+            foreach (var client in blockers) MySqlDialect.Kill(Session, client);
+            Session.Run($"SET GLOBAL {ReadOnlyVariable} = 1");
+            EndClients();
+            if (awaitsStandbys) AwaitStandbys();
+        }
+        catch (Exception error) when (DatabaseException.IsExpected(error))
+        {
+            new DatabaseJournal(Database).Write($"The server is killed, because it has not become read-only: {error.Message}");
+            Database.Process.Kill();
+        }
+    }
+
+    public override CopyRelation Compare(string source, LogPosition own) => _sessions.Ask(source, session =>
+    {
+        // A server that has lost its role may have dropped commits, so its position says nothing about this copy.
+        var position = Dialect.Applied(session, isPrimary: true);
+        if (session.Row("SELECT @@read_only AS standby")["standby"] is not ("0" or "OFF"))
+        {
+            throw new DatabaseException(Message.Of("database-source-demoted", $"{source:node} is no longer the primary"));
+        }
+
+        return position.Contains(own) ? CopyRelation.Contained : CopyRelation.HasSurplus;
+    });
+
+    /// <summary>All that is in the relay log; null while that is unknown.</summary>
+    protected abstract LogPosition? Retrieved(ReplicaStatus status);
+
+    /// <summary>Lets a server without a receiver apply its relay log.</summary>
+    protected abstract void ApplyBacklog(ReplicaStatus status);
+
+    protected abstract void ChangeSource(string options);
+
+    /// <summary>Drops the relay log, which the server has applied.</summary>
+    protected virtual void ForgetSource()
+    {
+        if (Dialect.StatusOf(Session) is { HasApplier: true }) Session.Run("STOP REPLICA", SlowSeconds);
+        Session.Run("RESET REPLICA ALL", SlowSeconds);
+    }
+
+    protected override List<string> PrepareStart(bool dropsWaitingCommits)
+    {
+        var server = Database.Server;
+        string[] settings =
+        [
+            $"datadir={server.DataFolder}", $"port={server.Port}", $"socket={server.Socket}", "bind-address=*", "skip-networking=0",
+            $"server-id={DatabaseNames.ServerId(Peers.Own)}", $"log-bin={server.BinaryLog ?? "mainstay-bin"}", "binlog-format=ROW",
+            $"log-{Dialect.Replica}-updates", "sync-binlog=1", "innodb-flush-log-at-trx-commit=1",
+            "sync-relay-log=1", "relay-log-recovery=0", "max-relay-log-size=64M", $"{Dialect.Replica}-net-timeout=10",
+            $"{ReadOnlyVariable}=1", $"skip-{Dialect.Replica}-start", "event-scheduler=OFF", $"rpl-semi-sync-{Dialect.Source}-enabled=0",
+            .. server.LogMegabytes is { } megabytes ? [$"max-binlog-size={Math.Clamp(megabytes / 8, 1, 1024)}M"] : Array.Empty<string>(),
+        ];
+        return [.. UsualArguments(server), .. settings.Select(setting => $"--{setting}")];
+    }
+
+    protected override ServerFacts Query()
+    {
+        var row = Session.Row("SELECT @@read_only AS standby, @@global.server_id AS id, @@require_secure_transport AS tls");
+        var state = row["standby"] is "0" or "OFF" ? ServerState.Writable : ServerState.ReadOnly;
+        if (row.Number("id") != DatabaseNames.ServerId(Peers.Own)) return new ServerFacts(state) { IsForeign = true };
+        _needsTls = row.IsOn("tls");
+        _logLimit.Enforce();
+        return state == ServerState.Writable ? QueryPrimary() : QueryStandby();
+    }
+
+    protected override ServerState StateAfter(Exception error) =>
+        error is MySqlException { Number: > 0, ErrorCode: not MySqlErrorCode.UnableToConnectToHost }
+            ? ServerState.Refusing
+            : ServerState.Silent;
+
+    private static bool IsBlockedApplier(SqlRow process) =>
+        process["User"] == "system user" && process["State"].Contains("lock", StringComparison.OrdinalIgnoreCase);
+
+    private static bool MayBeCommitting(SqlRow process) =>
+        process["State"].Contains("commit", StringComparison.OrdinalIgnoreCase)
+        || process["State"].Contains("semi-sync", StringComparison.Ordinal);
+
+    private void EndClients()
+    {
+        foreach (var client in MySqlDialect.Clients(Session)) MySqlDialect.Kill(Session, client);
+    }
+
+    private void AwaitStandbys()
+    {
+        var end = Dialect.Applied(Session, isPrimary: true);
+        Waiter.Uninterrupted.Until(
+            TimeSpan.FromSeconds(SlowSeconds * 2), () => _poller.Links(Peers.Others).TrueForAll(link => link.Stored.Contains(end)));
+    }
+
+    private ServerFacts QueryPrimary()
+    {
+        var (rule, hasForeigner) = _rule.Read();
+        return new ServerFacts(ServerState.Writable)
+        {
+            Rule = rule,
+            IsSettled = true,
+            HasForeignAcknowledger = hasForeigner,
+            Applied = Dialect.Applied(Session, isPrimary: true),
+            Links = _poller.Links(rule.Standbys ?? []),
+        };
+    }
+
+    private ServerFacts QueryStandby()
+    {
+        var status = Dialect.StatusOf(Session);
+        var applied = Dialect.Applied(Session, isPrimary: false);
+        var facts = new ServerFacts(ServerState.ReadOnly) { Applied = applied, Received = applied };
+        if (status is null) return facts;
+        var acknowledges = status.User == DatabaseNames.Standby(Peers.Own)
+            && Session.Row($"SELECT @@rpl_semi_sync_{Dialect.Replica}_enabled AND @@sync_relay_log = 1 AS sound").IsOn("sound");
+        facts = facts with
+        {
+            Received = Retrieved(status)?.Union(applied),
+            Source = status.HasReceiver ? new ReplicationSource(Peers.NodeAt(status.Host), acknowledges) : null,
+            IsReceiving = status.IsConnected,
+            Fault = status.LacksLog ? ReplicationFault.LogGone : ReplicationFault.None,
+
+            // MySQL counts its attempts in the text, which would change the report every second.
+            Error = DatabaseException.Mask(status.ReceiverError.Split(" Message: ")[^1], Database.Password),
+        };
+        var cannotApply = status is { HasApplier: false, ApplierError: > 0 } && !facts.IsDrained;
+        return cannotApply
+            ? facts with { Fault = ReplicationFault.CannotApply, Error = $"error {status.ApplierError} in SHOW REPLICA STATUS" }
+            : facts;
+    }
+}

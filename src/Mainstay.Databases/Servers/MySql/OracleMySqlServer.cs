@@ -1,0 +1,78 @@
+using MySqlConnector;
+
+namespace Mainstay.Databases.Servers.MySql;
+
+/// <summary>MySQL 8. It keeps its relay log through a crash, and copies a primary with its clone plug-in.</summary>
+internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory peers) : MySqlFamilyServer(database, peers)
+{
+    private const string ClonePlugin = "--plugin-load-add=mysql_clone.so";
+
+    /// <summary>The administrator's settings may point these at the real data folder.</summary>
+    private static readonly string[] s_folderOptions = ["data-home-dir", "log-group-home-dir", "undo-directory", "doublewrite-dir"];
+
+    protected override string ReadOnlyVariable => "super_read_only";
+
+    /// <summary>Only a running server can receive a clone. An empty one does that, so that the old data stays untouched.</summary>
+    public override void Fetch(string source, string folder, CancellationToken cancellation)
+    {
+        var work = Path.GetDirectoryName(folder)!;
+        var socket = Path.Join(work, "socket");
+        string[] helper =
+        [
+            Database.Server.Program, .. UsualArguments(Database.Server), $"--datadir={work}/helper", $"--socket={socket}",
+            $"--pid-file={work}/pid", $"--relay-log={work}/relay", "--skip-log-error", "--skip-log-bin", "--skip-networking",
+            "--loose-mysqlx=OFF", "--read-only=0", "--super-read-only=0", "--innodb-buffer-pool-size=32M",
+            "--loose-innodb-redo-log-capacity=8M", .. s_folderOptions.Select(option => $"--innodb-{option}={work}/helper"),
+        ];
+        ServerTool.Run(Database.User.Prepare([.. helper, "--initialize-insecure"]), cancellation: cancellation);
+
+        // A recipient must have all plug-ins of its donor.
+        var running = OwnThread.Run(() => ServerTool.Run(Database.User.Prepare([.. helper, .. Plugins()]), cancellation: cancellation));
+        using var session = Dialect.ConnectToSocket(socket, "root", password: "");
+        new Waiter(TimeProvider.System, cancellation).Until(TimeSpan.FromMinutes(5), () => running.IsCompleted || Answers(session));
+        if (running.IsCompleted) running.GetAwaiter().GetResult();
+        var host = Peers.AddressOf(source);
+        var port = Database.Server.Port;
+        session.Run($"SET GLOBAL clone_valid_donor_list = {MySqlDialect.Quote($"{host}:{port}")}");
+        session.Run(
+            $"CLONE INSTANCE FROM '{DatabaseNames.ReplicaAccount}'@{MySqlDialect.Quote(host)}:{port} "
+            + $"IDENTIFIED BY {MySqlDialect.Quote(Database.Password)} DATA DIRECTORY = {MySqlDialect.Quote(folder)}",
+            SqlSession.NoLimit);
+        ServerProcess.KillAll(Database.User.Jobs);
+    }
+
+    public override void FinishRebuild(string source, CancellationToken cancellation)
+    {
+        Start(dropsWaitingCommits: false);
+        AwaitStart(cancellation);
+    }
+
+    protected override List<string> PrepareStart(bool dropsWaitingCommits) =>
+        [.. base.PrepareStart(dropsWaitingCommits), .. Plugins(), "--gtid-mode=ON", "--enforce-gtid-consistency=ON"];
+
+    protected override LogPosition Retrieved(ReplicaStatus status) => status.Retrieved;
+
+    protected override void ApplyBacklog(ReplicaStatus status)
+    {
+        if (!status.HasApplier) Session.Run("START REPLICA SQL_THREAD", SlowSeconds);
+    }
+
+    protected override void ChangeSource(string options) => Session.Run(
+        $"CHANGE REPLICATION SOURCE TO {options}, SOURCE_AUTO_POSITION = 1, SOURCE_RETRY_COUNT = 0, GET_SOURCE_PUBLIC_KEY = 1",
+        SlowSeconds);
+
+    private static string[] Plugins() => ["--plugin-load-add=semisync_source.so", "--plugin-load-add=semisync_replica.so", ClonePlugin];
+
+    private static bool Answers(SqlSession session)
+    {
+        try
+        {
+            session.Run("SELECT 1");
+            return true;
+        }
+        catch (MySqlException)
+        {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,50 @@
+using Mainstay.Ring.Client;
+
+namespace Mainstay.Databases.Servers;
+
+/// <summary>The names and addresses of the nodes. Servers replicate over the ring's first link. All threads may read it.</summary>
+internal sealed class PeerDirectory
+{
+    private const long RefreshMs = 60_000;
+
+    private volatile IReadOnlyList<RingNode> _ring = [];
+    private long? _refreshed;
+
+    public string Own { get; private set; } = "";
+
+    public IReadOnlyList<string> Others { get; private set; } = [];
+
+    public string AddressOf(string node) =>
+        _ring.FirstOrDefault(entry => entry.Name == node)?.Addresses is [{ Length: > 0 } first, ..] ? first : node;
+
+    /// <summary>The node of an address. An unknown address stands for itself.</summary>
+    public string NodeAt(string address) => Others.FirstOrDefault(node => AddressOf(node) == address, address);
+
+    /// <summary>The node of a name from <see cref="DatabaseNames.Standby"/>. An unknown name stands for itself.</summary>
+    public string NodeOfStandby(string name) => Others.FirstOrDefault(node => DatabaseNames.Standby(node) == name, name);
+
+    public void Update(string own, IReadOnlyList<KeeperPeer> peers, long now)
+    {
+        var isSame = peers.Select(peer => peer.Node).SequenceEqual(Others, StringComparer.Ordinal);
+        Own = own;
+        if (isSame && now - _refreshed < RefreshMs) return;
+        Others = [.. peers.Select(peer => peer.Node)];
+        _refreshed = now;
+        ReadRingAsync().GetAwaiter().GetResult();
+    }
+
+    private async Task ReadRingAsync()
+    {
+        try
+        {
+            using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(1));
+            var socket = Environment.GetEnvironmentVariable(RingClient.SocketVariable) ?? RingClient.DefaultSocketPath;
+            await using var ring = await RingClient.ConnectAsync(socket, limit.Token);
+            _ring = ring.Identity.Nodes;
+        }
+        catch (Exception error) when (error is RingException || DatabaseException.IsExpected(error))
+        {
+            // The last addresses stay. On a ring of Corosync, the names of the nodes serve as addresses.
+        }
+    }
+}

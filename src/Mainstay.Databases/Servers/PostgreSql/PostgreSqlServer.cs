@@ -1,0 +1,260 @@
+using System.Diagnostics;
+using Mainstay.Agents.Processes;
+using Npgsql;
+
+namespace Mainstay.Databases.Servers.PostgreSql;
+
+/// <summary>PostgreSQL with streaming replication. It starts as a standby, and a demotion stops it.</summary>
+internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory peers)
+    : DatabaseServer(database, peers, PostgreSqlSettings.Connect(database)), IRewindingServer
+{
+    private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(5);
+    private static readonly TimeSpan s_shortWait = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan s_longWait = TimeSpan.FromSeconds(25);
+
+    /// <summary>The server looks for more log twice in this time.</summary>
+    private static readonly TimeSpan s_replayRest = TimeSpan.FromMilliseconds(1200);
+
+    private readonly PostgreSqlSettings _settings = new(database, peers);
+    private readonly PeerSessions _sources = new(peers, address => PostgreSqlSettings.Connect(database, address));
+    private TimelineHistory? _history;
+    private (ulong Replayed, ulong Received, long Since, bool IsFinal)? _rest;
+
+    /// <summary>
+    /// The checkpointer is the process that makes commits wait, and it reads a new setting late while it is busy. A finished
+    /// checkpoint proves that it has. Null if that proof is still needed.
+    /// </summary>
+    private Task? _checkpoint;
+
+    public override void Detach(bool hurries)
+    {
+        Configure(connection: "", PostgreSqlSettings.WaitForNobody, hurries);
+        Session.Run("SELECT pg_wal_replay_resume()::text");
+
+        // The server itself would end its receiver only after the backlog.
+        foreach (var row in Session.Rows("SELECT pid FROM pg_stat_wal_receiver"))
+        {
+            var pid = (int)row.Number("pid");
+            if (ServerProcess.IsServer(pid) && ProcessTable.Identify(pid) is { } receiver)
+            {
+                ProcessTable.Signal(receiver, NativeMethods.SIGTERM);
+            }
+        }
+    }
+
+    public override void Follow(ReplicationSource source) => Configure(_settings.ConnectionTo(source), PostgreSqlSettings.WaitForNobody);
+
+    public override void Promote(CommitRule rule)
+    {
+        Configure(connection: "", rule);
+        Session.Run("SELECT pg_promote(false)");
+        Waiter.Uninterrupted.Until(s_longWait, () => !Session.Row("SELECT pg_is_in_recovery() AS standby").IsOn("standby"), s_poll);
+        _checkpoint = Task.CompletedTask;
+    }
+
+    public override void SetRule(CommitRule rule)
+    {
+        if (Session.Row("SHOW synchronous_standby_names")["synchronous_standby_names"].Length == 0) _checkpoint = null;
+        Configure(connection: "", rule);
+    }
+
+    public override void PrepareDemotion() => _checkpoint = BeginCheckpoint();
+
+    /// <summary>A shutdown sends the rest of the log. A frozen standby or an archiver could hold it up for good.</summary>
+    public override void Demote(bool awaitsStandbys) => Database.Process.Stop(awaitsStandbys ? s_longWait : s_shortWait);
+
+    public override CopyRelation Compare(string source, LogPosition own) => _sources.Ask(source, PostgreSqlSource.Read).RelationOf(own);
+
+    /// <summary>Before version 16, a rewind sees a promotion only after the next checkpoint.</summary>
+    public override IDisposable? OfferCopy()
+    {
+        _ = BeginCheckpoint();
+        return null;
+    }
+
+    public override void Fetch(string source, string folder, CancellationToken cancellation) => RunTool(
+        "pg_basebackup", ["-D", folder, "-d", ForCopy(source), "-X", "stream", "-c", "fast", "--no-manifest", "--no-password"],
+        cancellation);
+
+    public void PrepareRewind(string source, string logFolder, CancellationToken cancellation)
+    {
+        var primary = _sources.Ask(source, PostgreSqlSource.Read);
+        while (!primary.HasCheckpoint && new Waiter(TimeProvider.System, cancellation).Pause(TimeSpan.FromMilliseconds(200)))
+        {
+            primary = _sources.Ask(source, PostgreSqlSource.Read);
+        }
+
+        RunTool("pg_rewind", [.. RewindArguments(source), "--dry-run"], cancellation);
+        var fork = primary.History.EndOf(Segments().Max(TimelineHistory.TimelineOfSegment));
+        var end = _rest?.Replayed ?? ulong.MaxValue;
+        var discarded =
+            from segment in Segments()
+            let start = TimelineHistory.StartOfSegment(segment, primary.SegmentBytes)
+            where start + primary.SegmentBytes > fork && start < end
+            select Database.InData($"pg_wal/{segment}");
+        const string Script = """to=$1; shift; rm -rf "$to"; mkdir -m 700 "$to"; [ $# = 0 ] || cp -t "$to" "$@"; sync -f "$to" """;
+        ServerTool.Run(Database.User.Script(Script, [logFolder, .. discarded]), cancellation: cancellation);
+    }
+
+    public void Rewind(string source, CancellationToken cancellation) => RunTool("pg_rewind", RewindArguments(source), cancellation);
+
+    /// <summary>Rewound data becomes consistent only with log from the source.</summary>
+    public override void FinishRebuild(string source, CancellationToken cancellation)
+    {
+        var arguments = PrepareStart(dropsWaitingCommits: false);
+        _settings.Write(ForCopy(source), PostgreSqlSettings.NamesOf(PostgreSqlSettings.WaitForNobody));
+        Launch(arguments);
+        AwaitStart(cancellation);
+    }
+
+    protected override List<string> PrepareStart(bool dropsWaitingCommits)
+    {
+        const string Script = """
+            cd "$1"
+            : >standby.signal
+            rm -f postmaster.pid promote
+            ours='^ *(primary_conninfo|synchronous_standby_names)\b'
+            if grep -qsiE "$ours" postgresql.auto.conf; then sed -i -E "/$ours/Id" postgresql.auto.conf; sync postgresql.auto.conf; fi
+            """;
+        Database.Process.Kill();
+        ServerTool.Run(Database.User.Script(Script, Database.Server.DataFolder));
+        _settings.Write(connection: "", PostgreSqlSettings.NamesOf(PostgreSqlSettings.WaitForNobody));
+        _history = null;
+        _rest = null;
+        return _settings.Arguments();
+    }
+
+    protected override ServerFacts Query()
+    {
+        var row = Session.Row("""
+            SELECT pg_is_in_recovery() AS standby, current_setting('config_file') AS file,
+                current_setting('synchronous_standby_names') AS names, current_setting('primary_conninfo') AS source,
+                (SELECT status FROM pg_stat_wal_receiver) AS receiver
+            """);
+        var facts = row.IsOn("standby") ? QueryStandby(row) : QueryPrimary(_settings.RuleOf(row["names"]));
+        return facts with { IsForeign = row["file"] != _settings.File };
+    }
+
+    /// <summary>The server would log each early login as a fatal error.</summary>
+    protected override bool SaysItStarts() => File.ReadLines(Database.InData("postmaster.pid")).ElementAtOrDefault(7) is null or "starting";
+
+    protected override ServerState StateAfter(Exception error) => error switch
+    {
+        PostgresException { SqlState: ['5', '7', 'P', ..] } => ServerState.Starting,
+        PostgresException => ServerState.Refusing,
+        _ => ServerState.Silent,
+    };
+
+    private ServerFacts QueryPrimary(CommitRule rule)
+    {
+        if (rule.Waits && _checkpoint is null or { IsFaulted: true }) _checkpoint = BeginCheckpoint();
+        var hasCheckpoint = _checkpoint is null or { IsCompleted: true };
+        var senders = Session.Rows("""
+            SELECT application_name, sync_priority, flush_lsn::text, replay_lsn::text FROM pg_stat_replication ORDER BY backend_start
+            """).ConvertAll(sender => (Node: Peers.NodeOfStandby(sender["application_name"]), Row: sender));
+        var row = Session.Row("SELECT pg_current_wal_flush_lsn()::text AS flushed, pg_walfile_name(pg_current_wal_flush_lsn()) AS segment");
+        var history = HistoryOf(TimelineHistory.TimelineOfSegment(row["segment"]));
+        var links =
+            from sender in senders
+            let stored = TimelineHistory.ParseLocation(sender.Row["flush_lsn"])
+            where stored > 0 && Peers.Others.Contains(sender.Node, StringComparer.Ordinal)
+            select new StandbyLink(
+                sender.Node, history.At(stored), history.At(TimelineHistory.ParseLocation(sender.Row["replay_lsn"])), stored);
+        var acknowledgers = senders.Where(sender => sender.Row.Number("sync_priority") > 0).Select(sender => sender.Node);
+        return new ServerFacts(ServerState.Writable)
+        {
+            Applied = history.At(TimelineHistory.ParseLocation(row["flushed"])),
+            Rule = rule,
+            IsSettled = hasCheckpoint && !acknowledgers.Except(rule.Standbys ?? [], StringComparer.Ordinal).Any(),
+
+            // A standby that has rebooted is listed twice until its old connection times out.
+            Links = [.. links.Reverse().DistinctBy(link => link.Node, StringComparer.Ordinal)],
+        };
+    }
+
+    private ServerFacts QueryStandby(SqlRow settings)
+    {
+        var isAttached = settings["source"].Length > 0 || settings["receiver"].Length > 0;
+        var lacksLog = !isAttached && Session.Rows(
+            "SELECT pid FROM pg_stat_activity WHERE backend_type = 'startup' AND wait_event = 'RecoveryRetrieveRetryInterval'").Count > 0;
+        var row = Session.Row("SELECT pg_last_wal_replay_lsn()::text AS replayed, pg_last_wal_receive_lsn()::text AS received");
+        var replayed = TimelineHistory.ParseLocation(row["replayed"]);
+        var end = EndOfLog(replayed, TimelineHistory.ParseLocation(row["received"]), lacksLog);
+
+        // A history file alone does not show the timeline, because a server also fetches those that it cannot follow.
+        var history = HistoryOf(Segments().Select(TimelineHistory.TimelineOfSegment).DefaultIfEmpty(1U).Max());
+        return new ServerFacts(ServerState.ReadOnly)
+        {
+            Applied = history.At(replayed),
+            Received = end is { } location ? history.At(location) : null,
+            Source = isAttached ? _settings.SourceOf(settings["source"]) : null,
+            IsReceiving = settings["receiver"] == "streaming",
+        };
+    }
+
+    /// <summary>
+    /// After a restart, the server knows the end of its log only once it has replayed all of it. The received log may also end
+    /// inside a record, which can never be replayed.
+    /// </summary>
+    private ulong? EndOfLog(ulong replayed, ulong received, bool lacksLog)
+    {
+        if (_rest?.Replayed != replayed || _rest?.Received != received) _rest = null;
+        if (lacksLog)
+        {
+            var since = _rest?.Since ?? Stopwatch.GetTimestamp();
+            _rest = (replayed, received, since, received <= replayed || Stopwatch.GetElapsedTime(since) > s_replayRest);
+        }
+
+        if (_rest is { IsFinal: true }) return replayed;
+        return received == 0 ? null : Math.Max(replayed, received);
+    }
+
+    private IEnumerable<string> Segments() =>
+        Directory.EnumerateFiles(Database.InData("pg_wal")).Select(file => Path.GetFileName(file)).Where(TimelineHistory.IsSegment);
+
+    private TimelineHistory HistoryOf(uint timeline)
+    {
+        if (_history?.Timeline == timeline) return _history;
+        var file = Database.InData(TimelineHistory.FileName(timeline));
+        var system = Session.Row("SELECT system_identifier::text FROM pg_control_system()")["system_identifier"];
+        _history = new TimelineHistory(system, timeline, timeline > 1 ? File.ReadAllText(file) : "");
+        return _history;
+    }
+
+    private Task BeginCheckpoint() => OwnThread.Run(() =>
+    {
+        using var session = PostgreSqlSettings.Connect(Database);
+        session.Run("CHECKPOINT", SqlSession.NoLimit);
+    });
+
+    private string[] RewindArguments(string source) =>
+        ["-D", Database.Server.DataFolder, "--source-server", ForCopy(source), "--no-ensure-shutdown"];
+
+    private string ForCopy(string source) => _settings.ConnectionTo(new ReplicationSource(source, Acknowledges: false));
+
+    private void RunTool(string tool, string[] arguments, CancellationToken cancellation) =>
+        ServerTool.Run(Database.User.Prepare([Database.Tool(tool), .. arguments]), cancellation: cancellation);
+
+    private void Configure(string connection, CommitRule rule, bool hurries = false)
+    {
+        var names = PostgreSqlSettings.NamesOf(rule);
+        var hasChanged = _settings.Write(connection, names, hurries);
+        if (!hasChanged && IsInForce()) return;
+        var overridden = Session.Rows("""
+            SELECT DISTINCT name FROM pg_file_settings
+            WHERE name IN ('primary_conninfo', 'synchronous_standby_names') AND sourcefile LIKE '%/postgresql.auto.conf'
+            """);
+        foreach (var setting in overridden) Session.Run($"ALTER SYSTEM RESET {setting["name"]}");
+        Session.Run("SELECT pg_reload_conf()");
+        if (Waiter.Uninterrupted.Until(s_shortWait, IsInForce, s_poll)) return;
+        throw new DatabaseException(Message.Of(
+            "database-reload-failed", $"the server does not take new settings: correct the error in {Database.Server.Configuration:path}"));
+
+        bool IsInForce()
+        {
+            var row = Session.Row(
+                "SELECT current_setting('synchronous_standby_names') AS names, current_setting('primary_conninfo') AS source");
+            return row["names"] == names && row["source"] == connection;
+        }
+    }
+}
