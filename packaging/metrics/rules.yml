@@ -87,6 +87,26 @@ groups:
         expr: mainstay_storage_failed + mainstay_planning_failures > 0
         labels: {severity: critical}
         annotations: {summary: "{{ $labels.instance }} cannot store the configuration, or the scheduler fails"}
+      - alert: ClusterDatabaseDown
+        expr: max by (cluster, database) (mainstay_database_writable) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.database }} accepts no writes: 'mainstay database status' says why"}
+      - alert: ClusterDatabaseDegraded
+        expr: max by (cluster, database) (mainstay_database_failover_possible) == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.database }} cannot fail over: 'mainstay database status' says why"}
+      - alert: ClusterDatabaseCopyStuck
+        expr: max by (cluster, database, node) (mainstay_database_copy{activity=~"held|failing|waiting"})
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The copy of {{ $labels.database }} on {{ $labels.node }} does not replicate"}
+      - alert: ClusterDatabaseLags
+        expr: max by (cluster, database, node) (mainstay_database_lag_seconds) >= 60
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "The copy of {{ $labels.database }} on {{ $labels.node }} is a minute or more behind"}
       - alert: ClusterSbdDiskUnreadable
         expr: ha_cluster_sbd_devices{status!="healthy"}
         for: 1m

@@ -141,6 +141,10 @@ public sealed record HealthReport(
     [Description("One entry for each enabled primitive and each node that may have to run it.")]
     public IReadOnlyList<ReadinessView> Readiness { get; set; } = [];
 
+    /// <summary>The replicated databases. It is null if there is none.</summary>
+    [Description("The replicated databases. It is absent if there is none.")]
+    public IReadOnlyList<DatabaseView>? Databases { get; init; }
+
     /// <summary>What the verdict does not cover. Each entry is a phrase for a list.</summary>
     [Description("What the verdict does not cover. Each entry is a phrase for a list.")]
     public IReadOnlyList<Message> NotChecked { get; set; } = [];

@@ -12,7 +12,7 @@ public sealed class LayerTests
     [
         ["", "Input", "Rules", "Definitions"],
         ["Local", "Records"],
-        ["Hosts", "Logins", "Cluster", "Ring", "Quorum", "Sites", "Nodes", "Resources", "Fencing"],
+        ["Hosts", "Logins", "Cluster", "Ring", "Quorum", "Sites", "Nodes", "Resources", "Fencing", "Databases"],
         ["Predictions"],
         ["Health", "Failover", "Diagnosis", "Explain"],
         ["Sessions", "Views", "Objects", "Changes", "History"],

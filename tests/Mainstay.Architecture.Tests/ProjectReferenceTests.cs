@@ -40,15 +40,17 @@ public sealed class ProjectReferenceTests
         [
             "Mainstay.CommandLine",
             "Mainstay.Api", "Mainstay.Configuration", "Mainstay.Hosts", "Mainstay.Manager.Core", "Mainstay.Ring.Client",
-            "Mainstay.Scheduler", "Mainstay.Incidents",
+            "Mainstay.Scheduler", "Mainstay.Incidents", "Mainstay.Databases.Core",
         ],
+        ["Mainstay.Databases.Core"] = ["Mainstay.Reports"],
+        ["Mainstay.Databases"] = ["Mainstay.Databases.Core", "Mainstay.Agents", "Mainstay.Client", "Mainstay.Ring.Client"],
         ["Mainstay.Node"] = ["Mainstay.Hosts"],
         ["Mainstay.Qnetd"] = [],
         ["Mainstay.Qdevice"] = ["Mainstay.CommandLine", "Mainstay.Qnetd", "Mainstay.Hosts", "Mainstay.Ring.Client"],
         ["Mainstay.Simulator"] =
         [
             "Mainstay.CommandLine", "Mainstay.Platform",
-            "Mainstay.Qnetd",
+            "Mainstay.Qnetd", "Mainstay.Databases.Core",
             "Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Manager.Core",
         ],
         ["Mainstay.Cli"] =
@@ -60,14 +62,14 @@ public sealed class ProjectReferenceTests
 
     private static readonly string[] Cores =
     [
-        "Mainstay.Qnetd", "Mainstay.Reports",
+        "Mainstay.Qnetd", "Mainstay.Reports", "Mainstay.Databases.Core",
         "Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Manager.Core",
     ];
 
     private static readonly string[] AllowedPackages =
     [
         "Microsoft.CodeAnalysis.PublicApiAnalyzers", "Microsoft.IdentityModel.JsonWebTokens", "Radzen.Blazor", "SharpZipLib",
-        "Spectre.Console", "Yarp.ReverseProxy",
+        "Spectre.Console", "Yarp.ReverseProxy", "MySqlConnector", "Npgsql",
     ];
 
     public static TheoryData<string> Projects() =>

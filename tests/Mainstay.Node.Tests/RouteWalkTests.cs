@@ -42,7 +42,7 @@ public sealed class RouteWalkTests : IAsyncLifetime
             GET /api/v1/rule-matches, GET /api/v1/network, GET /api/v1/history, GET /api/v1/history/difference,
             GET /api/v1/revisions, GET /api/v1/revisions/{name}, GET /api/v1/incidents, GET /api/v1/health,
             GET /api/v1/resources/{name}/activity, GET /api/v1/history/placements, GET /api/v1/routines,
-            GET /api/v1/incidents/acknowledgements, GET /api/v1/hosts,
+            GET /api/v1/incidents/acknowledgements, GET /api/v1/hosts, GET /api/v1/databases,
             GET /api/v1/commands, GET /api/v1/clusters, POST /api/v1/previews, !POST /api/v1/tasks, GET /api/v1/tasks,
             GET /api/v1/tasks/{name}, !POST /api/v1/tasks/{name}/keep, !POST /api/v1/tasks/{name}/take-back
             """),
@@ -76,7 +76,7 @@ public sealed class RouteWalkTests : IAsyncLifetime
             mainstay_probe, mainstay_get_vitals, !mainstay_set_metrics,
             !mainstay_trust_watchdog, !mainstay_forget_watchdog, !mainstay_test_watchdog,
             mainstay_get_image, mainstay_check_image, !mainstay_restore_clear, !mainstay_restore_files,
-            !mainstay_restore_ring, !mainstay_restore_boot, !mainstay_start_ring,
+            !mainstay_restore_ring, !mainstay_restore_boot, !mainstay_start_ring, !mainstay_database,
             mainstay_get_log, mainstay_check_needs, mainstay_access, mainstay_get_audit, mainstay_claim, mainstay_release
             """),
     ];

@@ -12,6 +12,8 @@ internal sealed class AdministrationCalls(LocalHost host)
     public CallKind[] All() =>
     [
         Changing(OwnCalls.Run, Full, command => HostProgram.Run("sh", ["-c", command], host.Paths, limit: ProcessRunner.NoLimit)),
+        Changing(OwnCalls.Database, Full, request =>
+            HostProgram.Run("mainstay-database", ["host"], host.Paths, input: request).OrFail("mainstay-database")),
         Changing(OwnCalls.WriteFile, Full, file => HostFile.Write(Absolute(file.Path), file.Content, file.Mode))
             with { Details = call => [call["path"]] },
         Reading(OwnCalls.ReadFile, Full, path =>

@@ -29,6 +29,10 @@ public static class OwnCalls
     public static OwnCall<string, string> Readiness =>
         new("mainstay_get_readiness", RequestFormats.Required("request"), AnswerFormats.Text);
 
+    /// <summary>Inspects, prepares or releases a database server. The node agent passes the JSON on in both directions.</summary>
+    public static OwnCall<string, string> Database =>
+        new("mainstay_database", RequestFormats.Required("request"), AnswerFormats.Text);
+
     /// <summary>Returns the log lines that a search selects. Earlier releases heed only its words.</summary>
     public static OwnCall<LogSearch, IReadOnlyList<LogEntry>> Log =>
         new("mainstay_get_log", RequestFormats.Log, AnswerFormats.Contract<IReadOnlyList<LogEntry>>());

@@ -2,6 +2,7 @@ using Mainstay.Api;
 using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Api.Views;
 using Mainstay.Operations.Changes;
+using Mainstay.Operations.Databases;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.History;
 using Mainstay.Operations.Objects;
@@ -24,6 +25,7 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
         ["start"] = new Handling(typeof(TaskView), handler => handler.RunTask()),
         ["state"] = Answering(handler => handler.State()),
         ["health"] = Answering(handler => handler.Health()),
+        ["databases"] = Answering(handler => handler.Databases()),
         ["nodes"] = Answering(handler => handler.State().Nodes),
         ["node"] = Answering(handler => handler.Node()),
         ["resources"] = Answering(handler => handler.State().Resources),
@@ -136,6 +138,9 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
     private ConfigurationView Configuration() => ConfigurationViews.Of(session, session.CibAt(this["at"]).Document);
 
     private ClusterView State() => ClusterViews.At(session, this["at"]);
+
+    private IReadOnlyList<DatabaseView> Databases() =>
+        Session.Source.IsLive ? DatabaseFacts.ReadAll(Session.Context).ConvertAll(facts => facts.View()) : [];
 
     private HealthReport Health() =>
         session.Source.IsLive ? ClusterHealth.Check(session.Context) : ClusterHealth.OfFile(session.Context, file: null);

@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Hosts.Backups;
+using Mainstay.Operations.Databases;
 
 namespace Mainstay.Operations.Backups;
 
@@ -37,6 +38,13 @@ public static class BackupGaps
               - proofs of fencing and watchdog tests: they do not hold for other hardware
               - status, tickets, sessions, rolling work, history and logs: they describe the old hosts
             """);
+        foreach (var database in ConfiguredDatabase.AllIn(CibTree.FindSection(backup.ReadCib(), "resources")))
+        {
+            yield return Report.Info(
+                "backup-leaves-out-database",
+                $"  - the data of {database.Name:resource}, and which copy is complete: after a restore, run 'mainstay database promote'");
+        }
+
         if (ring.Device?.Find("net")?["host"] is { } arbiter)
         {
             yield return Report.Info(

@@ -89,8 +89,9 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
         return [.. moves.Select(move => move.Action == "fence" ? move : move with { Service = services.GetValueOrDefault(move.Subject) })];
     }
 
-    private static bool NeedsPermission(CheckedStep step) =>
-        step.Command.Scope == ApiScopes.Configure || step.Effect == CommandEffect.TestsFenceDevice;
+    // The plan of a change to hosts comes from an inspection of their files and servers.
+    private static bool NeedsPermission(CheckedStep step) => step.Command.Scope == ApiScopes.Configure
+        || step is { Effect: CommandEffect.TestsFenceDevice } or { Effect: CommandEffect.ChangesHosts, HasRequest: true };
 
     private string Line(CheckedStep step, string program) =>
         session.Commands.CommandLine(step, program, masksSecrets: false) + "\n";

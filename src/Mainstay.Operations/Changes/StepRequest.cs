@@ -1,4 +1,5 @@
 using Mainstay.Operations.Cluster;
+using Mainstay.Operations.Databases;
 using Mainstay.Operations.Resources;
 
 namespace Mainstay.Operations.Changes;
@@ -50,6 +51,9 @@ public sealed record AddNodeStep(NewNode Node, string? Replaced, bool StartsAtBo
 
 /// <summary>Take nodes out of the cluster.</summary>
 public sealed record RemoveNodesStep(IReadOnlyList<string> Nodes) : StepRequest;
+
+/// <summary>Turn a running server into a replicated database.</summary>
+public sealed record CreateDatabaseStep(DatabaseRequest Request) : StepRequest;
 
 /// <summary>All nodes, the named ones, or else this host.</summary>
 public sealed record ChosenNodes(IReadOnlyList<string> Named, bool IsAll)

@@ -18,7 +18,8 @@ public static class Explanations
         {
             ExplainSubject.Node => new NodeAnswers(cluster).Explain(Node(cluster, request.Name), request.TriesChanges),
             ExplainSubject.Action => new ActionAnswers(cluster).Explain(request.Name),
-            _ => Resource(cluster, request.Name, request.OnNode, request.TriesChanges),
+            _ when input.IsFile => Resource(cluster, request.Name, request.OnNode, request.TriesChanges),
+            _ => DatabaseAnswers.AddTo(Resource(cluster, request.Name, request.OnNode, request.TriesChanges), context, input.Document),
         };
     }
 

@@ -1,4 +1,5 @@
 using Mainstay.Client;
+using Mainstay.Operations.Databases;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
@@ -28,6 +29,9 @@ public sealed class ClusterFacts(CibDocument cib, long time)
 
     /// <summary>The fencing history.</summary>
     public IReadOnlyList<FencingEvent> Fencing { get; init; } = [];
+
+    /// <summary>The replicated databases of a running cluster.</summary>
+    public IReadOnlyList<DatabaseFacts> Databases { get; init; } = [];
 
     /// <summary>The votes and the links.</summary>
     public RingFacts Ring { get; init; } = new(Votes: null, BrokenLinks: null, Problem: null);
@@ -86,6 +90,7 @@ public sealed class ClusterFacts(CibDocument cib, long time)
             {
                 Status = status,
                 Fencing = fencing,
+                Databases = DatabaseFacts.ReadAll(context, upgraded),
                 IsBrief = isBrief,
                 Ring = RingFacts.Read(context),
                 HasQuorumDevice = LiveVotes.IsDeviceConfigured(context),

@@ -166,7 +166,8 @@ public sealed class Peers : IDisposable
     /// <summary>How long a call may take. A call that stops resources waits as long as the manager does.</summary>
     public TimeSpan LimitOf(HostCall call)
     {
-        var isLong = call.Name is "cluster_stop" or "cluster_destroy" or RelayedCommands.Route || call.Name == OwnCalls.Run.Name;
+        var isLong = call.Name is "cluster_stop" or "cluster_destroy" or RelayedCommands.Route
+            || call.Name == OwnCalls.Run.Name || call.Name == OwnCalls.Database.Name;
         return _session.Options.RequestTimeout ?? TimeSpan.FromMinutes(isLong ? 31 : 1);
     }
 

@@ -24,6 +24,9 @@ public interface IRoutineCluster
     /// <summary>What is wrong with the cluster's health.</summary>
     IReadOnlyList<Surprise> Health();
 
+    /// <summary>A sentence about each standby of a database that is still catching up by itself.</summary>
+    IReadOnlyList<Message> CatchingUp();
+
     /// <summary>Has a node rebooted by fencing, and returns the name of the device.</summary>
     string Fence(string node);
 

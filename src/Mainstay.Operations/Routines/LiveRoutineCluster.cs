@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Client;
 using Mainstay.Operations.Changes;
+using Mainstay.Operations.Databases;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Local;
@@ -50,6 +51,14 @@ internal sealed class LiveRoutineCluster(OperationContext context) : IRoutineClu
     }
 
     public IReadOnlyList<Surprise> Health() => Surprise.Of(ClusterHealth.Check(context).Findings);
+
+    public IReadOnlyList<Message> CatchingUp() =>
+    [
+        .. from facts in DatabaseFacts.ReadAll(context)
+           from copy in facts.View().Copies
+           where DatabaseWait.IsOnItsWay(copy)
+           select DatabaseVerdict.Describe(facts.Database.Name, copy),
+    ];
 
     public string Fence(string node)
     {

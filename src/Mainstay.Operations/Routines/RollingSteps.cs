@@ -9,6 +9,7 @@ internal sealed class RollingSteps(RoutineSession session)
 
     public void Check()
     {
+        AwaitStandbys();
         session.RefuseLasting(() => [.. session.Guards.BeforeTurn(Node), .. session.Guards.OfHealth()]);
 
         // This may be another driver than the one that has checked the hosts at the beginning.
@@ -120,7 +121,26 @@ internal sealed class RollingSteps(RoutineSession session)
         }
     }
 
-    public void Verify() => session.RefuseLasting(() => session.Guards.AfterTurn(session.Record));
+    public void Verify()
+    {
+        AwaitStandbys();
+        session.RefuseLasting(() => session.Guards.AfterTurn(session.Record));
+    }
+
+    // A copy can take far longer than the time that other surprises get to pass.
+    private void AwaitStandbys()
+    {
+        var late = session.Cluster.CatchingUp();
+        if (late.Count == 0) return;
+        foreach (var copy in late)
+        {
+            session.Context.Emit(Report.Info("routine-awaits-standby", $"The work waits for a standby. {copy:reason}"));
+        }
+
+        session.Await(
+            () => session.Cluster.CatchingUp().Count == 0,
+            Message.Of("routine-standby-behind", "a standby has not caught up: see 'mainstay database status'"));
+    }
 
     // The command, a boot or an administrator may have started the daemons again.
     private void StopIfBack()

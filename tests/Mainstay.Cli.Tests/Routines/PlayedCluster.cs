@@ -40,6 +40,8 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
 
     public Func<string, bool> IsClaimed { get; set; } = _ => false;
 
+    public DateTimeOffset CaughtUpAt { get; set; }
+
     public string? Stopping { get; set; }
 
     public string? CommandFailsOn { get; set; }
@@ -127,6 +129,8 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
     public bool WouldStopIfBanned(ServicePlace place) => LostWithout(place.Nodes[0]).Count > 0;
 
     public IReadOnlyList<Surprise> Health() => Findings;
+
+    public IReadOnlyList<Message> CatchingUp() => GetUtcNow() < CaughtUpAt ? [Message.Verbatim("shop is catching up")] : [];
 
     public string Fence(string node)
     {

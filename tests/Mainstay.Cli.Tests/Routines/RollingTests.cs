@@ -23,6 +23,28 @@ public sealed class RollingTests
         _cluster.Expect(0, Status + " --output-format=json", "\"state\": \"finished\"");
     }
 
+    [Fact]
+    public void The_next_node_waits_until_a_standby_of_a_database_has_caught_up()
+    {
+        DateTimeOffset? nextStop = null;
+        _cluster.After["start n2"] = () => _cluster.CaughtUpAt = _cluster.GetUtcNow().AddMinutes(4);
+        _cluster.After["stop n3"] = () => nextStop = _cluster.GetUtcNow();
+
+        _cluster.Expect(0, Restart, "waits for a standby. shop is catching up");
+
+        Assert.True(nextStop >= _cluster.CaughtUpAt);
+    }
+
+    [Fact]
+    public void A_standby_that_never_catches_up_stops_the_work()
+    {
+        _cluster.After["start n2"] = () => _cluster.CaughtUpAt = DateTimeOffset.MaxValue;
+
+        _cluster.Expect(1, Restart, "a standby has not caught up");
+
+        Assert.Equal(["stop n2", "start n2"], _cluster.Deeds);
+    }
+
     [Theory]
     [InlineData("", "n1")]
     [InlineData(" --return", "n2")]

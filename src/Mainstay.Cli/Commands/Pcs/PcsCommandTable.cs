@@ -16,6 +16,7 @@ internal static class PcsCommandTable
         ("cluster", "set up, start, stop the cluster; its configuration"),
         ("config", "the whole configuration"),
         ("constraint", "where, with whom and after whom resources run"),
+        ("database", "PostgreSQL, MariaDB and MySQL that fail over and heal by themselves"),
         ("doctor", "what is wrong between the hosts, and what to do"),
         ("dr", "the status of a recovery site beside this one's"),
         ("drill", "prove fencing and measure failovers, now or on a schedule"),
@@ -53,6 +54,7 @@ internal static class PcsCommandTable
         new(
             "constraint", "constraint-relations", "Order, colocation and ticket constraints",
             ConstraintRelationDeclarations.All),
+        new("database", "database", "Replicated databases", DatabaseDeclarations.All),
         new("doctor", "doctor", "Finding problems between hosts", DoctorDeclarations.All),
         new("dr", "dr", "Recovery sites", DrDeclarations.All),
         new("drill", "drill", "Drills of fencing and failover", DrillDeclarations.All),

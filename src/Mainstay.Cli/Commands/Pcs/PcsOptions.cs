@@ -9,6 +9,7 @@ internal sealed class PcsOptions
     [
         "after", "before", "booth-conf", "booth-key", "bundle", "corosync_conf", "failover-goal", "from", "group", "lifetime", "name",
         "output-format", "request-timeout", "show-as", "spare", "to", "token", "until",
+        "address", "data", "login-file", "max-lag", "nodes", "read-address", "replace", "replication",
     ];
 
     private static readonly string[] s_flags =
@@ -19,6 +20,7 @@ internal sealed class PcsOptions
         "off", "overwrite", "promoted", "quiet", "safe", "show-secrets", "simulate", "skip-offline", "start", "strict", "version", "watch",
         "without-watchdog", "yes",
         "fence", "reboot", "return",
+        "accept-data-loss", "accept-unsafe-tables", "discard", "no-auto-rebuild",
     ];
 
     // Options of older versions. No command has them: OldSyntax turns them into today's.

@@ -19,6 +19,7 @@ internal static class HealthMetrics
             findings.Add(1, finding.Code, finding.Node, finding.Resource, severity, finding.Subject);
         }
 
+        DatabaseMetrics.Collect(set, report.Databases ?? []);
         var inspected = set.Family(MetricCatalog.HealthInspectedTimestampSeconds);
         if (report.InspectedAt is { } time) inspected.Add(time / 1000.0);
 

@@ -129,6 +129,22 @@ internal static class MetricCatalog
     public static Metric RingRetransmissions { get; } = Metric.Counter(
         "mainstay_ring_retransmissions", "The messages that this node had to send again.");
 
+    /// <summary>The metric <c>mainstay_database_writable</c>.</summary>
+    public static Metric DatabaseWritable { get; } = Metric.Gauge(
+        "mainstay_database_writable", "1 if the database has a primary whose commits succeed.", "database");
+
+    /// <summary>The metric <c>mainstay_database_failover_possible</c>.</summary>
+    public static Metric DatabaseFailoverPossible { get; } = Metric.Gauge(
+        "mainstay_database_failover_possible", "1 if a standby could take over now.", "database");
+
+    /// <summary>The metric <c>mainstay_database_copy</c>.</summary>
+    public static Metric DatabaseCopy { get; } = Metric.Gauge(
+        "mainstay_database_copy", "What a node does with its copy of the database; always 1.", "activity", "database", "node");
+
+    /// <summary>The metric <c>mainstay_database_lag_seconds</c>.</summary>
+    public static Metric DatabaseLagSeconds { get; } = Metric.Gauge(
+        "mainstay_database_lag_seconds", "The lag of a standby, rounded down to 0, 3, 10, 30, 60 and so on.", "database", "node");
+
     /// <summary>The metric <c>mainstay_health_status</c>.</summary>
     public static Metric HealthStatus { get; } = Metric.Gauge(
         "mainstay_health_status", "The verdict of the health check: 0 ok, 1 warning, 2 critical, 3 unknown.");

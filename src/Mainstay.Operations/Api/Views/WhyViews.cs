@@ -10,19 +10,19 @@ internal static class WhyViews
     /// <summary>Why a node is fenced, or runs nothing.</summary>
     public static WhyView OfNode(ApiSession session, string name, string? moment)
     {
-        var cluster = Planned(session, moment);
+        var cluster = Planned(session.CibAt(moment));
         return Of(new NodeAnswers(cluster).Explain(Explanations.Node(cluster, name), triesChanges: true));
     }
 
     /// <summary>Why a resource is where it is, or (not) on a node.</summary>
-    public static WhyView OfResource(ApiSession session, string name, string? node, string? moment) =>
-        Of(Explanations.Resource(Planned(session, moment), name, node, triesChanges: true));
-
-    private static PlannedCluster Planned(ApiSession session, string? moment)
+    public static WhyView OfResource(ApiSession session, string name, string? node, string? moment)
     {
         var cib = session.CibAt(moment);
-        return new PlannedCluster(cib.Upgraded, cib.Planning, showsLines: false);
+        var answer = Explanations.Resource(Planned(cib), name, node, triesChanges: true);
+        return Of(moment is null && session.Source.IsLive ? DatabaseAnswers.AddTo(answer, session.Context, cib.Upgraded) : answer);
     }
+
+    private static PlannedCluster Planned(CibMoment cib) => new(cib.Upgraded, cib.Planning, showsLines: false);
 
     private static WhyView Of(Answer answer)
     {

@@ -10,11 +10,11 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
     private static readonly string[] s_causes =
     [
         "no-quorum", "planning-fails", "no-fence-device", "fencing-fails", "node-unclean", "resource-blocked",
-        "service-down", "service-unpromoted",
+        DatabaseRules.Waits, DatabaseRules.Blocked, "service-down", "service-unpromoted",
     ];
 
     private readonly List<HealthFinding> _outages =
-        [.. findings.Where(finding => finding.Code is "service-down" or "service-unpromoted")];
+        [.. findings.Where(finding => finding.Code is "service-down" or "service-unpromoted" or DatabaseRules.Blocked)];
 
     private HashSet<string> ServicesWithFailedStart => field ??= FindServicesWithFailedStart();
 
@@ -42,6 +42,7 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
             "node-unclean" => (root.Summary, [ByCommand(root), .. WaysAroundFencing(root.Node!)]),
             "no-fence-device" => (root.Summary, [AddDevice(), .. UncleanNodes().SelectMany(WaysAroundFencing)]),
             "resource-blocked" or "service-down" or "service-unpromoted" => (DescribeOutage(root), WaysToRun(root)),
+            DatabaseRules.Waits => (root.Summary, [ByCommand(root), AcceptLoss(root)]),
             _ => (root.Summary, [ByCommand(root)]),
         };
         var keys = findings.Where(finding => finding == root || FollowsFrom(root, finding)).Select(finding => finding.Key);
@@ -57,6 +58,13 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
             Node = finding.Node,
             Resource = finding.Resource,
         };
+
+    private static WayOut AcceptLoss(HealthFinding root)
+    {
+        var summary = Message.Of("emergency-way-accept-loss", "Only if no complete copy will return, promote another one");
+        var command = $"{HealthRules.Command("mainstay database promote", root.Subject!)} NODE --accept-data-loss";
+        return new WayOut(WayOutKind.Command, summary, command) { Resource = root.Resource, IsDangerous = true };
+    }
 
     private static WayOut AddDevice() =>
         new(WayOutKind.AddDevice, Message.Of("emergency-way-add", "Add a fence device"), "mainstay stonith create NAME AGENT");

@@ -38,6 +38,7 @@ public static class HealthRules
             .. failover.Find(),
             .. SharedStorageRules.Find(cluster, hosts),
             .. new ServiceRules(cluster).Find(),
+            .. DatabaseRules.Find(cluster),
             .. RingRules.Find(cluster, hosts),
             .. PrerequisiteRules.Find(cluster, hosts),
             .. readiness.Find(),
@@ -50,11 +51,13 @@ public static class HealthRules
 
         var sorted = Sort(findings.Select(memory.Date).Select(cluster.Acceptances.Apply));
         var verdict = sorted is [{ Severity: not Notice } gravest, ..] ? gravest.Severity : Ok;
+        var databases = cluster.Databases.Select(facts => facts.View()).ToList();
         return new HealthReport(verdict, sorted, fencing.Nodes, cluster.Status is null ? null : survey?.Time)
         {
             Failover = failover.Expected,
             Emergency = new EmergencyRule(cluster, sorted).Find(),
-            Readiness = readiness.Views(),
+            Readiness = [.. readiness.Views().Select(entry => DatabaseRules.Correct(entry, databases))],
+            Databases = databases.Count > 0 ? databases : null,
             NotChecked = [.. readiness.NotChecked(), .. UnprovenPlugs(fencing.Nodes)],
         };
     }

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Mainstay.Agents;
+using Mainstay.Databases.Core.Hosting;
 using Mainstay.Operations.Health.Rules;
 
 namespace Mainstay.Operations.Health.Readiness.Probes;
@@ -66,6 +67,9 @@ internal static partial class AgentProbe
                 break;
             case { Provider: "heartbeat", Type: "Filesystem" }:
                 new FileSystemProbe(probe).Check();
+                break;
+            case var _ when DatabaseParameters.EngineOf(agent.Provider, agent.Type) is { } engine:
+                DatabaseProbe.Check(probe, parameters, engine);
                 break;
             default:
                 if (agent.Provider == "heartbeat") new ServerAgentProbe(probe, parameters).Check(agent.Type);

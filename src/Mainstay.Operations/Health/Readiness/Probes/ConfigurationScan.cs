@@ -150,7 +150,11 @@ internal sealed class ConfigurationScan(PathProbe paths, KnownServer? server)
     private void ReadMatching(string folder, string pattern)
     {
         var files = Directory.Exists(folder) ? Directory.GetFiles(folder, pattern) : [];
-        var sorted = files.Where(file => !Path.GetFileName(file).StartsWith('.')).Order(StringComparer.Ordinal).ToList();
+
+        // The adoption of a database leaves the old version of a file beside the new one.
+        var sorted = files.Where(file => !Path.GetFileName(file).StartsWith('.') && Path.GetExtension(file) != ".before-mainstay")
+            .Order(StringComparer.Ordinal)
+            .ToList();
         var command = HealthRules.Command("ls -l", folder);
         Service.Add(new HostObservation(ObservationKind.Path, Path.Join(folder, pattern), Need.Optional, command)
         {

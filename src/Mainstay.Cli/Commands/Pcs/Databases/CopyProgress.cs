@@ -1,0 +1,35 @@
+using Mainstay.Api;
+using Mainstay.Cli.Text.Status;
+using Mainstay.Operations.Databases;
+
+namespace Mainstay.Cli.Commands.Pcs.Databases;
+
+/// <summary>Shows how far the standbys are. A terminal gets one line with a bar, and any other reader a line for each change.</summary>
+internal sealed class CopyProgress(ToolContext context) : IDisposable
+{
+    private const string ClearLine = "\r\e[K";
+
+    private string _shown = "";
+
+    public void Show(DatabaseView view)
+    {
+        if (view.Copies.Where(DatabaseWait.IsBusy).MaxBy(copy => copy.Percent) is not { } copy) return;
+        var state = DatabaseText.Describe(copy with { Problem = null });
+        var report = Report.Info("database-progress", $"{copy.Node:node}: {state:state}");
+        if (report.Text == _shown) return;
+        _shown = report.Text;
+        if (context.Terminal.IsInteractive) Draw(_shown);
+        else context.Emit(report);
+    }
+
+    public void Dispose()
+    {
+        if (context.Terminal.IsInteractive && _shown.Length > 0) Draw("");
+    }
+
+    private void Draw(string text)
+    {
+        context.Out.Write(ClearLine + text);
+        context.Out.Flush();
+    }
+}

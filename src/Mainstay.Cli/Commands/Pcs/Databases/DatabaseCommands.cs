@@ -1,0 +1,136 @@
+using Mainstay.Api;
+using Mainstay.Cli.Text.Status;
+using Mainstay.Databases.Core.Hosting;
+using Mainstay.Operations.Changes;
+using Mainstay.Operations.Databases;
+using Mainstay.Operations.Hosts;
+
+namespace Mainstay.Cli.Commands.Pcs.Databases;
+
+/// <summary><c>database ...</c>.</summary>
+internal static class DatabaseCommands
+{
+    /// <summary><c>database create NAME</c>.</summary>
+    public static RequestHandler Create => RequestHandler.Of<CreateDatabaseStep>(
+        ReadCreation, (session, step) => ShowPlan(session, new DatabaseCreation(session.Hosts, step.Request)), RunCreation) with
+    {
+        NeedsLiveCib = true,
+    };
+
+    /// <summary><c>database status [NAME]</c>.</summary>
+    public static int Status(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args.Count > 1) throw new UsageFailure();
+        session.RequireLive();
+        var wantsJson = session.WantsJson;
+        var databases = args is [var name] ? [DatabaseFacts.Read(session.Context, name)] : DatabaseFacts.ReadAll(session.Context);
+        IReadOnlyList<DatabaseView> views = databases.ConvertAll(facts => facts.View());
+        if (wantsJson) return session.Print([ContractJson.Write(views)]);
+        return session.Print(
+            views.SelectMany(DatabaseText.Lines).DefaultIfEmpty("There is no database. 'mainstay database create' makes one."));
+    }
+
+    /// <summary><c>database switchover NAME [NODE]</c>.</summary>
+    public static int Switchover(PcsSession session, IReadOnlyList<string> args)
+    {
+        var (name, node) = args switch
+        {
+            [var only] => (only, session.Options["to"]),
+            [var first, var second] when !session.Options.Has("to") => (first, second),
+            _ => throw new UsageFailure(),
+        };
+        return Follow(session, name, wait => new DatabaseSwitchover(session.Context, name).Run(node, wait));
+    }
+
+    /// <summary><c>database rebuild NAME NODE</c>.</summary>
+    public static int Rebuild(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args is not [var name, var node]) throw new UsageFailure();
+        return Follow(session, name, wait => Repair(session, name).Rebuild(node, session.Options.Has("discard"), wait));
+    }
+
+    /// <summary><c>database promote NAME NODE --accept-data-loss</c>.</summary>
+    public static int Promote(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args is not [var name, var node]) throw new UsageFailure();
+        if (session.Options.Has("accept-data-loss")) return Follow(session, name, wait => Repair(session, name).Promote(node, wait));
+        throw CommandFailure.Of(
+            "database-loss-not-accepted",
+            "this command can lose commits, so it needs --accept-data-loss; 'mainstay database switchover' loses none");
+    }
+
+    /// <summary><c>database release NAME</c>.</summary>
+    public static int Release(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args is not [var name]) throw new UsageFailure();
+        session.RequireLive();
+        var node = new DatabaseRelease(session.Hosts, name).Run(warning => Confirmation.Require(session, warning));
+        session.Emit(Report.Info(
+            "database-released", $"{name:resource} is a plain server on {node:node} again. The other nodes keep their stopped copies."));
+        return 0;
+    }
+
+    private static DatabaseRepair Repair(PcsSession session, string name) =>
+        new(session.Hosts, name, warning => Confirmation.Require(session, warning));
+
+    private static int Follow(PcsSession session, string name, Func<DatabaseWait, DatabaseView> work)
+    {
+        session.RequireLive();
+        DatabaseView view;
+        using (var progress = new CopyProgress(session.Context))
+        {
+            view = work(new DatabaseWait(session.Context, name, progress.Show));
+        }
+
+        return session.Print(DatabaseText.Lines(view));
+    }
+
+    private static CreateDatabaseStep ReadCreation(PcsSession session, IReadOnlyList<string> args)
+    {
+        var options = session.Options;
+        if (args is not [var name] || options["from"] is not { } source || options["address"] is not { } address) throw new UsageFailure();
+        var parameters = new DatabaseParameters(parameter => options[parameter.Replace('_', '-')]);
+        var policy = parameters.ReadPolicy() with { RebuildsAutomatically = !options.Has("no-auto-rebuild") };
+        var request = new DatabaseRequest(name, source, address, policy)
+        {
+            ReadAddress = options["read-address"],
+            Nodes = ListOf("nodes"),
+            Replaced = ListOf("replace"),
+            DataFolder = parameters.Path("data"),
+            SpareFolder = parameters.Path("spare"),
+            LoginFile = parameters.Path("login-file"),
+            AcceptsUnsafeTables = options.Has("accept-unsafe-tables"),
+        };
+        return parameters.Problems is [var problem, ..]
+            ? throw new CommandFailure(new Report(ReportSeverity.Error, problem))
+            : new(request);
+
+        string[] ListOf(string option) => options[option]?.Split([',', ' '], StringSplitOptions.RemoveEmptyEntries) ?? [];
+    }
+
+    private static DatabasePlan? ShowPlan(PcsSession session, DatabaseCreation creation)
+    {
+        var plan = creation.Plan();
+        foreach (var line in plan?.Lines() ?? []) session.Emit(new Report(ReportSeverity.Info, line));
+        return plan;
+    }
+
+    private static int RunCreation(PcsSession session, CreateDatabaseStep step)
+    {
+        // The copies can take hours, for which the hosts must not stay claimed.
+        using (var hosts = new HostSession(session.Context, PcsHostOptions.Of(session.Options)))
+        {
+            var creation = new DatabaseCreation(hosts, step.Request);
+            var plan = ShowPlan(session, creation);
+            if (session.Options.Has("dry-run")) return 0;
+            if (plan is not null)
+            {
+                Confirmation.Require(session, Message.Of(
+                    "database-confirm-create", $"This restarts the server on {step.Request.Source:node}"));
+                creation.Apply(plan);
+            }
+        }
+
+        return Follow(session, step.Request.Name, new DatabaseCreation(session.Hosts, step.Request).Finish);
+    }
+}

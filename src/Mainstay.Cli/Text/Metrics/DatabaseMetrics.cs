@@ -1,0 +1,26 @@
+using Mainstay.Api;
+using Mainstay.Cli.Text.Status;
+
+namespace Mainstay.Cli.Text.Metrics;
+
+/// <summary>The state of the replicated databases.</summary>
+internal static class DatabaseMetrics
+{
+    public static void Collect(MetricSet set, IReadOnlyList<DatabaseView> databases)
+    {
+        var writable = set.Family(MetricCatalog.DatabaseWritable);
+        var failover = set.Family(MetricCatalog.DatabaseFailoverPossible);
+        var copies = set.Family(MetricCatalog.DatabaseCopy);
+        var lags = set.Family(MetricCatalog.DatabaseLagSeconds);
+        foreach (var database in databases.Where(view => view.Condition is not (DatabaseCondition.Disabled or DatabaseCondition.Unknown)))
+        {
+            writable.Add(database.Condition is DatabaseCondition.Protected or DatabaseCondition.Degraded, database.Name);
+            failover.Add(database.CanFailOver, database.Name);
+            foreach (var copy in database.Copies)
+            {
+                copies.Add(1, DatabaseText.Word(copy.Activity), database.Name, copy.Node);
+                if (copy.LagSeconds is { } lag) lags.Add(lag, database.Name, copy.Node);
+            }
+        }
+    }
+}

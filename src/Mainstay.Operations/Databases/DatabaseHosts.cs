@@ -1,0 +1,78 @@
+using System.Security.Cryptography;
+using System.Text.Json;
+using Mainstay.Client;
+using Mainstay.Databases.Core;
+using Mainstay.Databases.Core.Hosting;
+using Mainstay.Hosts.Calls;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Local;
+
+namespace Mainstay.Operations.Databases;
+
+/// <summary>Sends requests about one database to hosts, together with the password of its accounts.</summary>
+internal sealed class DatabaseHosts(HostSession session, string database, string? loginFile = null)
+{
+    private const int NoSuchSecret = 105;
+
+    /// <summary>Asks all hosts at once, and passes their warnings on.</summary>
+    /// <exception cref="CommandFailure">A host does not answer, or has an obstacle.</exception>
+    public List<DatabaseHostAnswer> Ask(IReadOnlyList<string> nodes, Func<string, DatabaseHostRequest> requestFor)
+    {
+        var password = ReadPassword();
+        var answers = Peers.All(nodes, node => Call(node, requestFor(node) with { Password = password, LoginFile = loginFile }));
+        var findings = new Findings(session);
+        foreach (var (node, answer) in nodes.Zip(answers))
+        {
+            foreach (var warning in answer.Warnings) session.Emit(On(node, warning).AsWarning());
+            foreach (var obstacle in answer.Obstacles) findings.Add(On(node, obstacle));
+        }
+
+        findings.StopIfAny();
+        return answers;
+    }
+
+    public DatabaseHostAnswer Ask(string node, DatabaseHostRequest request) => Ask([node], _ => request)[0];
+
+    /// <summary>Describes a running primary. What would speak against its adoption no longer matters.</summary>
+    public SourceDescription DescribePrimary(string node, ServerInstallation server)
+    {
+        var request = new DatabaseHostRequest.InspectSource(database, server.DataFolder) { Password = ReadPassword() };
+        var answer = Peers.One(node, host => Call(host, request));
+        return (answer.Source ?? throw new CommandFailure(On(node, answer.Obstacles[0]))) with { Server = server };
+    }
+
+    /// <summary>
+    /// Makes a password unless there is one. Its form meets the servers' usual policies and MySQL's limit of 32 characters.
+    /// </summary>
+    public void EnsurePassword()
+    {
+        const string Letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+        SetPassword(ReadPassword() ?? $"Ms4_{RandomNumberGenerator.GetString(Letters, 28)}");
+    }
+
+    public void SetPassword(string? password) => LocalManager.Ask(
+        session.Context, (client, token) =>
+            client.SetSecretAsync(new SecretUpdate(database, DatabaseParameters.Password, password), token));
+
+    private static Report On(string node, Message problem) => Report.Error("host-problem", $"{node:host}: {problem:problem}");
+
+    private string? ReadPassword()
+    {
+        try
+        {
+            return LocalManager.Ask(
+                session.Context, (client, token) => client.GetSecretAsync(database, DatabaseParameters.Password, token)).Value;
+        }
+        catch (CommandFailure failure) when (failure.ExitCode == NoSuchSecret)
+        {
+            return null;
+        }
+    }
+
+    private DatabaseHostAnswer Call(string node, DatabaseHostRequest request)
+    {
+        var call = OwnCalls.Database.With(JsonSerializer.Serialize(request, DatabaseJson.Default.DatabaseHostRequest));
+        return DatabaseJson.TryRead(session.Peers.AskIfKnown(node, call), DatabaseJson.Default.DatabaseHostAnswer)
+            ?? throw new HostException(Message.Of("database-request-unknown", "the host runs another release: upgrade all nodes"));
+    }
+}

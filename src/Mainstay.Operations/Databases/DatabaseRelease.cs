@@ -1,0 +1,52 @@
+using Mainstay.Databases.Core;
+using Mainstay.Databases.Core.Hosting;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Local;
+
+namespace Mainstay.Operations.Databases;
+
+/// <summary>Gives a database back as a plain server on its primary. The record goes last, so the command can be repeated.</summary>
+public sealed class DatabaseRelease(HostSession session, string name)
+{
+    private static readonly TimeSpan s_stopLimit = TimeSpan.FromMinutes(5);
+
+    private readonly OperationContext _context = session.Context;
+
+    /// <summary>Returns the node of the plain server. This also works if somebody has deleted the resources.</summary>
+    public string Run(Action<Message> confirm)
+    {
+        var store = new DatabaseRecordStore(_context, name);
+        var hosts = new DatabaseHosts(session, name);
+        var primary = DatabaseJson.ReadRecord(store.ReadCurrent().Value)?.Primary ?? throw ConfiguredDatabase.NotFound(name);
+        var facts = DatabaseFacts.ReadAll(_context).Find(found => found.Database.Name == name);
+        if (facts is { IsUnmanaged: true })
+        {
+            throw CommandFailure.Of(
+                "database-cannot-stop", $"the cluster cannot stop {name:resource}: end its maintenance, or manage it again");
+        }
+
+        if (facts?.ReportOf(primary) is { Phase: KeeperPhase.Held, Problem: { } problem })
+        {
+            throw CommandFailure.Of(
+                "database-release-unsound", $"the last primary {primary:node} is unfit, because {problem:reason}: promote a node first");
+        }
+
+        var others = session.Peers.Reach(session.Peers.Members).FindAll(node => node != primary);
+        confirm(Message.Of(
+            "database-confirm-release",
+            $"This stops the standbys of {name:resource}, removes its addresses, and starts a plain server on {primary:node}"));
+        session.Peers.Claim([primary, .. others]);
+        store.Change(record => record?.Primary == primary
+            ? record with { IsReleased = true }
+            : throw CommandFailure.Of("database-changing", $"the primary of {name:resource} is changing: try again afterwards"));
+        var source = CibSource.Of(_context);
+        if (facts is not null) source.Rewrite(cib => new DatabaseResources(_context, cib, name).Disable());
+        ClusterSettling.Wait(_context, s_stopLimit);
+        hosts.Ask(primary, new DatabaseHostRequest.Release(name, facts?.Database.Server, IsPrimary: true));
+        hosts.Ask(others, _ => new DatabaseHostRequest.Release(name, facts?.Database.Server, IsPrimary: false));
+        if (facts is not null) source.Rewrite(cib => new DatabaseResources(_context, cib, name).Remove());
+        hosts.SetPassword(null);
+        store.Change(_ => null);
+        return primary;
+    }
+}

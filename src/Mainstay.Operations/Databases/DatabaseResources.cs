@@ -1,0 +1,127 @@
+using System.Xml.Linq;
+using Mainstay.Agents;
+using Mainstay.Databases.Core;
+using Mainstay.Databases.Core.Hosting;
+using Mainstay.Operations.Local;
+using Mainstay.Operations.Rules;
+
+namespace Mainstay.Operations.Databases;
+
+/// <summary>Edits the resources and constraints of one database in a copy of the CIB.</summary>
+internal sealed class DatabaseResources(OperationContext context, XDocument original, string name) : ICibDraft
+{
+    private const string Never = "-INFINITY";
+
+    public XDocument Cib { get; } = new(original);
+
+    public IdPool Ids => field ??= new IdPool(Cib);
+
+    public bool IsForced => false;
+
+    private HostFacts Host => field ??= new HostFacts(InstalledAgents.Open(context)) { TrustsPaths = true };
+
+    private string CloneId => $"{name}-clone";
+
+    public static string AddressId(string database) => $"{database}-address";
+
+    public static string ReadAddressId(string database) => $"{database}-read-address";
+
+    /// <summary>The nodes from which a constraint bans all instances.</summary>
+    public static HashSet<string?> ExcludedNodes(XElement? constraints, string clone) => (constraints?.Elements("rsc_location") ?? [])
+        .Where(ban => ban.Text("rsc") == clone && ban.Text("score") == Never && ban.Text("role") is null or "Started")
+        .Select(ban => ban.Text("node"))
+        .ToHashSet(StringComparer.Ordinal);
+
+    public void Emit(Report report) => context.Emit(report);
+
+    /// <summary>Returns the CIB with the database, and the warnings of the usual checks.</summary>
+    /// <exception cref="CommandFailure">A check has refused it.</exception>
+    public (XDocument Cib, List<Report> Warnings) Add(DatabaseRequest request, ServerInstallation server, IEnumerable<string> excluded)
+    {
+        AddClone(server, request.Policy, excluded);
+        var address = AddAddress(AddressId(name), request.Address, Pairs());
+        ConstraintEdits.Add(
+            this, ColocationEdits.Build(this, new NewColocation(address, CloneId, "INFINITY", Pairs()) { WithRole = "Promoted" }));
+        ConstraintEdits.Add(this, OrderEdits.Build(this, new NewOrderConstraint(CloneId, "promote", address, "start", Pairs())));
+        if (request.ReadAddress is { } reading)
+        {
+            // Without stickiness, the address leaves the primary as soon as a standby has caught up.
+            var readers = AddAddress(ReadAddressId(name), reading, Pairs(("resource-stickiness", "10")));
+            var attribute = DatabaseNames.ReadersAttribute(name);
+            AddRule(Rule(readers, "none", "not_defined", attribute));
+            AddRule(Rule(readers, "best", "defined", attribute) with { ScoreAttribute = attribute });
+        }
+
+        SchemaFit.Apply(original, Cib);
+        var findings = ConfigurationChecks.Check(original, Cib, Host, CheckPolicy.Strict).ToList();
+        var errors = findings.FindAll(finding => finding.Severity == ReportSeverity.Error);
+        return errors.Count > 0
+            ? throw new CommandFailure(errors.ConvertAll(error => error with { CanForce = false, OverrideHint = "" }))
+            : (Cib, findings);
+    }
+
+    public XDocument SetMode(ReplicationMode mode)
+    {
+        ResourceEdits.SetParameters(this, this.Resource(name), Pairs(("replication", DatabaseParameters.WordOf(mode))));
+        return Cib;
+    }
+
+    public XDocument Disable()
+    {
+        foreach (var resource in Own()) ResourceStateEdits.Disable(this, resource);
+        return Cib;
+    }
+
+    public XDocument Remove()
+    {
+        new ResourceRemoval(Cib).Remove(Own());
+        return Cib;
+    }
+
+    private static Dictionary<string, string> Pairs(params IEnumerable<(string Name, string Value)> pairs) =>
+        pairs.ToDictionary(pair => pair.Name, pair => pair.Value, StringComparer.Ordinal);
+
+    private static NewLocationRule Rule(string resource, string suffix, params string[] words) =>
+        new(new LocationSubject(resource, IsPattern: false), (id, ids) => RuleWriter.Write(words, id, RulePlace.Location, ids))
+        {
+            ConstraintId = $"{resource}-{suffix}",
+            Score = Never,
+        };
+
+    private List<XElement> Own() =>
+        [.. new[] { name, AddressId(name), ReadAddressId(name) }.Select(id => CibTree.FindResource(Cib, id)).OfType<XElement>()];
+
+    private void AddRule(NewLocationRule rule) => LocationEdits.AddRule(this, rule, meaningOf: element => element.ToString());
+
+    private void AddClone(ServerInstallation server, DatabasePolicy policy, IEnumerable<string> excluded)
+    {
+        var parameters = Pairs([.. DatabaseParameters.Write(server, policy), (DatabaseParameters.Password, SecretFiles.Marker)]);
+
+        // The keepers decide which node is fit. A node that earlier failures had banned could not return as a standby.
+        var meta = Pairs(("failure-timeout", "10min"), ("migration-threshold", "INFINITY"));
+        CloneEdits.Clone(
+            this, AddPrimitive(name, $"{server.Engine}", parameters, meta), new NewClone(CloneId, Pairs(), IsPromotable: true));
+        AddRule(Rule(CloneId, "on-members", "#kind", "ne", "cluster") with { Discovery = "never" });
+        foreach (var node in excluded) BanFrom(node);
+    }
+
+    private void BanFrom(string node) => LocationEdits.SetPreference(this, new LocationSubject(CloneId, IsPattern: false), node, Never);
+
+    private string AddAddress(string id, string address, Dictionary<string, string> meta)
+    {
+        var parts = address.Split('/', 2);
+        if (ValueRule.Address.Problem("address", parts[0]) is { } problem) throw new CommandFailure(problem);
+        AddPrimitive(id, "Address", Pairs(new[] { "ip", "cidr_netmask" }.Zip(parts)), meta);
+        return id;
+    }
+
+    private XElement AddPrimitive(string id, string type, Dictionary<string, string> parameters, Dictionary<string, string> meta)
+    {
+        var agent = new AgentId(AgentStandard.Ocf, "mainstay", type);
+        ResourceEdits.ReserveId(this, id, agent);
+        var operations = AdvisedOperations.Complete([], Host.Describe(agent), isMonitorOnly: false, this);
+        var primitive = new NewPrimitive(id, agent, parameters, meta, operations).Write(Ids);
+        ResourceEdits.Add(this, primitive);
+        return primitive;
+    }
+}

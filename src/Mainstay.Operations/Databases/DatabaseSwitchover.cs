@@ -1,0 +1,84 @@
+using System.Xml.Linq;
+using Mainstay.Api;
+using Mainstay.Databases.Core;
+using Mainstay.Operations.Local;
+using Mainstay.Scheduler;
+using CibDocument = Mainstay.Cib.CibDocument;
+using CibUpgrade = Mainstay.Cib.CibUpgrade;
+
+namespace Mainstay.Operations.Databases;
+
+/// <summary>Moves the primary on request. The record names the successor, so an interrupted command leaves no constraint behind.</summary>
+public sealed class DatabaseSwitchover(OperationContext context, string name)
+{
+    /// <summary>Switches over to a node, or to the best standby.</summary>
+    /// <exception cref="CommandFailure">The target is not fit, or the cluster has not promoted it.</exception>
+    public DatabaseView Run(string? node, DatabaseWait wait)
+    {
+        // A switchover loses no node, so it needs neither fencing nor a spare vote.
+        var facts = DatabaseFacts.Read(context, name) with { ClusterObstacle = null };
+        var view = facts.View();
+        if (node is not null && node == view.Primary) return view;
+        var target = Choose(facts, view, node);
+        var store = new DatabaseRecordStore(context, name);
+        store.Change(record => record is { Candidate: null, Successor: null } && record.Primary == view.Primary
+            ? record with { Successor = target }
+            : throw CommandFailure.Of("database-changing", $"the primary of {name:resource} is changing: try again afterwards"));
+        var after = wait.Until(
+            [target], (now, state) => now.Record is { Successor: null, Candidate: null } record && state.Primary == record.Primary);
+        if (after.Primary != target)
+        {
+            throw CommandFailure.Of(
+                "database-not-switched", $"{target:node} was not promoted; see 'mainstay incidents'. {after.Verdict:reason}");
+        }
+
+        // The verdict should not name the moment in which the standbys reconnect.
+        ClusterSettling.TryWait(context, TimeSpan.FromSeconds(30));
+        var ready = view.Copies.Count(DatabaseWait.IsReady);
+        context.Waiter.Until(
+            TimeSpan.FromSeconds(10), () => (after = DatabaseFacts.Read(context, name).View()).Copies.Count(DatabaseWait.IsReady) >= ready);
+        return after;
+    }
+
+    private string Choose(DatabaseFacts facts, DatabaseView view, string? node)
+    {
+        var copies = node is null ? [.. view.Copies.Where(copy => copy.Node != view.Primary)] : new[] { DatabaseRepair.CopyOf(view, node) };
+        if (!view.CanFailOver) throw new CommandFailure(new Report(ReportSeverity.Error, view.Verdict));
+        var fit = copies.Where(copy => copy is { IsCandidate: true, LagSeconds: 0 }).Select(copy => copy.Node).ToList();
+        if (fit.Count == 0)
+        {
+            var late = copies.Select(copy => copy.LagSeconds > 0 ? copy with { Activity = CopyActivity.CatchingUp } : copy);
+            var reasons = Message.Join(ListStyle.Sentences, late.Select(copy => DatabaseVerdict.Describe(name, copy)));
+            throw CommandFailure.Of("database-target-unfit", $"a switchover needs a standby without a lag. {reasons:reason}");
+        }
+
+        return fit.Find(target => WouldKeepRole(facts.Database.Service, view.Primary!, target)) ?? throw CommandFailure.Of(
+            "database-target-constrained",
+            $"constraints or failures keep the primary from {Message.Join(ListStyle.And, fit):nodes}: "
+            + $"see 'mainstay explain {facts.Database.Service:resource}'");
+    }
+
+    /// <summary>Plays the scores through. A former primary that the constraints prefer would take the role back at once.</summary>
+    private bool WouldKeepRole(string service, string former, string target)
+    {
+        var planning = PlanningInput.ManagerOptions(context.Now.ToUnixTimeSeconds());
+        var options = new ForecastOptions(planning, Live: null) { KeepsTransitions = false, AssumesPromotion = false };
+        var cib = CibUpgrade.Upgrade(CibDocument.FromRoot(new XElement(CibSource.Of(context).Read().Root!))).Document;
+        return IsPromoted(KeeperScores.Successor, "-INFINITY") && IsPromoted(KeeperScores.Promoted, $"{KeeperScores.CaughtUp}");
+
+        bool IsPromoted(int score, string formerScore)
+        {
+            SetScore(cib.Xml, former, formerScore);
+            SetScore(cib.Xml, target, $"{score}");
+            var forecast = ClusterForecast.Of(cib, options);
+            cib = forecast.Cib;
+            return ResourceStatus.Locations(ResourceStatus.Find(forecast.State, service)).Contains((target, true));
+        }
+    }
+
+    private void SetScore(XDocument cib, string node, string score) => cib.Descendants("node_state")
+        .Where(state => state.Text("uname") == node)
+        .Descendants("nvpair")
+        .FirstOrDefault(pair => pair.Text("name") == DatabaseNames.ScoreAttribute(name))?
+        .SetAttributeValue("value", score);
+}
