@@ -9,6 +9,7 @@ packages=(
     iproute2 nftables util-linux procps iputils-ping iputils-arping python3 curl   # the lab itself
     resource-agents resource-agents-paf fence-agents nginx-light                   # what the cluster manages
     apache2 postgresql                                                             # the services of the tutorials
+    mariadb-server mariadb-backup python3-psycopg2 python3-pymysql                 # replicated databases, and their client
     corosync pacemaker pacemaker-cli-utils                                         # the reference, as peer and oracle
     gcc libc6-dev libcpg-dev                                                       # lab/sick, and the reference's C client
     libquorum-dev libvotequorum-dev libcmap-dev libcfg-dev                         # its other libraries, on our ring

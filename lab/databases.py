@@ -1,0 +1,83 @@
+#!/usr/bin/env python3
+"""Plays faults and work on a replicated database under a client, which must lose no row. LAB_DIR names the lab.
+
+eng/install-databases.sh installs the servers.
+"""
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+
+from labkit import Lab, scenario
+from scenarios.replicated import administration, failures, rebuilds
+from scenarios.replicated.cluster import SERVERS, DatabaseCluster
+
+Case = Callable[[DatabaseCluster], None]
+
+
+@dataclass(frozen=True)
+class Layout:
+    names: dict[str, str]
+    cases: Sequence[Case]
+    arbiter: str | None = None
+
+
+LAYOUTS = {
+    "three": Layout({"n1": "N1.Lab-A.example", "n2": "N2.Lab-B.example", "n3": "n3"}, [
+        administration.at_rest, administration.switchover, failures.power_cut, failures.killed_server,
+        failures.harmless_crashes, failures.received_beats_applied, failures.backlog_and_blackout,
+        failures.degraded_primary_dies, failures.accepted_loss, failures.stale_standby_returns,
+        failures.crashes_between_steps, failures.frozen_server, failures.frozen_host,
+        rebuilds.interrupted_copy, rebuilds.interrupted_rewind, rebuilds.slow_copy, rebuilds.copy_without_room,
+        rebuilds.full_disk, administration.hindered_switchover, administration.write_on_standby,
+        administration.meddling, administration.maintenance, administration.outdated_orders,
+        administration.other_modes, administration.rolling_work, failures.ten_failovers, rebuilds.log_is_gone,
+        administration.release_and_refusals,
+    ]),
+    "two": Layout({"n1": "n1", "n2": "n2"}, [
+        administration.at_rest, administration.switchover, failures.power_cut, failures.harmless_crashes,
+        failures.primary_loses_its_record, administration.new_node,
+    ]),
+    "arbiter": Layout({"n1": "n1", "n2": "n2"}, [failures.power_cut, failures.standby_returns_alone], arbiter="n3"),
+}
+
+
+def play(cluster: DatabaseCluster, case: Case) -> None:
+    print(f"-- {case.__name__}", flush=True)
+    began = time.time()
+    case(cluster)
+    cluster.await_whole()
+    pause = cluster.longest_pause(began)
+    print(f"passed {case.__name__} in {time.time() - began:.0f} s; the longest pause was {pause:.1f} s", flush=True)
+
+
+def main() -> None:
+    names = sorted({case.__name__ for layout in LAYOUTS.values() for case in layout.cases})
+    parser = scenario.make_parser(__doc__)
+    scenario.add_package_argument(parser)
+    parser.add_argument("server", choices=SERVERS)
+    parser.add_argument("--layout", choices=LAYOUTS, default="three", help="the nodes of the cluster (%(default)s)")
+    parser.add_argument("--only", nargs="*", choices=names, metavar="CASE", help=f"of {', '.join(names)}")
+    parser.add_argument("--resume", choices=names, metavar="CASE", help="go on with this case in a lab that was kept")
+    options = parser.parse_args()
+    layout = LAYOUTS[options.layout]
+    cases = [case for case in layout.cases if options.only is None or case.__name__ in options.only]
+    if options.only and len(cases) < len(options.only):
+        parser.error(f"the layout '{options.layout}' does not have all these cases")
+    cluster = DatabaseCluster(Lab(), SERVERS[options.server], scenario.find_package(options.package), layout.names)
+    if options.resume:
+        play_all(cluster, cases[[case.__name__ for case in cases].index(options.resume):])
+        return
+    with scenario.running(cluster.lab, keep=options.keep):
+        cluster.build_cluster(layout.arbiter)
+        cluster.create()
+        play_all(cluster, cases)
+
+
+def play_all(cluster: DatabaseCluster, cases: Sequence[Case]) -> None:
+    with cluster.under_load():
+        for case in cases:
+            play(cluster, case)
+
+
+if __name__ == "__main__":
+    scenario.run(main)
