@@ -27,9 +27,11 @@ parts=(
     remote-forms failover-goal failover-soak booth tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
     harmless-device harmless-watchdogs outages power-cut sbd-arbiter readiness
     vm-watchdog vm-watchdog-drivers vm-memory vm-sbd vm-gfs2 vm-scsi vm-drbd vm-nfs vm-wizards vm-situations
+    vm-database-postgresql vm-database-mariadb vm-database-mysql
     vm-tutorial-nfs vm-tutorial-drbd-mariadb vm-tutorial-gfs2 vm-tutorial-sbd
-    nemesis-life nemesis-scripts
-    sim-cluster sim-ring sim-quorum sim-predictions
+    database-postgresql-15 database-postgresql-18 database-mariadb database-mysql
+    nemesis-life nemesis-scripts nemesis-databases
+    sim-database sim-cluster sim-ring sim-quorum sim-predictions
 )
 
 build_programs() { bash "$root/eng/native.sh"; }
@@ -110,12 +112,13 @@ takeover_with_remote_node() {
 }
 
 tutorials() {
-    MAINSTAY_PACKAGE=$MAINSTAY_PACKAGE MAINSTAY_TUTORIALS='first-cluster two-nodes postgresql remote-node' MAINSTAY_LABS=1 \
+    bash "$root/eng/install-databases.sh" debian || return 1
+    MAINSTAY_PACKAGE=$MAINSTAY_PACKAGE MAINSTAY_TUTORIALS='first-cluster two-nodes postgresql mysql remote-node' MAINSTAY_LABS=1 \
         dotnet run --project "$root/tests/Mainstay.Lab.Tests" -- --filter-class '*.TutorialTests' --fail-skips on
 }
 
 vm_fixture() {
-    LAB_DIR=$labs/$1 LOGS=$results/$1 PACKAGE=$MAINSTAY_PACKAGE "$root/lab/fixtures/$1.sh"
+    LAB_DIR=$labs/$1 LOGS=$results/$1 PACKAGE=$MAINSTAY_PACKAGE "$root/lab/fixtures/$1.sh" "${@:2}"
 }
 
 vm_tutorial() {
@@ -142,6 +145,24 @@ nemesis_scripts() {
     local script failed=0
     for script in "$root"/lab/chaos/scripts/*.txt; do
         nemesis "nemesis-$(basename "$script" .txt)" --script "$script" || failed=1
+    done
+    return "$failed"
+}
+
+nemesis_databases() {
+    local server failed=0
+    bash "$root/eng/install-databases.sh" debian mysql || return 1
+    for server in postgresql mariadb mysql; do
+        PATH=/usr/bin:$PATH nemesis "nemesis-$server" --database "$server" --clusters 3 --minutes 20 || failed=1
+    done
+    return "$failed"
+}
+
+database() {
+    local layout failed=0
+    bash "$root/eng/install-databases.sh" debian mysql postgresql-18 || return 1
+    for layout in three two arbiter; do
+        LAB_DIR=$labs/$1 "$root/lab/databases.py" "$1" --layout "$layout" --package "$MAINSTAY_PACKAGE" || failed=1
     done
     return "$failed"
 }
@@ -196,9 +217,14 @@ run_part() {
     debian-13) build_package && debian_13 ;;
     vm-tutorial-*) build_package && vm_tutorial "$1" ;;
     tutorials) build_package && tutorials ;;
+    vm-database-*) build_package && bash "$root/eng/install-databases.sh" debian mysql && vm_fixture vm-database "${1##*-}" ;;
     vm-*) build_package && vm_fixture "$1" ;;
     nemesis-life) build_package && build_earlier_package 8adc3c2 && nemesis_life ;;
     nemesis-scripts) build_package && nemesis_scripts ;;
+    nemesis-databases) build_package && nemesis_databases ;;
+    database-postgresql-15) build_package && database postgresql ;;
+    database-*) build_package && database "${1#database-}" ;;
+    sim-database) build_programs && simulate database --count=25000 ;;
     sim-cluster) build_programs && "$root/eng/sim-campaign.sh" "$programs/mainstay-sim" "${SIM_ROUNDS:-20}" ;;
     sim-ring) build_programs && simulate_rings ;;
     sim-quorum) build_programs && simulate quorum --count=20000 ;;

@@ -8,6 +8,7 @@ from labkit.logs import keep_logs
 
 from .cluster import HEALTH_PAUSE_SECONDS, Cluster, lasting
 from .counts import Counts
+from .database_rules import lost_rows
 from .findings import Rule, Violation
 from .growth import Growth
 from .resets import Verdict, judge_resets, parse_reset
@@ -96,7 +97,7 @@ class Campaign:
         return is_whole
 
     def _judge_whole_cluster(self) -> list[Violation]:
-        losses = list(self._writer.losses())
+        losses = [*self._writer.losses(), *lost_rows(self._world)]
         self._cluster.clean_up()
         alarms = lasting(self._new_false_alarms, WORD_SECONDS, HEALTH_PAUSE_SECONDS)
         self._false_alarms.update(alarms)

@@ -6,6 +6,7 @@ from random import Random
 
 from labkit import Result
 
+from .database_rules import unready_copies
 from .findings import Rule, Violation
 from .reports import Health, Status, false_alarms, false_comfort, false_status
 from .service_rules import missing_services
@@ -96,6 +97,7 @@ class Cluster:
                     yield Violation(Rule.STUCK, f"{unit} is {state} on {host}")
         # A node that takes a change is a member, so its status is not out of date.
         yield from self._refused_changes(layout.nodes)
+        yield from unready_copies(self.world)
         yield from self._missing_votes()
         yield from self._unfinished_actions(layout.nodes[0])
         for node in layout.nodes[1:]:

@@ -27,6 +27,10 @@ EXCUSES = {
         "They only read.",
     "mainstay health accept, mainstay health unaccept":
         "They would hide the findings that the nemesis judges. The host script health.txt runs them.",
+    "mainstay database create, mainstay database switchover, mainstay database rebuild":
+        "Only runs with --database play them.",
+    "mainstay database promote, mainstay database release":
+        "They lose rows or end the service on purpose. lab/databases.py plays them.",
     "mainstay agent-service":
         "Only a built-in agent starts it.",
     "mainstay demo, mainstay manual, fence_mainstay_process":

@@ -79,3 +79,4 @@ class Wishes:
     fencing: Fencing | None = None
     token: int | None = None
     origins: tuple[Origin, ...] = (Origin.NEW,)
+    database: str | None = None         # This one is never drawn.

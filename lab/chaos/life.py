@@ -43,6 +43,8 @@ def results_folder(lab: Lab) -> Path:
 
 def draw_layout(seed: int, wishes: Wishes) -> Layout:
     layout = layouts.draw(Random(f"{seed}/cluster"), wishes)
+    if wishes.database:
+        return replace(layout, services=("app", wishes.database))
     return replace(layout, services=services.draw(layout, Random(f"{seed}/services")))
 
 

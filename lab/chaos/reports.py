@@ -88,7 +88,8 @@ class Health:
 
 def false_alarms(world: World, health: Health) -> Iterator[Violation]:
     """Finds what `health` has against a whole cluster."""
-    possible = set(_MEASURED)
+    # The crash of a database server stays a finding for ten minutes.
+    possible = {*_MEASURED, "database-crashed"}
     if len(set(world.versions.values())) > 1:
         possible.add("version-differs")
     if any(is_outdated(world.lab, node, unit) for node in world.layout.nodes for unit in world.layout.units(node)):

@@ -63,10 +63,19 @@ def _unlicensed(
     for gap in gaps:
         then = situation.at(gap.end or math.inf)
         licences = _all_licences(then, gone) + [Licence(host=host) for host in then.unreachable]
+        # The primary of two nodes commits alone only once the other node is fenced.
+        if _may_lack_copies(then) or (len(then.layout.nodes) == 2 and then.harmed):
+            licences += [Licence(service.name) for service in services.values() if service.is_lossless]
         if gap.service not in _exposed(licences, services, instances):
             length = f"for {gap.end - gap.begin:.1f} s" if gap.end else "any more"
             detail = f"the client of {gap.service} got no answer {length} after {clock(gap.begin)}"
             yield Violation(Rule.NEEDLESS_INTERRUPTION, detail)
+
+
+def _may_lack_copies(situation: Situation) -> bool:
+    """Whether two copies of a database may have been hit, so that the others cannot prove to be complete."""
+    blows = sum(impact.interrupts or impact.disturbs_host for impact in situation.impacts)
+    return blows > 1 or len(situation.harmed) > 1
 
 
 def _all_licences(situation: Situation, gone: set[str]) -> list[Licence]:
@@ -113,6 +122,8 @@ def missing_services(world: World, situation: Situation) -> Iterator[Violation]:
 
 
 def _may_be_down(world: World, situation: Situation, service: Service) -> bool:
+    if service.is_lossless and _may_lack_copies(situation):
+        return True
     hosts = set(world.possible_hosts(service))
     until_repair = [licence for licence in situation.licences if licence.stays_down]
     if any(_covers(until_repair, service, host, service.leading_role) for host in hosts):

@@ -182,7 +182,8 @@ class ServiceTests(unittest.TestCase):
     def test_pacemaker_gets_no_agent_of_mainstay(self) -> None:
         site = Site(SITE.address, 24, runs_mainstay=False)
         for service_set in SETS.values():
-            self.assertEqual(service_set.needs_mainstay, "ocf:mainstay" in service_set.define(site).script)
+            script = service_set.define(site).script
+            self.assertEqual(service_set.needs_mainstay, "ocf:mainstay" in script or "mainstay database" in script)
 
     def test_a_resource_in_a_bundle_is_shown_on_the_host_of_its_container(self) -> None:
         status = Status("n1", """<result><nodes><node name="box-0" id_as_resource="box-podman-0"/></nodes><resources>

@@ -20,6 +20,7 @@ class Service:
     is_clone: bool = False                  # Each of its possible hosts runs a copy.
     is_promotable: bool = False             # Exactly one copy is promoted.
     runs_on_remote: bool = False            # The remote node is among its possible hosts.
+    is_lossless: bool = False               # It waits for absent copies rather than lose a write.
 
     @property
     def top(self) -> str:

@@ -3,13 +3,15 @@ from dataclasses import dataclass
 
 from ..timeline import Role, Service
 from ..watching.clients import Request
+from ..watching.database_client import RowWriter
 from ..watching.history import Sighting
 from ..watching.host import HostView
 
 
 @dataclass(frozen=True, kw_only=True)
 class RealService(Service):
-    request: Request | None = None      # What its client sends. It uses only this service and those that it needs.
+    # What its client sends. It uses only this service and those that it needs.
+    request: Request | RowWriter | None = None
 
     def find(self, host: HostView) -> set[Sighting]:
         raise NotImplementedError
@@ -53,3 +55,15 @@ class Redis(Daemon):
             return set()
         started = Sighting(self.name, Role.STARTED, server)
         return {started, Sighting(self.name, Role.PROMOTED, term)} if term.is_primary else {started}
+
+
+@dataclass(frozen=True, kw_only=True)
+class Database(RealService):
+    """An instance lasts while its keeper restarts or rebuilds the server, so the agent's files show its roles."""
+
+    writer: RowWriter
+
+    def find(self, host: HostView) -> set[Sighting]:
+        folder = f"/run/mainstay-databases/{self.name}/keeper"
+        files = {role: host.inode_of(f"{folder}/{role.value.lower()}") for role in Role}
+        return {Sighting(self.name, role, inode) for role, inode in files.items() if inode is not None}

@@ -5,6 +5,7 @@
 #   prepare.sh unit NAME PORT      a web server as the systemd unit NAME
 #   prepare.sh redis PACKAGE...    Redis, from these Debian packages
 #   prepare.sh bundle PORT         podman, and an image with a web server
+#   prepare.sh database SERVER     a server of labkit/database.sh
 set -euo pipefail
 [ -e /run/lab/node ] || { echo "$0: this script runs only inside a lab host; use 'lab exec'" >&2; exit 1; }
 
@@ -112,5 +113,6 @@ web) prepare_web "${@:2}" ;;
 unit) prepare_unit "${@:2}" ;;
 redis) prepare_redis "${@:2}" ;;
 bundle) prepare_bundle "${@:2}" ;;
+database) "$(dirname "$0")/../../labkit/database.sh" "$2" install ;;
 *) sed -n 's/^#   //p' "$0" >&2; exit 64 ;;
 esac

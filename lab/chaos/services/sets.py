@@ -2,16 +2,19 @@
 import os
 from collections.abc import Callable
 from dataclasses import dataclass
+from functools import partial
 
-from labkit import Lab
+from labkit import ROOT, Lab
 
 from ..watching.clients import fetch_page, write_to_redis
 from ..watching.daemons import CONTAINER
+from ..watching.database_client import RowWriter
 from . import supplies
-from .model import Address, Daemon, FileSystem, RealService, Redis
+from .model import Address, Daemon, Database, FileSystem, RealService, Redis
 
 BUILT_IN_ADDRESS = "ocf:mainstay:Address"
 IPADDR2 = "ocf:heartbeat:IPaddr2"
+DATABASES = ("postgresql", "postgresql-18", "mariadb", "mysql")
 
 _APP_PORT = 8001
 _SHOP_PORT = 8002
@@ -136,6 +139,23 @@ def _bundle(site: Site) -> Definition:
         f"constraint location box {_NOT_ON_REMOTE_NODES}"))
 
 
+def _database(server: str, site: Site) -> Definition:
+    ip = site.address(106)
+    is_postgresql = server.startswith("postgresql")
+    writer = RowWriter("postgresql" if is_postgresql else "mysql", ip)
+    services = (
+        Database(name="race", parent="race-clone", is_clone=True, is_promotable=True, is_lossless=True, writer=writer),
+        Address(name="race-address", needs=("race",), ip=ip, agent=BUILT_IN_ADDRESS, request=writer))
+    return Definition(services, "\n".join([
+        f"{ROOT}/lab/labkit/database.sh {server} fill",
+        f"sql race <<<'{'SET ROLE race;' if is_postgresql else ''} CREATE TABLE numbers (number bigint PRIMARY KEY)'",
+        f"mainstay database create race --from $(crm_node --name) --address {ip}/{site.prefix_length} --yes"]))
+
+
+def _database_set(server: str) -> ServiceSet:
+    return ServiceSet(partial(_database, server), lambda _: ("database", server), share=0, needs_mainstay=True)
+
+
 def _as_one_change(*commands: str) -> str:
     """Returns a script for these commands of pcs, with which no resource starts before its constraints exist."""
     return "\n".join([
@@ -157,4 +177,5 @@ SETS = {
     "templates": ServiceSet(_templates, lambda _: ("unit", "shop", _SHOP_PORT), share=0.7, needs_mainstay=True),
     "redis": ServiceSet(_redis, lambda _: ("redis", *supplies.redis_packages()), share=0.5),
     "bundle": ServiceSet(_bundle, lambda _: ("bundle", _BOX_PORT), share=0.4, needs_mainstay=True),
+    **{server: _database_set(server) for server in DATABASES},
 }

@@ -37,6 +37,12 @@ class HostView:
     def read_daemons(self, names: Collection[str]) -> None:
         self.daemons = self._table.look(names)
 
+    def inode_of(self, path: str) -> int | None:
+        try:
+            return os.stat(f"root{path}", dir_fd=self._init).st_ino
+        except FileNotFoundError:
+            return None
+
     def apply(self, change: AddressChange) -> None:
         if change.is_added:
             self.addresses.add(change.assignment)
