@@ -102,7 +102,7 @@ internal sealed partial class TutorialHosts : IDisposable
     }
 
     // The cluster works in the background. Like a reader, the test repeats a command that changes nothing until the result appears.
-    [GeneratedRegex(@"^curl |^psql .*""SELECT |^mainstay (\w+ )*(status|history)\b|^mainstay node attribute$")]
+    [GeneratedRegex(@"^curl |^(psql|mysql) .*""SELECT |^mainstay (\w+ )*(status|history)\b|^mainstay node attribute$")]
     private static partial Regex OnlyLooks();
 
     [GeneratedRegex(@"mainstay host join (?<node>\w+) .*")]

@@ -3,14 +3,17 @@ namespace Mainstay.Lab.Tests.Tutorials;
 /// <summary>What can be checked of the tutorials without a lab.</summary>
 public sealed class TutorialPageTests
 {
-    [Fact]
-    public void The_Chinese_tutorial_has_the_commands_and_output_of_the_English_one() =>
-        Assert.Equal(TutorialPage.Read("tutorials/first-cluster.md"), TutorialPage.Read("zh/first-cluster.md"));
+    [Theory]
+    [InlineData("first-cluster.md")]
+    [InlineData("mysql.md")]
+    public void The_Chinese_tutorial_has_the_commands_and_output_of_the_English_one(string page) =>
+        Assert.Equal(TutorialPage.Read($"tutorials/{page}"), TutorialPage.Read($"zh/{page}"));
 
     [Theory]
     [InlineData("first-cluster.md")]
     [InlineData("two-nodes.md")]
     [InlineData("postgresql.md")]
+    [InlineData("mysql.md")]
     [InlineData("remote-node.md")]
     public void Every_command_of_a_tutorial_is_in_a_console_block(string page) => Assert.NotEmpty(TutorialPage.Read($"tutorials/{page}"));
 

@@ -57,10 +57,10 @@ apt_get() {
         case $word in
         install | -y) ;;
         ./mainstay_*.deb) dpkg --install /var/tmp/mainstay.deb ;;
-        apache2 | postgresql)
+        apache2 | postgresql | mariadb-server)
             dpkg-query --show "$word"
-            echo "$word" >>/var/tmp/installed-services
-            systemctl enable --now "$word"
+            echo "${word%-server}" >>/var/tmp/installed-services
+            systemctl enable --now "${word%-server}"
             ;;
         *) dpkg-query --show "$word" ;;
         esac
