@@ -77,6 +77,9 @@ internal sealed class PcsSession : ICibDraft, IDisposable
         }
     }
 
+    /// <summary>The result of a check of readiness. A further try reuses it, or the slow check would let it be overtaken again.</summary>
+    public LiveFacts? Readiness { get; set; }
+
     /// <summary>The command has got as far as writing its first change, and no further: it may be begun anew.</summary>
     public bool IsAtFirstChange { get; private set; }
 

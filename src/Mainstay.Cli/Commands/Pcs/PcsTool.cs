@@ -52,6 +52,7 @@ internal sealed class PcsTool(IEnumerable<CommandWord> otherCommands) : ITool
         {
             if (number > 1) context.Emit(Report.Warning("pcs-trying-again", "the configuration has changed meanwhile; trying again"));
             using var session = open();
+            session.Readiness = latest?.Readiness;
             latest = session;
             return run(session, number);
         }

@@ -135,7 +135,8 @@ internal static class ResourceMove
     {
         try
         {
-            return ClusterHealth.ReadinessFacts(session.Context);
+            session.Readiness ??= ClusterHealth.ReadinessFacts(session.Context);
+            return session.Readiness;
         }
         catch (CommandFailure failure) when (!session.Context.Cancellation.IsCancellationRequested)
         {
