@@ -23,7 +23,7 @@ enter_sandbox() {
     mkdir -p $world/{bin,attributes} /run/resource-agents /sys/class/net /sys/kernel
     ip link set lo up
     for tool in attrd_updater crm_attribute crm_master crm_mon crm_node stonith_admin dlm_controld dlm_tool modprobe \
-        mount logger; do
+        mount logger uptime; do
         install "$here/tools.sh" "$world/bin/$tool"
         [[ $tool = mount || ! -e /usr/sbin/$tool ]] || mount --bind "$world/bin/$tool" "/usr/sbin/$tool"
     done

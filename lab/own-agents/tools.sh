@@ -94,5 +94,7 @@ dlm_controld)
     ;;
 dlm_tool) cat "$world/dlm_tool-$1" 2>/dev/null || true ;;
 modprobe) [ -e $world/no-module ] || mkdir -p "/sys/kernel/config/${1/configfs/}" ;;
+# Debian's SysInfo takes the load from a fixed column, which holds a word after some running times of the machine.
+uptime) echo ' 12:00:00 up 2 days,  1:07,  0 user,  load average: 0.10, 0.20, 0.30' ;;
 mount) [ $# -gt 0 ] || echo 'none on /sys/kernel/config type configfs (rw)' ;;
 esac
