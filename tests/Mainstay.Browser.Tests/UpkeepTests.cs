@@ -147,7 +147,12 @@ public sealed class UpkeepTests(Demo demo) : IAsyncLifetime
     {
         await demo.RunAsync("node standby", "node2", "node3");
         var page = await demo.SignInAsync();
-        await Expect(page.Locator(".change").First).ToContainTextAsync("demo: node2 was put into standby");
+
+        // The configuration lists the nodes in the order in which they have joined.
+        var change = page.Locator(".change").First;
+        await Expect(change).ToContainTextAsync(new Regex("demo: node[23] was put into standby and"));
+        await Expect(change).ToContainTextAsync("node2 was put into standby");
+        await Expect(change).ToContainTextAsync("node3 was put into standby");
         await demo.DefineAsync("primitive bad ocf:mainstay:Dummy params fail_start_on=node1");
         await demo.RunAsync("resource disable", "bad");
         var card = page.Locator("[data-incident]");
