@@ -56,7 +56,11 @@ internal abstract class MySqlFamilyServer : DatabaseServer
     {
         ForgetSource();
         _rule.SwitchOff();
-        Session.Run($"SET GLOBAL rpl_semi_sync_{Dialect.Replica}_enabled = {(source.Acknowledges ? 1 : 0)}, GLOBAL sync_relay_log = 1");
+
+        // A former primary may have to get its own transactions back. MariaDB applies them only as a semi-synchronous replica.
+        // Otherwise it skips them, and still counts them in its position.
+        var isSemiSync = source.Acknowledges || Dialect.IsMariaDb;
+        Session.Run($"SET GLOBAL rpl_semi_sync_{Dialect.Replica}_enabled = {(isSemiSync ? 1 : 0)}, GLOBAL sync_relay_log = 1");
         Session.Run($"SET GLOBAL {ReadOnlyVariable} = 1");
         var user = source.Acknowledges ? DatabaseNames.Standby(Peers.Own) : DatabaseNames.ReplicaAccount;
         var hasTls = Session.Row("SELECT @@ssl_cert AS certificate")["certificate"].Length > 0 || _needsTls;
@@ -87,6 +91,9 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         try
         {
             if (Database.Server.RunsEvents) Session.Run("SET GLOBAL event_scheduler = OFF");
+
+            // A candidate may still fetch from a standby. If that is promoted next, this server must not acknowledge its commits.
+            if (Dialect.StatusOf(Session) is { HasReceiver: true }) Session.Run("STOP REPLICA IO_THREAD", SlowSeconds);
 
             // Old sessions may hold locks. A session in its commit is left alone, because it may be waiting for a replica.
             var blockers = MySqlDialect.Clients(Session).Where(client => client.Number("Time") > 0 && !MayBeCommitting(client));

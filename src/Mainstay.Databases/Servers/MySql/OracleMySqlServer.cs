@@ -48,7 +48,12 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
     }
 
     protected override List<string> PrepareStart(bool dropsWaitingCommits) =>
-        [.. base.PrepareStart(dropsWaitingCommits), .. Plugins(), "--gtid-mode=ON", "--enforce-gtid-consistency=ON"];
+    [
+        .. base.PrepareStart(dropsWaitingCommits), .. Plugins(), "--gtid-mode=ON", "--enforce-gtid-consistency=ON",
+
+        // A former primary whose data was turned back has to get its own transactions again.
+        "--replicate-same-server-id",
+    ];
 
     protected override LogPosition Retrieved(ReplicaStatus status) => status.Retrieved;
 
