@@ -63,6 +63,7 @@ internal static class TextCommands
         var scope = shell.Draft.Objects.Where(element => method != "update" && !(keepsNodes && element.Name == "node")).ToList();
         var read = Read(shell, Fetch(shell, file, isXml), InputFile.Title(file), isXml, isUsersFile: true);
         if (read.Count == 0 && scope.Count > 0) ConfirmEmpty(shell, InputFile.Title(file));
+        foreach (var (place, definition) in read) ObscuredValues.Restore(shell, place, definition);
         Take(shell, read, isAdding: method == "update", scope);
     }
 
