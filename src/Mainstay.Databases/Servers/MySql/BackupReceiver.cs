@@ -11,7 +11,7 @@ internal static class BackupReceiver
     {
         using var channel = new BackupChannel(
             await DialAsync(address, database.Server.CopyPort ?? ServerInstallation.UsualCopyPort, cancellation));
-        await channel.LogInAsync(database.Password, cancellation);
+        await LogInAsync(channel, database.Password, address, cancellation);
         var before = LogPosition.Parse(await channel.ReadTextAsync(cancellation));
         database.User.CreateFolder(folder);
         using var unpacker = ProcessRunner.StartWithoutLimit(database.User.Prepare(database.Tool("mbstream"), "-x", "-C", folder));
@@ -21,6 +21,19 @@ internal static class BackupReceiver
         if (await channel.ReadTextAsync(cancellation) is { Length: > 0 } failure) throw new DatabaseException(Message.Verbatim(failure));
         await unpacker.WaitForExitAsync(cancellation);
         return unpacker.ExitCode == 0 ? before : throw ServerTool.Failure(unpacker.ExitCode, await errors);
+    }
+
+    private static async Task LogInAsync(BackupChannel channel, string password, string address, CancellationToken cancellation)
+    {
+        try
+        {
+            await channel.LogInAsync(password, cancellation);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            throw new DatabaseException(Message.Of(
+                "database-copy-login-late", $"{address:address} has not answered the request for a copy in time: check its load"));
+        }
     }
 
     private static async Task<Socket> DialAsync(string address, int port, CancellationToken cancellation)
