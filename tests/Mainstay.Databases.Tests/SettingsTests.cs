@@ -1,4 +1,6 @@
+using System.Xml.Linq;
 using Mainstay.Databases.Adoption;
+using Mainstay.Databases.Agent;
 using Mainstay.Databases.Core.Hosting;
 using Mainstay.Databases.Local;
 
@@ -31,6 +33,16 @@ public sealed class SettingsTests
         Assert.Equal(DatabasePolicy.Default with { RebuildsAutomatically = false }, parameters.ReadPolicy());
         Assert.Equal(4, parameters.Problems.Count);
         Assert.Contains(parameters.Problems, problem => problem.Text == "auto_rebuild must be true or false, not 'flase'");
+    }
+
+    [Fact]
+    public void The_agent_names_the_modes_of_replication_so_that_a_mistyped_one_is_refused()
+    {
+        var content = XElement.Parse(DatabaseAgentMetadata.Of(DatabaseEngine.MySQL)).Descendants("content")
+            .Single(element => element.Parent!.Attribute("name")!.Value == "replication");
+
+        Assert.Equal("select", content.Attribute("type")!.Value);
+        Assert.Equal(["synchronous", "strict", "asynchronous"], content.Elements("option").Attributes("value").Select(word => word.Value));
     }
 
     [Theory]
