@@ -75,10 +75,14 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
 
     protected override void ChangeSource(string options)
     {
-        // An adopted replica may have run without a binary log, which has to know the last transaction of each origin.
+        // Before its adoption, the server may have replicated without logging that. Only its binary log remembers the last
+        // transaction of each origin, so those changes would drop out of its position.
         var applied = Dialect.Applied(Session, isPrimary: false);
         var logged = GtidText.ParseMariaDb(Session.Row("SELECT @@gtid_binlog_state AS ids")["ids"]);
-        if (logged.Ranges.Count == 0 && applied.Ranges.Count > 0) RestartBinaryLog(applied);
+        if (!logged.Contains(applied)) RestartBinaryLog(applied);
+
+        // Without the strict mode, the server would skip its own transactions even as a semi-synchronous replica.
+        Session.Run("SET GLOBAL gtid_strict_mode = 1");
         Session.Run($"SET GLOBAL gtid_slave_pos = '{GtidText.MariaDbPosition(applied)}'", SlowSeconds);
         Session.Run($"CHANGE MASTER TO {options}, MASTER_USE_GTID = slave_pos", SlowSeconds);
     }
