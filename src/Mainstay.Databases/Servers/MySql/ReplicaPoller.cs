@@ -7,6 +7,7 @@ internal sealed class ReplicaPoller(MySqlDialect dialect, PeerDirectory peers, P
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromMilliseconds(30);
     private static readonly TimeSpan s_validity = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan s_collectionLimit = TimeSpan.FromSeconds(10);
 
     private readonly Dictionary<string, Task<Poll>> _running = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Poll> _answers = new(StringComparer.Ordinal);
@@ -28,7 +29,9 @@ internal sealed class ReplicaPoller(MySqlDialect dialect, PeerDirectory peers, P
     {
         foreach (var (node, task) in _running.Where(pair => pair.Value.IsCompleted).ToList())
         {
-            _answers[node] = task.Result;
+            // On a busy primary, the keeper itself is late. It must not take that for the silence of its standbys.
+            var isUsable = Stopwatch.GetElapsedTime(task.Result.Time) < s_collectionLimit;
+            _answers[node] = isUsable ? task.Result with { Time = Stopwatch.GetTimestamp() } : task.Result;
             _running.Remove(node);
         }
     }
