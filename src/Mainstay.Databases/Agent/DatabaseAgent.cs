@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Mainstay.Agents;
 using Mainstay.Databases.Keeping;
 
@@ -71,11 +72,15 @@ internal sealed class DatabaseAgent
 
     private int Start()
     {
+        var begun = Stopwatch.GetTimestamp();
         if (_database.Note.Read() is { } note) Adoption.DatabaseHost.TakeOver(_database, note, _timeout / 2);
         _database.CreateRunFolder();
         Directory.CreateDirectory(_files.Folder, LocalDatabase.PrivateFolder);
         File.Create(_files.Started).Dispose();
-        return _keeper.Await(_timeout / 3, answer => answer.IsPublished) is null ? Fail(FailureReason()) : OcfExitCode.Success;
+
+        // A failed start keeps the node out for minutes, so a slow host gets nearly all of the timeout.
+        var rest = (_timeout * 0.9) - Stopwatch.GetElapsedTime(begun);
+        return _keeper.Await(rest, answer => answer.IsPublished) is null ? Fail(FailureReason()) : OcfExitCode.Success;
     }
 
     private int Stop()
