@@ -11,6 +11,7 @@ from .world import World
 
 _PLAIN_MEMBER = {"online": "true", "standby": "false", "unclean": "false", "shutdown": "false", "pending": "false"}
 _SHOWN_ROLES = {Role.STARTED: ("Started", "Unpromoted", "Promoted"), Role.PROMOTED: ("Promoted",)}
+_DATABASE_AGENTS = ("ocf:mainstay:PostgreSQL", "ocf:mainstay:MariaDB", "ocf:mainstay:MySQL")
 
 # These findings rest on times that the cluster has measured. They can be true of a whole cluster.
 _MEASURED = {"pause-nearly-used", "failover-too-slow", "two-node-delay-short", "timeout-too-short",
@@ -46,13 +47,18 @@ class Status:
     def hosts_of(self, service: str, role: Role) -> list[str]:
         return sorted({host for resource in self._root.iterfind("resources//resource")
                        if resource.attrib["id"].partition(":")[0] == service
-                       and resource.get("role") in _SHOWN_ROLES[role]
+                       and (resource.get("role") in _SHOWN_ROLES[role] or _is_candidate(resource.attrib))
                        for node in resource.iterfind("node") for host in self._hosts_under(node.attrib["name"])})
 
     def _hosts_under(self, node: str) -> list[str]:
         """The node of a bundle stands for the host of its container."""
         guest = self._root.find(f"nodes/node[@name='{node}'][@id_as_resource]")
         return [node] if guest is None else self.hosts_of(guest.attrib["id_as_resource"], Role.STARTED) or [node]
+
+
+def _is_candidate(resource: dict[str, str]) -> bool:
+    """The observer sees a database as promoted from the beginning of its election, which a failed disk holds up."""
+    return resource.get("role") == "Promoting" and resource.get("resource_agent") in _DATABASE_AGENTS
 
 
 def false_status(world: World, status: Status, powerless: set[str]) -> Iterator[Violation]:

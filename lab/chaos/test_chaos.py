@@ -233,6 +233,12 @@ class WordTests(unittest.TestCase):
         self.assertEqual(["the status of n1 shows ip Started on [], but it is so on ['n2']"],
                          details(false_status(running, self.status(), set())))
 
+    def test_only_a_database_counts_as_promoted_during_its_promotion(self) -> None:
+        for agent, hosts in ("MariaDB", ["n2"]), ("Stateful", []):
+            attributes = f'id="db" role="Promoting" resource_agent="ocf:mainstay:{agent}"'
+            status = self.status(f'<resource {attributes}><node name="n2"/></resource>')
+            self.assertEqual(hosts, status.hosts_of("db", Role.PROMOTED))
+
     def test_the_status_of_a_node_can_be_wrong_in_both_directions(self) -> None:
         self.assertEqual(
             ["the status of n1 shows n2 online, but it has no power", "the status of n1 shows the healthy n3 offline"],
