@@ -15,6 +15,13 @@ def _switch_over(cluster: DatabaseCluster, target: str) -> None:
     expect(cluster.fencings() == fencings, "a node was fenced")
 
 
+def _preview_switchover(cluster: DatabaseCluster, target: str) -> str:
+    token = f"$(mainstay api token create preview-{time.time_ns()} operator)"
+    login = f"MAINSTAY_TOKEN={token} MAINSTAY_FINGERPRINT=$(mainstay host fingerprint)"
+    preview = f"mainstay api preview database switchover race {cluster.names[target]}"
+    return cluster.lab.try_run(target, f"{login} MAINSTAY_API=https://{target}:2224 {preview}").text
+
+
 def at_rest(cluster: DatabaseCluster) -> None:
     primary, *standbys = cluster.await_whole()
     expect_text("A failover to", cluster.run(f"{CREATE} --from {cluster.names['n1']} --yes"))
@@ -108,6 +115,7 @@ def outdated_orders(cluster: DatabaseCluster) -> None:
     cluster.block_port(stale)
     wait_for(f"{stale} to be no candidate", lambda: not cluster.copy_of(stale)["isCandidate"], pause=1)
     cluster.refusal(target, f"mainstay database switchover race {cluster.names[stale]}")
+    expect_text("a switchover needs a standby without a lag", _preview_switchover(cluster, stale))
     cluster.refusal(target, f"mainstay resource move race-clone {cluster.names[stale]} --promoted")
     cluster.run(f"crm_resource --move --promoted -r race-clone -N {cluster.names[stale]}; crm_resource --wait")
     expect(cluster.primary() == primary, "the primary has moved")
@@ -174,7 +182,7 @@ def release_and_refusals(cluster: DatabaseCluster) -> None:
     create += f" --replace {','.join(cluster.names[host] for host in standbys)}"
     cluster.sql(primary, cluster.choose("CREATE UNLOGGED TABLE weak (n int)",
                                         "CREATE TABLE weak (n int) ENGINE=MyISAM"))
-    expect_text("weak", cluster.refusal(primary, create))
+    expect_text(cluster.choose("restart empty race.public.weak", "rows of race.weak"), cluster.refusal(primary, create))
     cluster.sql(primary, "DROP TABLE weak")
     cluster.lab.run(standbys[0], "systemd-run --unit held-patroni bash -c 'exec -a patroni sleep 600'")
     expect_text("patroni manages", cluster.refusal(primary, create))

@@ -55,6 +55,9 @@ public sealed record RemoveNodesStep(IReadOnlyList<string> Nodes) : StepRequest;
 /// <summary>Turn a running server into a replicated database.</summary>
 public sealed record CreateDatabaseStep(DatabaseRequest Request) : StepRequest;
 
+/// <summary>Move the primary of a database to a node, or else to the best standby.</summary>
+public sealed record SwitchDatabaseStep(string Database, string? Node) : StepRequest;
+
 /// <summary>All nodes, the named ones, or else this host.</summary>
 public sealed record ChosenNodes(IReadOnlyList<string> Named, bool IsAll)
 {

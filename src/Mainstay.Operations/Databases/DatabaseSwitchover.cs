@@ -11,15 +11,26 @@ namespace Mainstay.Operations.Databases;
 /// <summary>Moves the primary on request. The record names the successor, so an interrupted command leaves no constraint behind.</summary>
 public sealed class DatabaseSwitchover(OperationContext context, string name)
 {
-    /// <summary>Switches over to a node, or to the best standby.</summary>
-    /// <exception cref="CommandFailure">The target is not fit, or the cluster has not promoted it.</exception>
-    public DatabaseView Run(string? node, DatabaseWait wait)
+    private static readonly TimeSpan s_lagPatience = TimeSpan.FromSeconds(10);
+
+    /// <summary>Returns the present state and the next primary. It changes nothing.</summary>
+    /// <exception cref="CommandFailure">The target is not fit.</exception>
+    public (DatabaseView View, string Target) Plan(string? node)
     {
         // A switchover loses no node, so it needs neither fencing nor a spare vote.
         var facts = DatabaseFacts.Read(context, name) with { ClusterObstacle = null };
         var view = facts.View();
-        if (node is not null && node == view.Primary) return view;
-        var target = Choose(facts, view, node);
+        return (view, node is not null && node == view.Primary ? node : Choose(facts, view, node));
+    }
+
+    /// <summary>Switches over to a node, or to the best standby.</summary>
+    /// <exception cref="CommandFailure">The target is not fit, or the cluster has not promoted it.</exception>
+    public DatabaseView Run(string? node, DatabaseWait wait)
+    {
+        // Other commands end as soon as a standby is within max_lag, so it may need another moment.
+        context.Waiter.Until(s_lagPatience, () => !IsAlmostFit(node));
+        var (view, target) = Plan(node);
+        if (target == view.Primary) return view;
         var store = new DatabaseRecordStore(context, name);
         store.Change(record => record is { Candidate: null, Successor: null } && record.Primary == view.Primary
             ? record with { Successor = target }
@@ -38,6 +49,13 @@ public sealed class DatabaseSwitchover(OperationContext context, string name)
         context.Waiter.Until(
             TimeSpan.FromSeconds(10), () => (after = DatabaseFacts.Read(context, name).View()).Copies.Count(DatabaseWait.IsReady) >= ready);
         return after;
+    }
+
+    private bool IsAlmostFit(string? node)
+    {
+        var view = DatabaseFacts.Read(context, name).View();
+        var targets = view.Copies.Where(copy => copy.IsCandidate && copy.Node != view.Primary && (node is null || copy.Node == node));
+        return targets.Min(copy => copy.LagSeconds) > 0;
     }
 
     private string Choose(DatabaseFacts facts, DatabaseView view, string? node)

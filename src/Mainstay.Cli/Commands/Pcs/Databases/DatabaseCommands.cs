@@ -17,6 +17,10 @@ internal static class DatabaseCommands
         NeedsLiveCib = true,
     };
 
+    /// <summary><c>database switchover NAME [NODE]</c>.</summary>
+    public static RequestHandler Switchover => RequestHandler.Of<SwitchDatabaseStep>(
+        ReadSwitchover, (session, step) => new DatabaseSwitchover(session.Context, step.Database).Plan(step.Node), RunSwitchover);
+
     /// <summary><c>database status [NAME]</c>.</summary>
     public static int Status(PcsSession session, IReadOnlyList<string> args)
     {
@@ -28,18 +32,6 @@ internal static class DatabaseCommands
         if (wantsJson) return session.Print([ContractJson.Write(views)]);
         return session.Print(
             views.SelectMany(DatabaseText.Lines).DefaultIfEmpty("There is no database. 'mainstay database create' makes one."));
-    }
-
-    /// <summary><c>database switchover NAME [NODE]</c>.</summary>
-    public static int Switchover(PcsSession session, IReadOnlyList<string> args)
-    {
-        var (name, node) = args switch
-        {
-            [var only] => (only, session.Options["to"]),
-            [var first, var second] when !session.Options.Has("to") => (first, second),
-            _ => throw new UsageFailure(),
-        };
-        return Follow(session, name, wait => new DatabaseSwitchover(session.Context, name).Run(node, wait));
     }
 
     /// <summary><c>database rebuild NAME NODE</c>.</summary>
@@ -84,6 +76,16 @@ internal static class DatabaseCommands
 
         return session.Print(DatabaseText.Lines(view));
     }
+
+    private static SwitchDatabaseStep ReadSwitchover(PcsSession session, IReadOnlyList<string> args) => args switch
+    {
+        [var name] => new(name, session.Options["to"]),
+        [var name, var node] when !session.Options.Has("to") => new(name, node),
+        _ => throw new UsageFailure(),
+    };
+
+    private static int RunSwitchover(PcsSession session, SwitchDatabaseStep step) =>
+        Follow(session, step.Database, wait => new DatabaseSwitchover(session.Context, step.Database).Run(step.Node, wait));
 
     private static CreateDatabaseStep ReadCreation(PcsSession session, IReadOnlyList<string> args)
     {
