@@ -3,8 +3,8 @@ using System.Text.RegularExpressions;
 namespace Mainstay.Browser.Tests;
 
 /// <summary>
-/// What the demo's nodes cannot do. <c>lab/fixtures/vm-wizards.sh</c>, <c>vm-situations.sh</c> and the host script
-/// <c>remote-forms.long</c> prepare the hosts, and run these tests.
+/// What the demo's nodes cannot do. <c>lab/fixtures/vm-wizards.sh</c>, <c>vm-situations.sh</c> and the host scripts
+/// <c>remote-forms.long</c> and <c>database-forms.long</c> prepare the hosts, and run these tests.
 /// </summary>
 public sealed class RealHostTests : IAsyncLifetime
 {
@@ -109,6 +109,32 @@ public sealed class RealHostTests : IAsyncLifetime
         await ApplyAsync();
         await Expect(nodes).ToContainTextAsync(new Regex(@"guest\s*online"));
         await _page.CheckBothWidthsAsync("real-hosts-remote-nodes");
+    }
+
+    [Fact(Explicit = true)]
+    public async Task A_database_is_adopted_switched_over_and_released()
+    {
+        var verdict = _page.Locator("[data-database=db]");
+        await _page.VisitAsync("wizards");
+        await _page.PressAsync("Begin: Replicated database");
+        await _page.PressAsync("Continue");
+        await _page.Field("Address of the primary *").FillAsync("10.77.0.100");
+        await _page.PressAsync("Preview");
+        await Expect(_page.Modal()).ToContainTextAsync("n2: The host has no tables, and gets a copy.");
+        await _page.ShootAsync("real-hosts-preview-database");
+        await ApplyAsync();
+
+        await _page.VisitAsync("");
+        await Expect(verdict).ToContainTextAsync("db runs on n1. A failover to n2 is possible");
+        await _page.CheckBothWidthsAsync("real-hosts-database");
+        await _page.PressAsync("Switch over: n2");
+        await ApplyAsync();
+        await Expect(verdict).ToContainTextAsync("db runs on n2. A failover to n1 is possible");
+
+        await _page.GetByRole(AriaRole.Link, new() { Name = "db-clone", Exact = true }).First.ClickAsync();
+        await _page.PressAsync("Release the database");
+        await ApplyAsync();
+        await Expect(verdict).ToHaveCountAsync(0);
     }
 
     [Fact(Explicit = true)]

@@ -24,4 +24,17 @@ public sealed class DatabasePanelTests : RenderingTests
         Assert.Equal(action, Assert.Single(panel.FindAll("tbody button")).GetAttribute("aria-label"));
         Assert.Contains(FileCluster.Markup, panel.Find("tbody").TextContent);
     }
+
+    [Fact]
+    public async Task The_preview_of_an_adoption_shows_its_plan()
+    {
+        var line = Message.Of("database-plan-copy", $"{"n2":node}: The host has no tables, and gets a copy.");
+        var preview = new ChangePreview(
+            "0.1", IsPredicted: false, CanTakeBack: false, Moves: [], [ApiReport.Of("info", "remark", line)], "", "", "", "", File: null);
+        await BeginAsync();
+
+        var plan = Render<Plan>(parameters => parameters.Add(part => part.Preview, preview));
+
+        Assert.Contains(line.Text, plan.Find(".report.info").TextContent);
+    }
 }
