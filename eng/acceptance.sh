@@ -29,7 +29,7 @@ parts=(
     vm-watchdog vm-watchdog-drivers vm-memory vm-sbd vm-gfs2 vm-scsi vm-drbd vm-nfs vm-wizards vm-situations
     vm-database-postgresql vm-database-mariadb vm-database-mysql
     vm-tutorial-nfs vm-tutorial-drbd-mariadb vm-tutorial-gfs2 vm-tutorial-sbd
-    database-postgresql-15 database-postgresql-18 database-mariadb database-mysql
+    database-postgresql-15 database-postgresql-18 database-mariadb database-mysql database-forms
     nemesis-life nemesis-scripts nemesis-databases
     sim-database sim-cluster sim-ring sim-quorum sim-predictions
 )
@@ -104,7 +104,7 @@ host_script() {
         --filter-class '*.HostScriptTests' --filter-method '*What_an_administrator_types_has_its_effect' --fail-skips on
 }
 
-remote_forms() { dotnet build "$root/tests/Mainstay.Browser.Tests" -v quiet && host_script remote-forms.long; }
+forms() { dotnet build "$root/tests/Mainstay.Browser.Tests" -v quiet && host_script "$1.long"; }
 
 takeover_with_remote_node() {
     MAINSTAY_PACKAGE=$MAINSTAY_PACKAGE dotnet run --project "$root/tests/Mainstay.Lab.Tests" -- \
@@ -161,7 +161,7 @@ nemesis_databases() {
 database() {
     local layout failed=0
     bash "$root/eng/install-databases.sh" debian mysql postgresql-18 || return 1
-    for layout in three two arbiter; do
+    for layout in three two arbiter replica; do
         LAB_DIR=$labs/$1 "$root/lab/databases.py" "$1" --layout "$layout" --package "$MAINSTAY_PACKAGE" || failed=1
     done
     return "$failed"
@@ -208,7 +208,7 @@ run_part() {
     backup) build_package && host_script backup.long ;;
     takeover) build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/takeover-faults.sh" "$MAINSTAY_PACKAGE" ;;
     takeover-dead-node) build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/$1.sh" "$MAINSTAY_PACKAGE" ;;
-    remote-forms) build_package && remote_forms ;;
+    *-forms) build_package && forms "$1" ;;
     takeover-remote) build_package && takeover_with_remote_node ;;
     booth | takeover-dnf | takeover-zypper) build_package && host_script "$1.long" ;;
     packages) all_packages ;;

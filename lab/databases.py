@@ -8,7 +8,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
 from labkit import Lab, scenario
-from scenarios.replicated import administration, failures, rebuilds
+from scenarios.replicated import administration, failures, rebuilds, replicas, restores
 from scenarios.replicated.cluster import SERVERS, DatabaseCluster
 
 Case = Callable[[DatabaseCluster], None]
@@ -19,6 +19,7 @@ class Layout:
     names: dict[str, str]
     cases: Sequence[Case]
     arbiter: str | None = None
+    before_creation: Case | None = None
 
 
 LAYOUTS = {
@@ -38,6 +39,11 @@ LAYOUTS = {
         failures.primary_loses_its_record, administration.new_node,
     ]),
     "arbiter": Layout({"n1": "n1", "n2": "n2"}, [failures.power_cut, failures.standby_returns_alone], arbiter="n3"),
+    "replica": Layout({"n1": "n1", "n2": "n2", "n3": "n3"}, [
+        replicas.replica_has_kept_its_data, administration.switchover, failures.power_cut, restores.restored_primary,
+        restores.restored_former_primary, restores.only_copy_is_missing, rebuilds.failing_rewind,
+        rebuilds.without_auto_rebuild,
+    ], before_creation=replicas.replicate_by_hand),
 }
 
 
@@ -69,6 +75,8 @@ def main() -> None:
         return
     with scenario.running(cluster.lab, keep=options.keep):
         cluster.build_cluster(layout.arbiter)
+        if layout.before_creation:
+            layout.before_creation(cluster)
         cluster.create()
         play_all(cluster, cases)
 

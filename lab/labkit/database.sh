@@ -35,6 +35,9 @@ datadir=/var/lib/mysql
 socket=/run/mysqld/mysqld.sock
 skip-name-resolve
 innodb_redo_log_capacity=16M
+# The empty server that receives a copy must not follow these settings into the real data.
+innodb_data_home_dir=/var/lib/mysql/
+innodb_log_group_home_dir=/var/lib/mysql
 END
         write_unit mysql "$programs/mysqld"
         write_client "$programs/mysql -N -uroot -S /run/mysqld/mysqld.sock \"\$@\""

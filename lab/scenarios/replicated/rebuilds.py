@@ -2,6 +2,7 @@
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
 
 from labkit import expect, expect_text, wait_for
 
@@ -38,6 +39,32 @@ def interrupted_rewind(cluster: DatabaseCluster) -> None:
         cluster.lab.run(primary, f"until {awaited}; do sleep 0.01; done 2>/dev/null", limit=120)
         cluster.lab.power_off(source if kills_source else primary)
         cluster.await_activity(source if kills_source else primary, "offline")
+
+
+def failing_rewind(cluster: DatabaseCluster) -> None:
+    """PostgreSQL takes a copy instead, and keeps its old data whole."""
+    if not cluster.server.is_postgresql:
+        return
+    primary, *_ = cluster.await_whole()
+    tool = Path(cluster.run("crm_resource -r race -g program").strip()).with_name("pg_rewind")
+    previous = f"{cluster.server.data}.mainstay/previous"
+    cluster.lose_with_surplus(primary)
+    cluster.lab.power_on(primary)
+    cluster.lab.run(primary, f"rm -rf {previous}; mount --bind /bin/false {tool}")
+    cluster.switch_on(primary)
+    cluster.await_whole()
+    cluster.lab.run(primary, f"umount {tool}; ls {previous}/global/pg_control")
+
+
+def without_auto_rebuild(cluster: DatabaseCluster) -> None:
+    _, standby, *_ = cluster.await_whole()
+    cluster.run("mainstay resource update race auto_rebuild=false --wait")
+    with _stopped(cluster, standby):
+        cluster.lab.run(standby, f"find {cluster.server.data} -mindepth 1 -delete")
+    cluster.await_activity(standby, "held")
+    expect_text("mainstay database rebuild race", cluster.run("mainstay database status"))
+    cluster.run(f"mainstay database rebuild race {cluster.names[standby]} --yes")
+    cluster.run("mainstay resource update race auto_rebuild= --wait")
 
 
 def slow_copy(cluster: DatabaseCluster) -> None:
