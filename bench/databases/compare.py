@@ -11,6 +11,7 @@ import sys
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
+PEER = ["patroni-fast"]
 ENGINES = {"postgresql": "postgresql", "mariadb": "mysql", "mysql": "mysql"}
 
 
@@ -18,10 +19,13 @@ def median_pauses(stack: list[str], faults: list[str], repeat: int) -> list[floa
     command = [str(HERE / "db_race.py"), *stack, "--repeat", str(repeat), "--faults", *faults]
     race = subprocess.run(command, stdout=subprocess.PIPE, text=True)
     print(race.stdout, end="", file=sys.stderr, flush=True)
-    if race.returncode != 0:
+    verdicts = [line for line in map(json.loads, race.stdout.splitlines()) if "fault" in line]
+
+    # Mainstay has to pass the judge. The peer only has to give each of its pauses an end.
+    has_all_pauses = sum(verdict["new_primary"] is not None for verdict in verdicts) == len(faults) * repeat
+    if not has_all_pauses or (race.returncode != 0 and stack != PEER):
         sys.exit(f"{' '.join(stack)} has failed; its verdicts are above")
-    verdicts = [json.loads(line) for line in race.stdout.splitlines()]
-    return [statistics.median(verdict["longest_pause"] for verdict in verdicts if verdict.get("fault") == fault)
+    return [statistics.median(verdict["longest_pause"] for verdict in verdicts if verdict["fault"] == fault)
             for fault in faults]
 
 
@@ -37,7 +41,7 @@ def main() -> None:
     options = parser.parse_args()
     print_row("stack", *options.faults)
     print_row("---", *["---:"] * len(options.faults))
-    peer = median_pauses(["patroni-fast"], options.faults, options.repeat)
+    peer = median_pauses(PEER, options.faults, options.repeat)
     print_row("Patroni", *(f"{pause:.1f} s" for pause in peer))
     package = str(options.package.resolve())
     for server, engine in ENGINES.items():
