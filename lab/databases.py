@@ -67,8 +67,10 @@ def main() -> None:
     options = parser.parse_args()
     layout = LAYOUTS[options.layout]
     cases = [case for case in layout.cases if options.only is None or case.__name__ in options.only]
+    if not SERVERS[options.server].is_postgresql:
+        cases = [case for case in cases if case is not rebuilds.failing_rewind]
     if options.only and len(cases) < len(options.only):
-        parser.error(f"the layout '{options.layout}' does not have all these cases")
+        parser.error(f"the layout '{options.layout}' does not have all these cases for {options.server}")
     cluster = DatabaseCluster(Lab(), SERVERS[options.server], scenario.find_package(options.package), layout.names)
     if options.resume:
         play_all(cluster, cases[[case.__name__ for case in cases].index(options.resume):])

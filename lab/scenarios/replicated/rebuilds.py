@@ -43,8 +43,6 @@ def interrupted_rewind(cluster: DatabaseCluster) -> None:
 
 def failing_rewind(cluster: DatabaseCluster) -> None:
     """PostgreSQL takes a copy instead, and keeps its old data whole."""
-    if not cluster.server.is_postgresql:
-        return
     primary, *_ = cluster.await_whole()
     tool = Path(cluster.run("crm_resource -r race -g program").strip()).with_name("pg_rewind")
     previous = f"{cluster.server.data}.mainstay/previous"
