@@ -39,6 +39,27 @@ def restored_primary(cluster: DatabaseCluster) -> None:
     expect(cluster.await_whole()[0] == primary, "the restored node has not won its election")
 
 
+def restored_primary_starts_alone(cluster: DatabaseCluster) -> None:
+    """The primary reuses the numbers of its lost commits. The standbys must notice that, and keep their rows."""
+    primary, *standbys = _snapshot_primary(cluster)
+    data = cluster.server.data
+    names = " ".join(cluster.names[host] for host in standbys)
+    with _disabled(cluster):
+        cluster.run(f"mainstay node standby {names} --wait")
+        cluster.lab.run(primary, f"rm -r {data}; mv {data}.snapshot {data}")
+    cluster.await_condition("degraded")
+    lost = cluster.lost_rows(primary)
+    expect(bool(lost), "the snapshot has all rows")
+    cluster.await_writes(len(lost) + 100)
+    cluster.run(f"mainstay node unstandby {names}")
+    for host in standbys:
+        cluster.await_activity(host, "held")
+    expect(any(lost <= cluster.rows(host) for host in standbys), "no standby has kept the lost rows")
+    cluster.forgive(lost)
+    for host in standbys:
+        cluster.run(f"mainstay database rebuild race {cluster.names[host]} --discard --yes")
+
+
 def restored_former_primary(cluster: DatabaseCluster) -> None:
     """A standby has to get its own commits from a primary that waits for nobody."""
     former, successor, *_ = _snapshot_primary(cluster)

@@ -96,12 +96,13 @@ internal sealed class Candidacy
     private KeeperStep.WriteRecord Close(KeeperView view, DatabaseRecord record, Ballot ballot)
     {
         var own = view.Server.Applied;
-        var suspects = view.Peers.Select(peer => SuspectAfter(peer.Node, record, ballot, own)).OfType<SuspectCopy>();
+        var suspects = view.Peers.Select(peer => SuspectAfter(peer, record, ballot, own)).OfType<SuspectCopy>().ToList();
         _wonGeneration = record.Generation + 1;
         _firstStandbys = [.. view.Peers.Select(peer => peer.Node).Where(node => ballot.Covers(own, node))];
 
         // After a restart in place, the members still have every acknowledged commit. They can take over if the restart fails.
-        var members = record.Primary == view.Node ? record.Members : [];
+        var keepsMembers = record.Primary == view.Node && !suspects.Exists(suspect => record.IsMember(suspect.Node));
+        var members = keepsMembers ? record.Members : [];
         return new KeeperStep.WriteRecord(record.Clear(view.Node) with
         {
             Generation = record.Generation + 1,
@@ -109,16 +110,34 @@ internal sealed class Candidacy
             Candidate = null,
             Members = members,
             Base = members.Count > 0 ? record.Base : own,
-            Suspects = [.. suspects],
+            Suspects = suspects,
         });
     }
 
-    private static SuspectCopy? SuspectAfter(string node, DatabaseRecord record, Ballot ballot, LogPosition own)
+    private static SuspectCopy? SuspectAfter(KeeperPeer peer, DatabaseRecord record, Ballot ballot, LogPosition own)
     {
+        var node = peer.Node;
         if (record.SuspectOf(node) is { } earlier) return earlier with { Fork = earlier.Fork ?? own };
-        if (ballot.Covers(own, node) || ballot.CoversPrimary(own)) return null;
+        if (ballot.Covers(own, node)) return null;
+        if (ballot.CoversPrimary(own)) return DoubtAbout(peer, record) is { } doubt ? new SuspectCopy(node, doubt) { Fork = own } : null;
         var surplus = record.IsAsynchronous ? SurplusKind.AcceptedLoss : SurplusKind.Unacknowledged;
         return new SuspectCopy(node, surplus) { Fork = own, WasPrimary = node == record.Primary };
+    }
+
+    /// <summary>
+    /// A primary that was restored from a backup gives its new changes the numbers of the lost ones. A running standby notices its
+    /// surplus at once. One that returns later has to compare itself with the position of this election.
+    /// </summary>
+    private static SurplusKind? DoubtAbout(KeeperPeer peer, DatabaseRecord record)
+    {
+        // During the adoption, an administrator's own replicas may still follow the primary.
+        if (record.Base.Count == 0) return null;
+        return peer switch
+        {
+            { IsDown: true } or { Report.Phase: KeeperPhase.Stopped or KeeperPhase.Starting } => SurplusKind.Unknown,
+            { Report: null or { Phase: KeeperPhase.Failing } } => SurplusKind.Unobserved,
+            _ => null,
+        };
     }
 
     private CommitRule FirstRule(KeeperView view, DatabaseRecord record)
