@@ -101,8 +101,13 @@ internal sealed class Candidacy
         _firstStandbys = [.. view.Peers.Select(peer => peer.Node).Where(node => ballot.Covers(own, node))];
 
         // After a restart in place, the members still have every acknowledged commit. They can take over if the restart fails.
-        var keepsMembers = record.Primary == view.Node && !suspects.Exists(suspect => record.IsMember(suspect.Node));
-        var members = keepsMembers ? record.Members : [];
+        var members = record.Primary == view.Node ? record.Members : [];
+        if (suspects.Exists(suspect => record.IsMember(suspect.Node)))
+        {
+            // The suspect may be the only member with some commits, so another one stays only if it has all of them.
+            members = [.. members.Where(node => ballot.Covers(own, node) && ballot.Votes[node].Position.Contains(own))];
+        }
+
         return new KeeperStep.WriteRecord(record.Clear(view.Node) with
         {
             Generation = record.Generation + 1,
@@ -117,7 +122,13 @@ internal sealed class Candidacy
     private static SuspectCopy? SuspectAfter(KeeperPeer peer, DatabaseRecord record, Ballot ballot, LogPosition own)
     {
         var node = peer.Node;
-        if (record.SuspectOf(node) is { } earlier) return earlier with { Fork = earlier.Fork ?? own };
+        if (record.SuspectOf(node) is { } earlier)
+        {
+            var fork = earlier.Fork ?? own;
+            var wasRestored = ballot.CoversPrimary(own) && !own.Contains(fork);
+            return wasRestored ? new SuspectCopy(node, SurplusKind.Unknown) { Fork = own } : earlier with { Fork = fork };
+        }
+
         if (ballot.Covers(own, node)) return null;
         if (ballot.CoversPrimary(own)) return DoubtAbout(peer, record) is { } doubt ? new SuspectCopy(node, doubt) { Fork = own } : null;
         var surplus = record.IsAsynchronous ? SurplusKind.AcceptedLoss : SurplusKind.Unacknowledged;
