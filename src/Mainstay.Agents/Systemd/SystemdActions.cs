@@ -7,9 +7,6 @@ namespace Mainstay.Agents.Systemd;
 /// <remarks>An instance carries out one action.</remarks>
 internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action, CancellationToken cancellationToken)
 {
-    private const string DropInName = "50-mainstay.conf";
-    private const string PacemakerDropInName = "50-pacemaker.conf";
-
     private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(100);
 
     /// <summary>The end of a unit triggers its monitor, so its last lines are at most this old.</summary>
@@ -91,18 +88,6 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         }
     }
 
-    /// <summary>
-    /// The drop-in: at shutdown systemd stops the cluster manager (and so its resources) before this unit, and it does not
-    /// restart the unit behind the
-    /// manager's back.
-    /// </summary>
-    internal static string DropIn(string unit)
-    {
-        var text = $"[Unit]\nDescription=Cluster Controlled {unit}\n"
-                   + "Before=mainstay-manager.service pacemaker.service pacemaker_remote.service\n";
-        return unit.EndsWith(".service", StringComparison.Ordinal) ? text + "\n[Service]\nRestart=no\n" : text;
-    }
-
     private static bool IsActive(string state) => state is "active" or "reloading" or "refreshing";
 
     private static bool IsChanging(string state) => state is "activating" or "deactivating";
@@ -130,7 +115,7 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
     {
         var loadState = await _systemd.GetPropertyAsync(unitPath, "LoadState", cancellationToken);
         if (loadState.Values is ["not-found"]) return NotFound(_unit);
-        WriteDropIn(_unit);
+        UnitDropIn.Write(_unit);
         _ = _systemd.ReloadAsync(CancellationToken.None);
         var started = Judge(action, _unit, await _systemd.RunJobAsync("StartUnit", _unit, cancellationToken));
         if (started.ExitCode != OcfExitCode.Success) return started;
@@ -172,7 +157,7 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         var main = await _systemd.GetServicePropertyAsync(unitPath, "MainPID", ReplyShape.VariantProcessId, cancellationToken);
         if (IsTransientError(main)) return NoConnection(main);
         if (main.Values is [var text] && int.TryParse(text, out var pid) && pid > 0) _mainProcess = ProcessTable.Identify(pid);
-        if (RemoveDropIns(_unit)) _ = _systemd.ReloadAsync(CancellationToken.None);
+        if (UnitDropIn.Remove(_unit)) _ = _systemd.ReloadAsync(CancellationToken.None);
         while (true)
         {
             // Somebody else's start or restart cancels the job, or brings the unit back. The stop is then repeated.
@@ -302,33 +287,5 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
                 OcfExitCode.Generic, ExecutionStatus.Timeout, $"systemd {action.Name} job for {unit} timed out"),
             var result => RunOutcome.Done(OcfExitCode.Generic, $"systemd {action.Name} job for {unit} failed with result '{result}'"),
         };
-    }
-
-    private static void WriteDropIn(string unit)
-    {
-        const UnixFileMode folderMode = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
-                                        | UnixFileMode.GroupRead | UnixFileMode.GroupExecute
-                                        | UnixFileMode.OtherRead | UnixFileMode.OtherExecute;
-        const UnixFileMode fileMode = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
-        var folder = SystemdManager.DropInFolder(unit);
-        Directory.CreateDirectory(folder, folderMode);
-        var file = Path.Combine(folder, DropInName);
-        File.WriteAllText(file, DropIn(unit));
-        File.SetUnixFileMode(file, fileMode);
-        File.Delete(Path.Combine(folder, PacemakerDropInName));
-    }
-
-    private static bool RemoveDropIns(string unit)
-    {
-        var removed = false;
-        foreach (var name in (ReadOnlySpan<string>)[DropInName, PacemakerDropInName])
-        {
-            var file = Path.Combine(SystemdManager.DropInFolder(unit), name);
-            if (!File.Exists(file)) continue;
-            File.Delete(file);
-            removed = true;
-        }
-
-        return removed;
     }
 }

@@ -41,9 +41,6 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
     /// <summary>Whether systemd runs this host (it need not be reachable).</summary>
     public bool IsPresent => Directory.Exists(RuntimeFolder);
 
-    /// <summary>Folder of units made at run time.</summary>
-    public static string DropInFolder(string unit) => Path.Combine(RuntimeFolder, unit + ".d");
-
     /// <summary>The unit of an agent type: <c>.service</c> is appended if no known suffix is given.</summary>
     public static string UnitName(string type) =>
         Array.Exists(Suffixes, s => type.EndsWith(s, StringComparison.Ordinal)) ? type : type + ".service";
