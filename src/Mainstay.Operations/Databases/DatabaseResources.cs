@@ -2,24 +2,13 @@ using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Databases.Core;
 using Mainstay.Databases.Core.Hosting;
-using Mainstay.Operations.Local;
-using Mainstay.Operations.Rules;
+using Mainstay.Operations.Resources;
 
 namespace Mainstay.Operations.Databases;
 
 /// <summary>Edits the resources and constraints of one database in a copy of the CIB.</summary>
-internal sealed class DatabaseResources(OperationContext context, XDocument original, string name) : ICibDraft
+internal sealed class DatabaseResources(OperationContext context, XDocument original, string name) : ResourceDraft(context, original)
 {
-    private const string Never = "-INFINITY";
-
-    public XDocument Cib { get; } = new(original);
-
-    public IdPool Ids => field ??= new IdPool(Cib);
-
-    public bool IsForced => false;
-
-    private HostFacts Host => field ??= new HostFacts(InstalledAgents.Open(context)) { TrustsPaths = true };
-
     private string CloneId => $"{name}-clone";
 
     public static string AddressId(string database) => $"{database}-address";
@@ -31,8 +20,6 @@ internal sealed class DatabaseResources(OperationContext context, XDocument orig
         .Where(ban => ban.Text("rsc") == clone && ban.Text("score") == Never && ban.Text("role") is null or "Started")
         .Select(ban => ban.Text("node"))
         .ToHashSet(StringComparer.Ordinal);
-
-    public void Emit(Report report) => context.Emit(report);
 
     /// <summary>Returns the CIB with the database, and the warnings of the usual checks.</summary>
     /// <exception cref="CommandFailure">A check has refused it.</exception>
@@ -52,12 +39,7 @@ internal sealed class DatabaseResources(OperationContext context, XDocument orig
             AddRule(Rule(readers, "best", "defined", attribute) with { ScoreAttribute = attribute });
         }
 
-        SchemaFit.Apply(original, Cib);
-        var findings = ConfigurationChecks.Check(original, Cib, Host, CheckPolicy.Strict).ToList();
-        var errors = findings.FindAll(finding => finding.Severity == ReportSeverity.Error);
-        return errors.Count > 0
-            ? throw new CommandFailure(errors.ConvertAll(error => error with { CanForce = false, OverrideHint = "" }))
-            : (Cib, findings);
+        return (Cib, Check());
     }
 
     public XDocument SetMode(ReplicationMode mode)
@@ -78,20 +60,8 @@ internal sealed class DatabaseResources(OperationContext context, XDocument orig
         return Cib;
     }
 
-    private static Dictionary<string, string> Pairs(params IEnumerable<(string Name, string Value)> pairs) =>
-        pairs.ToDictionary(pair => pair.Name, pair => pair.Value, StringComparer.Ordinal);
-
-    private static NewLocationRule Rule(string resource, string suffix, params string[] words) =>
-        new(new LocationSubject(resource, IsPattern: false), (id, ids) => RuleWriter.Write(words, id, RulePlace.Location, ids))
-        {
-            ConstraintId = $"{resource}-{suffix}",
-            Score = Never,
-        };
-
     private List<XElement> Own() =>
         [.. new[] { name, AddressId(name), ReadAddressId(name) }.Select(id => CibTree.FindResource(Cib, id)).OfType<XElement>()];
-
-    private void AddRule(NewLocationRule rule) => LocationEdits.AddRule(this, rule, meaningOf: element => element.ToString());
 
     private void AddClone(ServerInstallation server, DatabasePolicy policy, IEnumerable<string> excluded)
     {
@@ -107,21 +77,9 @@ internal sealed class DatabaseResources(OperationContext context, XDocument orig
 
     private void BanFrom(string node) => LocationEdits.SetPreference(this, new LocationSubject(CloneId, IsPattern: false), node, Never);
 
-    private string AddAddress(string id, string address, Dictionary<string, string> meta)
-    {
-        var parts = address.Split('/', 2);
-        if (ValueRule.Address.Problem("address", parts[0]) is { } problem) throw new CommandFailure(problem);
-        AddPrimitive(id, "Address", Pairs(new[] { "ip", "cidr_netmask" }.Zip(parts)), meta);
-        return id;
-    }
+    private string AddAddress(string id, string address, Dictionary<string, string> meta) =>
+        AddPrimitive(id, "Address", AddressParameters(address), meta).Id();
 
-    private XElement AddPrimitive(string id, string type, Dictionary<string, string> parameters, Dictionary<string, string> meta)
-    {
-        var agent = new AgentId(AgentStandard.Ocf, "mainstay", type);
-        ResourceEdits.ReserveId(this, id, agent);
-        var operations = AdvisedOperations.Complete([], Host.Describe(agent), isMonitorOnly: false, this);
-        var primitive = new NewPrimitive(id, agent, parameters, meta, operations).Write(Ids);
-        ResourceEdits.Add(this, primitive);
-        return primitive;
-    }
+    private XElement AddPrimitive(string id, string type, Dictionary<string, string> parameters, Dictionary<string, string> meta) =>
+        Add(new NewPrimitive(id, new AgentId(AgentStandard.Ocf, "mainstay", type), parameters, meta, Operations: []));
 }

@@ -1,6 +1,4 @@
-using Mainstay.Operations.Hosts;
-
-namespace Mainstay.Operations.Backups;
+namespace Mainstay.Operations.Hosts;
 
 /// <summary>Announces each step of a command. After a failure or a signal, it says how to go on.</summary>
 /// <param name="session">Takes the progress.</param>
