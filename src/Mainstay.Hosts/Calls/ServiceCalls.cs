@@ -12,7 +12,7 @@ internal sealed class ServiceCalls(LocalHost host, TimeProvider clock)
     public CallKind[] All() =>
     [
         HereOrEverywhere("start", Operate, _ => host.Start(), _ => "Starting Cluster...\n"),
-        HereOrEverywhere("enable", Services, _ => host.SetEnabled(isEnabled: true), _ => "Cluster Enabled"),
+        HereOrEverywhere("enable", Services, Enable, _ => "Cluster Enabled"),
         HereOrEverywhere("disable", Services, _ => host.SetEnabled(isEnabled: false), _ => "Cluster Disabled"),
 
         // Whatever else is under way, a node can be stopped.
@@ -52,6 +52,12 @@ internal sealed class ServiceCalls(LocalHost host, TimeProvider clock)
         ["actions"] = call.Data.MembersAt()
             .ToJson(action => action.Key, action => CallTable.Outcome(call, "fail", () => Manage(action.Value))),
     };
+
+    private void Enable(HostCall call)
+    {
+        host.SetEnabled(isEnabled: true);
+        if (call["agent"] == "1" && host.Agent.IsUnit) host.Agent.SetEnabled(isEnabled: true);
+    }
 
     private void Stop(HostCall call)
     {

@@ -138,8 +138,8 @@ public sealed class ClusterDaemons(HostSession session)
         if (errors.Count > 0) throw new CommandFailure(errors);
     }
 
-    /// <summary>Makes the cluster start at boot.</summary>
-    public void Enable(IReadOnlyList<string> nodes)
+    /// <summary>Makes the cluster start at boot. A new node also needs its node agent after a boot.</summary>
+    public void Enable(IReadOnlyList<string> nodes, bool includesAgent = false)
     {
         session.RefuseDuringRoutine();
         if (nodes.Any(session.Peers.IsLocal) && !session.Peers.Local.Ring.IsUnit)
@@ -150,8 +150,8 @@ public sealed class ClusterDaemons(HostSession session)
                 + "so start that from the host's boot scripts"));
         }
 
-        Peers.Require(Do(
-            nodes, HostCall.Of("cluster_enable"), host => Report.Info("hosts-enabled", $"{host:host}: Cluster Enabled")));
+        var call = includesAgent ? HostCall.Of("cluster_enable", ("agent", "1")) : HostCall.Of("cluster_enable");
+        Peers.Require(Do(nodes, call, host => Report.Info("hosts-enabled", $"{host:host}: Cluster Enabled")));
     }
 
     /// <summary>Keeps the cluster from starting at boot.</summary>

@@ -97,7 +97,7 @@ internal static class ClusterNodes
 
         // Otherwise a successor would be the only host that stays out of the cluster after a reboot.
         var startsAtBoot = addition.StartsAtBoot || (addition.Replaced is not null && session.Peers.Local.Ring.IsEnabled);
-        if (startsAtBoot) ClusterServices.Enable(session, [addition.Node.Name]);
+        if (startsAtBoot) new ClusterDaemons(session.Hosts).Enable([addition.Node.Name], includesAgent: true);
         return addition.Start is { } start ? ClusterServices.RunStart(session, start) : 0;
     }
 

@@ -72,7 +72,7 @@ internal static class ClusterServices
     /// <summary><c>--enable</c>, <c>--start</c> and <c>--wait</c> of a command that has made nodes.</summary>
     public static int EnableAndStart(PcsSession session, IReadOnlyList<string> nodes)
     {
-        if (session.Options.Has("enable")) Enable(session, nodes);
+        if (session.Options.Has("enable")) new ClusterDaemons(session.Hosts).Enable(nodes, includesAgent: true);
         return session.Options.Has("start") ? Start.ReadAndRun(session, nodes) : 0;
     }
 
