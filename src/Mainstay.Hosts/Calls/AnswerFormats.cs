@@ -4,6 +4,7 @@ using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 using Mainstay.Api;
 using Mainstay.Hosts.Backups;
+using Mainstay.Hosts.Setup;
 
 namespace Mainstay.Hosts.Calls;
 
@@ -68,5 +69,11 @@ internal sealed record ShellAnswer(string Stdout, string Stderr, int Code);
 [JsonSerializable(typeof(ImageGaps))]
 [JsonSerializable(typeof(RingSummary))]
 [JsonSerializable(typeof(ShellAnswer))]
+[JsonSerializable(typeof(MachineSurvey))]
+[JsonSerializable(typeof(ServiceSurveyRequest))]
+[JsonSerializable(typeof(ServiceSurvey))]
+[JsonSerializable(typeof(UrlCheck))]
+[JsonSerializable(typeof(UrlVerdict))]
+[JsonSerializable(typeof(UnitChangeRequest))]
 [JsonSerializable(typeof(IReadOnlyList<string>))]
 internal sealed partial class OwnCallJson : JsonSerializerContext;

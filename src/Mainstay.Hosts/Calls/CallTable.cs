@@ -21,6 +21,7 @@ public sealed class CallTable
                 .. new FileCalls(host, clock).All(),
             .. new SharedFileCalls(host.Paths).All(), .. new DeviceCalls(host).All(), .. new AdministrationCalls(host).All(),
             .. new WatchdogCalls(host).All(),
+            .. SetupCalls.All(clock),
             .. new BackupCalls(host, clock).All(),
             RelayedCommands.Kind(host),
             LogCall.Kind(host, clock),

@@ -1,5 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Hosts.Backups;
+using Mainstay.Hosts.Setup;
 
 namespace Mainstay.Hosts.Calls;
 
@@ -44,6 +45,22 @@ public static class OwnCalls
     /// <summary>Checks whether the host has what a planned service needs.</summary>
     public static OwnCall<HostCheckRequest, IReadOnlyList<HostCheckResult>> Needs =>
         new("mainstay_check_needs", RequestFormats.Needs, AnswerFormats.Contract<IReadOnlyList<HostCheckResult>>());
+
+    /// <summary>Describes the machine's hypervisor, management board and disks.</summary>
+    public static OwnCall<NoData, MachineSurvey> Machine =>
+        new("mainstay_get_machine", RequestFormats.None, AnswerFormats.Json<MachineSurvey>());
+
+    /// <summary>Describes the units, the address and the file system of a service.</summary>
+    public static OwnCall<ServiceSurveyRequest, ServiceSurvey> Service =>
+        new("mainstay_get_service", RequestFormats.Json<ServiceSurveyRequest>(), AnswerFormats.Json<ServiceSurvey>());
+
+    /// <summary>Asks a web server on the host.</summary>
+    public static OwnCall<UrlCheck, UrlVerdict> CheckUrl =>
+        new("mainstay_check_url", RequestFormats.Json<UrlCheck>(), AnswerFormats.Json<UrlVerdict>());
+
+    /// <summary>Changes a systemd unit that the cluster takes over or gives back.</summary>
+    public static OwnCall<UnitChangeRequest, NoData> ChangeUnit =>
+        new("mainstay_change_unit", RequestFormats.Json<UnitChangeRequest>(), AnswerFormats.None);
 
     /// <summary>Returns the archive with the host's part of a report.</summary>
     public static OwnCall<ReportPartRequest, byte[]> ReportPart =>

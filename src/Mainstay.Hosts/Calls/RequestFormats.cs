@@ -57,6 +57,11 @@ internal static class RequestFormats
         files => [.. Image.Write(files.Image), ("cib", files.Cib ?? "")],
         call => new(Image.Read(call), call["cib"]));
 
+    public static RequestFormat<T> Json<T>()
+        where T : class => new(
+        request => [("request", AnswerFormats.Json<T>().Write(request).ToJsonString())],
+        call => AnswerFormats.Json<T>().Read(call.Required("request")));
+
     public static RequestFormat<string> Required(string name) => new(value => [(name, value)], call => call.Required(name));
 
     public static RequestFormat<string> Optional(string name) => new(value => [(name, value)], call => call[name] ?? "");

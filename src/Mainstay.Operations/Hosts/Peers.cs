@@ -142,6 +142,11 @@ public sealed class Peers : IDisposable
         }
     }
 
+    /// <summary>Makes one of Mainstay's own calls, which an earlier release does not know.</summary>
+    public T AskThisRelease<T>(string name, PreparedCall<T> call)
+        where T : class => AskIfKnown(name, call)
+        ?? throw new HostException(Message.Of("host-needs-upgrade", "the host runs another release: upgrade all nodes"));
+
     /// <summary>Makes the same call to all hosts, which all have to succeed.</summary>
     public void Tell(IEnumerable<string> names, HostCall call) => All(names, name => Call(name, call));
 
@@ -167,7 +172,8 @@ public sealed class Peers : IDisposable
     public TimeSpan LimitOf(HostCall call)
     {
         var isLong = call.Name is "cluster_stop" or "cluster_destroy" or RelayedCommands.Route
-            || call.Name == OwnCalls.Run.Name || call.Name == OwnCalls.Database.Name;
+            || call.Name == OwnCalls.Run.Name || call.Name == OwnCalls.Database.Name
+            || call.Name == OwnCalls.ChangeUnit.Name || call.Name == OwnCalls.CheckUrl.Name;
         return _session.Options.RequestTimeout ?? TimeSpan.FromMinutes(isLong ? 31 : 1);
     }
 

@@ -1,0 +1,40 @@
+using System.Net;
+using System.Net.NetworkInformation;
+using System.Net.Sockets;
+
+namespace Mainstay.Hosts.Setup;
+
+/// <summary>Finds out whether an address is in use.</summary>
+internal static class AddressSurvey
+{
+    private const int PingMs = 500;
+
+    public static AddressUse Of(string text)
+    {
+        if (!IPAddress.TryParse(text, out var address)) return AddressUse.Free;
+        var neighbours = NetworkInterface.GetAllNetworkInterfaces()
+            .SelectMany(card => card.GetIPProperties().UnicastAddresses)
+            .Where(own => new IPNetwork(own.Address, own.PrefixLength).Contains(address))
+            .Select(own => own.Address)
+            .ToList();
+        if (!neighbours.Contains(address)) return neighbours.Count > 0 && AnswersPing(address) ? AddressUse.Elsewhere : AddressUse.Free;
+
+        // Linux lists the oldest IPv4 address first, and the oldest IPv6 address last.
+        var oldest = address.AddressFamily == AddressFamily.InterNetwork ? neighbours[0] : neighbours[^1];
+        return oldest.Equals(address) ? AddressUse.Own : AddressUse.Additional;
+    }
+
+    private static bool AnswersPing(IPAddress address)
+    {
+        try
+        {
+            using var ping = new Ping();
+            return ping.Send(address, PingMs).Status == IPStatus.Success;
+        }
+        catch (Exception error) when (error is PingException or PlatformNotSupportedException)
+        {
+            // The ping only guards against a typing mistake, and a firewall may forbid it.
+            return false;
+        }
+    }
+}
