@@ -34,6 +34,7 @@ public sealed class BuiltInAgentTests : IAsyncDisposable
 
     [Theory]
     [InlineData("Dummy")]
+    [InlineData("HttpCheck")]
     [InlineData("HttpServer")]
     public async Task A_stop_succeeds_where_nothing_has_started_since_the_boot(string type) => Assert.Equal(
         0, (await _shop.RunAsync(_shop.Action(Dummy with { Type = type }, "stop") with

@@ -8,11 +8,11 @@ public static class ResourceOptionTable
     private static readonly string[] s_otherMeta =
     [
         "description", "provides", "restart-type", "interval-origin", "remote-node", "remote-addr", "remote-port",
-        "remote-connect-timeout", "remote-allow-migrate", "notify",
+        "remote-connect-timeout", "remote-allow-migrate", "notify", "container",
     ];
 
     private static readonly string[] s_otherCollectiveMeta =
-        ["master-max", "master-node-max", "collocated", "container"];
+        ["master-max", "master-node-max", "collocated"];
 
     /// <summary>Meta-attributes of primitives.</summary>
     public static IEnumerable<ClusterOption> Meta { get; } =

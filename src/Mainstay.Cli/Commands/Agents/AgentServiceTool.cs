@@ -1,23 +1,31 @@
 using System.Net;
+using Mainstay.Agents;
 using Mainstay.Agents.BuiltIn;
+using Mainstay.Hosts.Setup;
 
 namespace Mainstay.Cli.Commands.Agents;
 
 /// <summary>
-/// <c>mainstay agent-service http</c>: the process behind <c>ocf:mainstay:HttpServer</c>. Started by the agent, not by people.
+/// <c>mainstay agent-service</c>: the processes that <c>ocf:mainstay:HttpServer</c> and <c>ocf:mainstay:HttpCheck</c> start.
 /// </summary>
 internal sealed class AgentServiceTool : ITool
 {
     private const int UsageError = 64;
 
     private const string Usage =
-        "usage: mainstay agent-service http --ip ADDRESS --port PORT --state FILE [--node NAME] [--resource ID]\n";
+        "usage: mainstay agent-service http --ip ADDRESS --port PORT --state FILE [--node NAME] [--resource ID]\n"
+        + "       mainstay agent-service check --seconds N [--ip ADDRESS] <URL\n";
 
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args)
     {
-        string[] known = ["ip", "port", "state", "node", "resource"];
+        string[] known = ["ip", "port", "state", "node", "resource", "seconds"];
         var options = OptionReader.Read([.. known.Select(name => Option.Valued(name))], args);
+        if (options is { Rest: ["check"], Error: null } && ushort.TryParse(options["seconds"], out var seconds))
+        {
+            return Check(context, new UrlCheck(InputFile.ReadLine(context) ?? "", options["ip"], seconds));
+        }
+
         if (options is not { Rest: ["http"], Error: null })
         {
             context.Error.Write(Usage);
@@ -42,5 +50,12 @@ internal sealed class AgentServiceTool : ITool
             options["node"] ?? System.Environment.MachineName,
             options["resource"] ?? string.Empty);
         return HttpService.RunAsync(service, context.Cancellation).GetAwaiter().GetResult();
+    }
+
+    private static int Check(ToolContext context, UrlCheck check)
+    {
+        if (check.RunAsync(context.Clock).GetAwaiter().GetResult().Problem is not { } problem) return 0;
+        context.Out.WriteLine(problem);
+        return OcfExitCode.NotRunning;
     }
 }

@@ -112,13 +112,13 @@ internal static class UtilityDeclarations
         Examples = [new("agent run ocf:heartbeat:IPaddr2 monitor ip=192.0.2.10")],
     };
 
-    private static OwnCommand AgentService => new("agent-service", "http")
+    private static OwnCommand AgentService => new("agent-service", "http | check")
     {
-        Summary = "Run the web server of the built-in agent HttpServer",
+        Summary = "Run the process of the built-in agent HttpServer or HttpCheck",
         Permission = CommandPermission.LocalOnly,
         Effect = CommandEffect.ChangesHosts,
         Description = """
-            The agent `ocf:mainstay:HttpServer` starts this command. You do not need to run it yourself.
+            The agents `ocf:mainstay:HttpServer` and `ocf:mainstay:HttpCheck` start this command. You do not need to run it yourself.
             """,
         Options =
         [
@@ -127,6 +127,7 @@ internal static class UtilityDeclarations
             Valued("state", "FILE", "The state file that the agent monitors."),
             Valued("node", "NAME", "The name of the node that the server reports."),
             Valued("resource", "ID", "The id of the resource that the server reports."),
+            Valued("seconds", "N", "With check, keep asking the URL on standard input for this long."),
         ],
         Examples = [new("agent-service http --port 8080 --state /run/web.state")],
     };
