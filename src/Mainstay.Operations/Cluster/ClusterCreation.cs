@@ -48,7 +48,7 @@ public sealed class ClusterCreation(HostSession session, SetupChoices choices)
             ? Report.Info("cluster-set-up-already", $"Cluster '{plan.ClusterName:cluster}' is already set up on {hostList:hosts}.")
             : Report.Info(
                 "cluster-set-up", $"Cluster '{plan.ClusterName:cluster}' has been successfully set up on {hostList:hosts}."));
-        foreach (var line in holders.Count == 0 ? watchdogs.Explanation : [])
+        foreach (var line in holders.Count == 0 && choices.ExplainsWatchdogs ? watchdogs.Explanation : [])
         {
             session.Emit(new Report(ReportSeverity.Info, line));
         }

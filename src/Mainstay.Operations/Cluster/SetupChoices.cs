@@ -6,6 +6,9 @@ public sealed record SetupChoices
     /// <summary>Self-fencing stays off even if all hosts have watchdogs.</summary>
     public bool WithoutWatchdog { get; init; }
 
+    /// <summary>The set-up says why self-fencing is on or off.</summary>
+    public bool ExplainsWatchdogs { get; init; } = true;
+
     /// <summary>The cluster gets no UUID.</summary>
     public bool WithoutUuid { get; init; }
 

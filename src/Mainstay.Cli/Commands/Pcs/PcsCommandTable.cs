@@ -20,12 +20,14 @@ internal static class PcsCommandTable
         ("doctor", "what is wrong between the hosts, and what to do"),
         ("dr", "the status of a recovery site beside this one's"),
         ("drill", "prove fencing and measure failovers, now or on a schedule"),
+        ("fencing", "find, test and configure a way to cut off a failed node"),
         ("health", "whether the cluster would survive a failure"),
         ("host", "hosts that this one may talk to"),
         ("metrics", "values for Prometheus: print them, or have all nodes serve them"),
         ("node", "nodes: standby, maintenance, attributes, utilization"),
         ("pcsd", "the node agent: its certificate and tokens"),
         ("property", "options of the cluster"),
+        ("protect", "keep a systemd service running on one of the nodes"),
         ("qdevice", "this host as the arbiter of other clusters"),
         ("quorum", "votes and quorum"),
         ("report", "one archive of all nodes: recordings, configurations, logs, status"),
@@ -33,6 +35,7 @@ internal static class PcsCommandTable
         ("status", "what runs where"),
         ("stonith", "fence devices and fencing"),
         ("tag", "names for sets of resources"),
+        ("unprotect", "take a service out of the cluster, and leave it running"),
     ];
 
     /// <summary>The parts of all groups.</summary>
@@ -58,12 +61,14 @@ internal static class PcsCommandTable
         new("doctor", "doctor", "Finding problems between hosts", DoctorDeclarations.All),
         new("dr", "dr", "Recovery sites", DrDeclarations.All),
         new("drill", "drill", "Drills of fencing and failover", DrillDeclarations.All),
+        new("fencing", "fencing", "Setting up fencing", () => [GuidedDeclarations.SetUpFencing]),
         new("health", "health", "The health of the cluster", HealthDeclarations.All),
         new("host", "host", "Introducing hosts to each other", HostDeclarations.All),
         new("metrics", "metrics", "Metrics for Prometheus", MetricsDeclarations.All),
         new("node", "node", "Standby, maintenance and attributes of nodes", NodeDeclarations.All),
         new("pcsd", "pcsd", "The node agent", PcsdDeclarations.All),
         new("property", "property", "Properties of the cluster", PropertyDeclarations.All),
+        new("protect", "protect", "Protecting a service", () => [GuidedDeclarations.Protect]),
         new("qdevice", "qdevice", "This host as an arbiter", QdeviceDeclarations.All),
         new("quorum", "quorum", "Votes, quorum and the quorum device", QuorumDeclarations.All),
         new("report", "report", "Reports for troubleshooting", ReportDeclarations.All),
@@ -77,6 +82,7 @@ internal static class PcsCommandTable
         new("stonith", "stonith-watchdog", "Watchdogs and sbd", SelfFencingDeclarations.All),
         new("stonith", "stonith-defaults", "Defaults, under the name stonith", DefaultsDeclarations.OfFenceDevices),
         new("tag", "tag", "Tags", TagDeclarations.All),
+        new("unprotect", "unprotect", "Giving a service back", () => [GuidedDeclarations.Unprotect]),
     ];
 
     /// <summary>The groups, sorted.</summary>

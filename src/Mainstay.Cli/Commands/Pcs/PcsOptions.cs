@@ -10,6 +10,7 @@ internal sealed class PcsOptions
         "after", "before", "booth-conf", "booth-key", "bundle", "corosync_conf", "failover-goal", "from", "group", "lifetime", "name",
         "output-format", "request-timeout", "show-as", "spare", "to", "token", "until",
         "address", "data", "login-file", "max-lag", "nodes", "read-address", "replace", "replication",
+        "arbiter", "check", "directory", "filesystem", "fstype", "map", "password-file", "remote-shell",
     ];
 
     private static readonly string[] s_flags =
@@ -21,6 +22,7 @@ internal sealed class PcsOptions
         "without-watchdog", "yes",
         "fence", "reboot", "return",
         "accept-data-loss", "accept-unsafe-tables", "discard", "no-auto-rebuild",
+        "drill", "no-ssh", "preview",
     ];
 
     // Options of older versions. No command has them: OldSyntax turns them into today's.

@@ -18,7 +18,7 @@ internal static class ClusterDeclarations
             + "[--start [--wait[=N]]] | ... --corosync_conf FILE [--overwrite]",
         ClusterSetup.Run)
     {
-        Summary = "Create a cluster",
+        Summary = "Write the files of a new cluster, which is one step of cluster create",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.CreatesCluster,
         Files = FileUse.Always,
@@ -37,7 +37,7 @@ internal static class ClusterDeclarations
         Options =
         [
             Valued("name", "NAME", "The name of the cluster, as older versions of pcs took it."),
-            Flag("enable", "Start the cluster on the nodes whenever they boot."),
+            Flag("enable", "Start the cluster and the node agent on the nodes whenever they boot."),
             Flag("start", "Start the cluster on the nodes now."),
             Flag("no-cluster-uuid", "Do not give the cluster a UUID."),
             Flag("without-watchdog", "Do not switch self-fencing on, even if the hosts have watchdogs."),
@@ -259,6 +259,6 @@ internal static class ClusterDeclarations
     /// <summary>The commands, in the order of the manual.</summary>
     public static PcsCommand[] All() =>
     [
-        Setup, Start, Stop, Kill, Enable, Disable, Destroy, Auth, ShowStatus, Report, Run, Copy, Diff,
+        GuidedDeclarations.CreateCluster, Setup, Start, Stop, Kill, Enable, Disable, Destroy, Auth, ShowStatus, Report, Run, Copy, Diff,
     ];
 }

@@ -1,0 +1,111 @@
+using Mainstay.Cli.Commands.Pcs.Guided;
+using Mainstay.Cli.Tools.Declarations;
+using static Mainstay.Cli.Tools.Declarations.CommandOption;
+
+namespace Mainstay.Cli.Commands.Pcs.Declarations;
+
+/// <summary>The commands that lead from bare hosts to a protected service.</summary>
+internal static class GuidedDeclarations
+{
+    public static PcsCommand CreateCluster => new("cluster create", "NAME (NODE [addr=ADDRESS]...)...", GuidedCommands.CreateCluster)
+    {
+        Summary = "Turn hosts that have the package into a running cluster",
+        Permission = CommandPermission.LocalOnly,
+        Effect = CommandEffect.ChangesHosts,
+        Description = """
+            Run it on one of the nodes. It introduces the hosts to each other through your ssh, which checks their host
+            keys as usual. Where ssh fails, it asks for the line that `host invite` prints there. It then checks the hosts,
+            sets the cluster up with good defaults, and starts it now and at every boot.
+
+            If the command is interrupted, run it again. On a finished cluster, it changes nothing.
+            """,
+        Options =
+        [
+            Valued("arbiter", "HOST", "Let this further host decide which half of the nodes goes on. It needs the package too."),
+            Valued("remote-shell", "COMMAND", "Use this instead of ssh, as in 'ssh -l admin'. That user needs sudo without a password."),
+            Flag("no-ssh", "Do not try ssh, and ask for invitations."),
+            Flag("without-watchdog", "Do not switch self-fencing on, even if the hosts have watchdogs."),
+            Flag("force", "Go on in spite of failed checks. This stops and replaces any cluster that the hosts belong to."),
+            .. Approval,
+        ],
+        Examples = [new("cluster create shop node1 node2 node3"), new("cluster create shop node1 node2 --arbiter node3", "Two nodes")],
+    };
+
+    public static PcsCommand SetUpFencing => new(
+        "fencing setup", "[watchdog | ipmi | sbd | AGENT] [NAME=VALUE...]", GuidedCommands.SetUpFencing)
+    {
+        Summary = "Find, test and configure a way to cut off a failed node",
+        Permission = CommandPermission.LocalOnly,
+        Effect = CommandEffect.ChangesHosts,
+        Description = """
+            Without a method, the command says what the hosts can use, and asks. NAME=VALUE gives a parameter of the fence
+            agent, and the command asks for the missing ones. It finds the plug of each node in the device's own list, logs
+            in, and asks for each node's power. It keeps the password as a secret, outside the configuration.
+
+            Only a drill proves that the device switches the right host. Run the command again after you add a node.
+            """,
+        Options =
+        [
+            Valued("map", "NODE=VALUE,...", "The plug of each node, or the address of its management board."),
+            Valued("password-file", "FILE", "Read the password from the first line of this file. A dash means standard input."),
+            Valued("nodes", "NODE,...", "Set the device up only for these nodes."),
+            Flag("drill", "Then reset each other node whose fencing is not proven yet. --yes alone resets nothing."),
+            .. Approval,
+        ],
+        Examples =
+        [
+            new("fencing setup"),
+            new(
+                "fencing setup ipmi username=admin --password-file bmc.txt --map node1=192.0.2.21,node2=192.0.2.22 --yes",
+                "Use two management boards, without questions"),
+        ],
+    };
+
+    public static PcsCommand Protect => new("protect", "UNIT... [--address ADDRESS] [--check URL]", GuidedCommands.Protect)
+    {
+        Summary = "Keep a systemd service running on one of the nodes",
+        Permission = CommandPermission.Hosts,
+        Effect = CommandEffect.ChangesHosts,
+        Description = """
+            Checks that every node could run the units, disables them at boot, and puts them into a group with monitors.
+            The units start in the given order. A running service is adopted without a restart. If it runs on several
+            nodes, the command stops all copies but one.
+
+            The cluster copies no files, so install and configure the service on all nodes first. If the command is
+            interrupted, run it again.
+            """,
+        Options =
+        [
+            Valued("address", "ADDRESS", "A free IP address that moves with the service. It may end with a prefix length such as /24."),
+            Valued("filesystem", "DEVICE", "A shared disk or an NFS export that moves with the service."),
+            Valued("directory", "FOLDER", "The mount point of the file system."),
+            Valued("fstype", "TYPE", "The type of the file system. A disk needs none."),
+            Valued("check", "URL", "Count the service as failed if this URL gives no status below 500 for 20 s."),
+            Valued("name", "NAME", "The name of the group. The default is that of the first unit."),
+            Valued("from", "NODE", "The node that keeps the service if it runs on several. The default is this node."),
+            Valued("nodes", "NODE,...", "The nodes that may run the service. The default is all cluster nodes."),
+            Flag("force", "Go on although a node is not ready."),
+            .. Approval,
+        ],
+        Examples = [new("protect nginx --address 192.0.2.10 --check http://192.0.2.10/")],
+    };
+
+    public static PcsCommand Unprotect => new("unprotect", "SERVICE", GuidedCommands.Unprotect)
+    {
+        Summary = "Take a service out of the cluster, and leave it running",
+        Permission = CommandPermission.Hosts,
+        Effect = CommandEffect.ChangesHosts,
+        Description = """
+            SERVICE is the group, or one of its units. The service keeps running on its node, and is enabled at boot there
+            unless it has a file system. Its address and file system stay only until that node boots.
+            """,
+        Options = Approval,
+        Examples = [new("unprotect nginx")],
+    };
+
+    private static CommandOption[] Approval =>
+    [
+        Flag("preview", "Show the plan, and change nothing."),
+        Flag("yes", "Carry the plan out, and ask no questions."),
+    ];
+}

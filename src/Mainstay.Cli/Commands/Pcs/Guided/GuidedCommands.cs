@@ -1,0 +1,131 @@
+using Mainstay.Cli.Commands.Pcs.Cluster;
+using Mainstay.Operations.Cluster;
+using Mainstay.Operations.Guided;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Protection;
+using Mainstay.Operations.Records;
+using Mainstay.Operations.Routines;
+
+namespace Mainstay.Cli.Commands.Pcs.Guided;
+
+/// <summary>The commands that lead from bare hosts to a protected service.</summary>
+internal static class GuidedCommands
+{
+    /// <summary><c>cluster create NAME NODE...</c>.</summary>
+    public static int CreateCluster(PcsSession session, IReadOnlyList<string> args)
+    {
+        RequireRealCluster(session);
+        var options = session.Options;
+        options.CheckExclusive("no-ssh", "remote-shell");
+        var plan = SetupSyntax.Parse(session, args);
+        plan.UsesQuarantine = true;
+        var wish = new ClusterWish(plan, new SetupChoices { WithoutWatchdog = options.Has("without-watchdog") })
+        {
+            Arbiter = options["arbiter"],
+            UsesSsh = !options.Has("no-ssh"),
+            RemoteShell = options["remote-shell"],
+        };
+        new GuidedCreation(session.Hosts, wish, new TerminalDialogue(session)).Run();
+        return 0;
+    }
+
+    /// <summary><c>fencing setup [METHOD] [NAME=VALUE...]</c>.</summary>
+    public static int SetUpFencing(PcsSession session, IReadOnlyList<string> args)
+    {
+        RequireRealCluster(session);
+        var wish = ReadFencing(session, args);
+        var dialogue = new TerminalDialogue(session);
+        GuidedFencing fencing;
+
+        // The hosts must no longer be claimed when the drill begins.
+        using (var hosts = new HostSession(session.Context, PcsHostOptions.Of(session.Options)))
+        {
+            fencing = new GuidedFencing(hosts, wish, dialogue);
+            fencing.Run();
+        }
+
+        if (session.Options.Has("preview")) return 0;
+        OfferDrill(session, fencing.ShowCoverage(), question => fencing.HasChanged && dialogue.Agrees(question));
+        session.Emit(Report.Info("guided-next-step", $"Next step: {"mainstay protect UNIT --address ADDRESS":command}"));
+        return 0;
+    }
+
+    /// <summary><c>protect UNIT...</c>.</summary>
+    public static int Protect(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args.Count == 0) throw new UsageFailure();
+        RequireRealCluster(session);
+        var options = session.Options;
+        var wish = new ProtectionWish([.. args.Distinct(StringComparer.Ordinal)])
+        {
+            Name = options["name"],
+            Address = options["address"],
+            Disk = ReadDisk(options),
+            Url = options["check"],
+            From = options["from"],
+            Nodes = ListOf(options["nodes"]),
+        };
+        new ServiceProtection(session.Hosts, wish, new TerminalDialogue(session)).Run();
+        return 0;
+    }
+
+    /// <summary><c>unprotect SERVICE</c>.</summary>
+    public static int Unprotect(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args is not [var name]) throw new UsageFailure();
+        RequireRealCluster(session);
+        new ServiceRelease(session.Hosts, new TerminalDialogue(session)).Run(name);
+        return 0;
+    }
+
+    private static void RequireRealCluster(PcsSession session)
+    {
+        session.RequireLive();
+        if (!session.Options.Has("corosync_conf")) return;
+        throw CommandFailure.Of("guided-no-ring-file", "this command changes the hosts, so it does not take --corosync_conf");
+    }
+
+    private static string[] ListOf(string? text) =>
+        text?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
+
+    private static ServiceDisk? ReadDisk(PcsOptions options) => (options["filesystem"], options["directory"], options["fstype"]) switch
+    {
+        (null, null, null) => null,
+        ([_, ..] device, { } directory, var type) => new ServiceDisk(device, directory.TrimEnd('/'), type),
+        _ => throw new UsageFailure(Message.Of("protect-disk-incomplete", "a file system needs both --filesystem and --directory")),
+    };
+
+    private static FencingWish ReadFencing(PcsSession session, IReadOnlyList<string> args)
+    {
+        var method = args is [var first, ..] && !PcsArguments.IsPair(first) ? first : null;
+        var parameters = PcsArguments.Pairs(args.Skip(method is null ? 0 : 1));
+        if (session.Options["password-file"] is { } file)
+        {
+            parameters["password"] = InputFile.ReadText(session.Context, file).Split('\n')[0].TrimEnd('\r');
+        }
+
+        var map = PcsArguments.Pairs(ListOf(session.Options["map"]));
+        if (parameters.Concat(map).FirstOrDefault(pair => pair.Value.Length == 0).Key is { } empty)
+        {
+            throw CommandFailure.Of("fencing-value-empty", $"the value for {empty:name} is empty: give one, or leave it out");
+        }
+
+        return new FencingWish(method, parameters, map, ListOf(session.Options["nodes"]));
+    }
+
+    // A drill of this host would end the administrator's login.
+    private static void OfferDrill(PcsSession session, List<string> unproven, Func<Message, bool> agrees)
+    {
+        var others = unproven.FindAll(node => !session.Peers.IsLocal(node));
+        var question = Message.Of("fencing-ask-drill", $"Prove it now? The drill resets {Message.Join(ListStyle.And, others):nodes}.");
+        if (others.Count > 0 && (session.Options.Has("drill") || agrees(question)))
+        {
+            RollingCommands.Begin(session, new RoutineRequest(RoutineKind.Drill, others));
+            unproven.RemoveAll(others.Contains);
+        }
+
+        if (unproven.Count == 0) return;
+        session.Emit(Report.Info(
+            "fencing-drill-advised", $"A drill resets each host to prove its fencing: mainstay drill {string.Join(' ', unproven):nodes}"));
+    }
+}

@@ -1,0 +1,184 @@
+using System.Xml.Linq;
+using Mainstay.Hosts.Calls;
+using Mainstay.Operations.Cluster;
+using Mainstay.Operations.Health;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Local;
+using Mainstay.Operations.Quorum;
+using Mainstay.Operations.Resources;
+
+namespace Mainstay.Operations.Guided;
+
+/// <summary><c>cluster create</c>: all steps from bare hosts to a running cluster. A repetition takes only the missing steps.</summary>
+public sealed class GuidedCreation(HostSession session, ClusterWish wish, ISetupDialogue dialogue)
+{
+    private static readonly TimeSpan s_joinLimit = TimeSpan.FromMinutes(5);
+
+    private readonly HostIntroduction _introduction = new(session, wish, dialogue);
+    private readonly List<string> _nodes = wish.Plan.Nodes.ConvertAll(node => node.Name);
+
+    private string Name => wish.Plan.ClusterName;
+
+    private string OwnNode => _nodes.Find(session.Peers.IsLocal) ?? throw CommandFailure.Of(
+        "create-on-other-host", $"this host, {session.Paths.Name:host}, is none of the nodes: run the command on one of them");
+
+    private string? MissingArbiter => session.Paths.ReadConf()?.Device is null ? wish.Arbiter : null;
+
+    /// <summary>Shows the plan, and carries it out.</summary>
+    public void Run()
+    {
+        CheckWish();
+        var hasRun = HasRunHere();
+        var isComplete = hasRun && session.Peers.Local.Manager.IsAnswering && !IsUntouched(CibSource.Of(session.Context).Read());
+        if (isComplete && MissingArbiter is null)
+        {
+            session.Emit(Report.Info("create-nothing-to-do", $"The cluster {Name:cluster} exists already. Nothing was changed."));
+            ShowNextSteps();
+            return;
+        }
+
+        var others = _nodes.Append(MissingArbiter).OfType<string>().Except([OwnNode], StringComparer.Ordinal);
+        var strangers = Peers.Each(others, _introduction.IsIntroduced).Where(host => !host.Value).Select(host => host.Name).ToList();
+        if (!hasRun && strangers.Count == 0) CheckHosts();
+        var verdict = Message.Of("create-verdict", "unknown. The preview cannot simulate the command's work on the hosts.");
+        if (!dialogue.Approve([.. DescribePlan(strangers, hasRun, isComplete)], verdict)) return;
+        if (strangers.Count > 0) Introduce(strangers);
+        if (!hasRun) SetUp();
+        var steps = new RepeatableSteps(session, Message.Of(
+            "create-unfinished", "the hosts have the cluster's files, but the cluster is not complete: run the same command again"));
+        if (!isComplete) steps.Take(Message.Of("create-step-start", "Starting the cluster"), Start);
+        if (MissingArbiter is { } arbiter) steps.Take(Message.Of("create-step-arbiter", "Adding the arbiter"), () => AddArbiter(arbiter));
+        session.Emit(Report.Info("create-done", $"The cluster {Name:cluster} runs on {Message.Join(ListStyle.And, _nodes):nodes}."));
+        ShowNextSteps();
+    }
+
+    // New defaults could move the resources of a cluster that is in use.
+    private static bool IsUntouched(XDocument cib) => !CibTree.Resources(cib).Any() && CibTree.FindSection(cib, "rsc_defaults") is null;
+
+    private void CheckWish()
+    {
+        if (session.Paths.AreUsual && !Environment.IsPrivilegedProcess)
+        {
+            throw CommandFailure.Of("create-needs-root", "this command needs root: run it with sudo");
+        }
+
+        if (wish.Arbiter is not { } arbiter || (_nodes.Count % 2 == 0 && !_nodes.Contains(arbiter) && !arbiter.StartsWith('-'))) return;
+        throw CommandFailure.Of(
+            "create-arbiter-unfit", "--arbiter is for an even number of nodes, and has to name a host that is none of them");
+    }
+
+    private bool HasRunHere()
+    {
+        if (!session.Peers.Local.HasCib || session.Paths.ReadConf() is not { } conf) return false;
+        if (conf.ClusterName == Name && conf.NodeNames.ToHashSet(StringComparer.Ordinal).SetEquals(_nodes)) return true;
+        if (session.IsForced) return false;
+        throw CommandFailure.Of(
+            "create-other-cluster",
+            $"this host belongs to the cluster {conf.ClusterName:cluster} of {Message.Join(ListStyle.And, conf.NodeNames):nodes}: "
+            + $"'mainstay cluster node add' gives that cluster another node",
+            ReportCategory.AlreadyExists);
+    }
+
+    // The check claims the hosts, which must not stay claimed while the administrator thinks.
+    private void CheckHosts()
+    {
+        using var trial = new HostSession(session.Context, session.Options);
+        new ClusterCreation(trial, wish.Choices with { IsDryRun = true }).Run(wish.Plan);
+    }
+
+    private IEnumerable<Message> DescribePlan(List<string> strangers, bool hasRun, bool isComplete)
+    {
+        if (strangers.Count > 0)
+        {
+            var hosts = Message.Join(ListStyle.And, strangers);
+            yield return wish.UsesSsh
+                ? Message.Of("create-plan-ssh", $"Introduce this host to {hosts:hosts} through ssh. Only then can they be checked.")
+                : Message.Of("create-plan-invite", $"Introduce this host to {hosts:hosts} by invitations. Only then can they be checked.");
+        }
+
+        if (!hasRun)
+        {
+            if (session.IsForced) yield return Message.Of("create-plan-replace", "Stop and replace any cluster that the hosts belong to.");
+            yield return Message.Of(
+                "create-plan-set-up", $"Set up the cluster {Name:cluster} on {Message.Join(ListStyle.And, _nodes):nodes}.");
+            if (!wish.Choices.WithoutWatchdog && _nodes.Count != 2)
+            {
+                yield return Message.Of("create-plan-watchdogs", "Fence by watchdogs if every host has one that is known to reset it.");
+            }
+        }
+
+        if (!isComplete) yield return Message.Of("create-plan-start", "Start the cluster and the node agents, now and at every boot.");
+        if (MissingArbiter is { } arbiter) yield return Message.Of("create-plan-arbiter", $"Make {arbiter:host} the arbiter.");
+        if (hasRun) yield break;
+        foreach (var line in ServiceDefaults.Explain(_ => true)) yield return line;
+        yield return Message.Of(
+            "create-plan-quarantine", "A node that is fenced three times in an hour gets services last (node-quarantine-time=2h).");
+    }
+
+    private void Introduce(List<string> strangers)
+    {
+        var remedy = Message.Of("create-not-introduced", "the cluster was not changed: run the same command again afterwards");
+        new RepeatableSteps(session, remedy)
+            .Take(Message.Of("create-step-introduce", "Introducing the hosts"), () => _introduction.Introduce(strangers));
+    }
+
+    private void SetUp()
+    {
+        var remedy = Message.Of(
+            "create-not-set-up", "the hosts know each other, but the cluster is not set up: run the same command again afterwards");
+        var creation = new ClusterCreation(session, wish.Choices with { ExplainsWatchdogs = false });
+        new RepeatableSteps(session, remedy).Take(Message.Of("create-step-check", "Checking the hosts"), () => creation.Run(wish.Plan));
+    }
+
+    private void Start()
+    {
+        session.Peers.StartAgent(OwnNode);
+        var daemons = new ClusterDaemons(session);
+        daemons.Enable(_nodes, includesAgent: true);
+        daemons.Start(_nodes, s_joinLimit);
+
+        // The defaults come last, because they tell a repetition that all steps are done.
+        CibSource.Of(session.Context).Rewrite(cib =>
+        {
+            var draft = new ResourceDraft(session.Context, cib);
+            if (IsUntouched(cib)) DefaultsEdits.Update(draft, "rsc_defaults", ServiceDefaults.MissingIn(cib));
+            return draft.Cib;
+        });
+    }
+
+    private void AddArbiter(string host)
+    {
+        if (new HostLinks(session.Paths, isIpv6: false).TryStartArbiter(host))
+        {
+            Peers.One(host, name => session.Peers.Ask(name, OwnCalls.Run.With("systemctl enable mainstay-node")));
+        }
+
+        session.Peers.Introduce([host], _nodes);
+        var settings = new QuorumDeviceSettings();
+        settings.Model["host"] = host;
+        settings.Model["algorithm"] = "ffsplit";
+        new QuorumDeviceSetup(session).Add("net", settings);
+    }
+
+    private void ShowNextSteps()
+    {
+        if (_nodes.Count == 2 && session.Paths.ReadConf()?.Device is null)
+        {
+            session.Emit(Report.Info(
+                "create-two-nodes",
+                "Two nodes cannot tell a dead partner from a broken network, so they need a fence device, and both must be up for a "
+                + "start. An arbiter on a third host decides which node goes on. To add one, repeat this command with --arbiter HOST."));
+        }
+
+        var web = new UriBuilder("https", OwnNode, session.Peers.Settings.Port);
+        session.Emit(Report.Info("create-web", $"Web interface: {web:address} (run 'passwd hacluster' here, and sign in as that user)"));
+        var hasFencing = FencingCoverage.AwaitWatchdogs(session.Context).Uncovered.Count == 0;
+        var command = hasFencing ? "mainstay protect UNIT --address ADDRESS" : "mainstay fencing setup";
+        if (hasFencing && ClusterFacts.ReadLive(session.Context, isBrief: true).Means.Devices.Count == 0)
+        {
+            session.Emit(Report.Info("self-fencing-on", "Self-fencing is on: a lost node is reset by its watchdog."));
+        }
+
+        session.Emit(Report.Info("guided-next-step", $"Next step: {command:command}"));
+    }
+}

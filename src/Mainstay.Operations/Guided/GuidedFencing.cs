@@ -1,0 +1,348 @@
+using System.Xml.Linq;
+using Mainstay.Agents;
+using Mainstay.Api;
+using Mainstay.Cib.Secrets;
+using Mainstay.Hosts.Calls;
+using Mainstay.Operations.Fencing;
+using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Local;
+using Mainstay.Operations.Predictions;
+using Mainstay.Operations.Resources;
+using Mainstay.Platform.Watchdog;
+using Mainstay.Scheduler;
+
+namespace Mainstay.Operations.Guided;
+
+/// <summary><c>fencing setup</c>: finds a way of fencing, tests it without switching anything, and configures it in one change.</summary>
+public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupDialogue dialogue)
+{
+    private readonly OperationContext _context = session.Context;
+    private readonly ClusterFacts _cluster = ClusterFacts.ReadLive(session.Context, isBrief: true);
+    private readonly RepeatableSteps _steps = new(session, Message.Of(
+        "fencing-unfinished", "fencing is not completely set up: run the same command again"));
+
+    /// <summary>Whether the command has changed the cluster.</summary>
+    public bool HasChanged { get; private set; }
+
+    /// <summary>Shows the plan, and carries it out.</summary>
+    public void Run()
+    {
+        var coverage = new FencingCoverage(_cluster);
+        if (wish.Nodes.Concat(wish.Map.Keys).Except(coverage.Nodes, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
+        {
+            throw new CommandFailure(UnknownObject.Node(unknown, coverage.Nodes).Reports);
+        }
+
+        if (wish is { Method: null, Parameters.Count: 0, Map.Count: 0 } && coverage.Uncovered.Count == 0)
+        {
+            SayUnchanged();
+            return;
+        }
+
+        // A new means of fencing would be used at once against a node that is away.
+        if (coverage.Nodes.Except(_cluster.Members.Select(node => node.Name), StringComparer.Ordinal).FirstOrDefault() is { } absent)
+        {
+            throw CommandFailure.Of(
+                "fencing-node-absent", $"{absent:node} is not online: start it first, or use 'mainstay stonith create'");
+        }
+
+        var hosts = Peers.All(coverage.Nodes, Survey);
+        var choices = new FencingChoices(hosts, isTwoNode: session.ReadRing().Require("quorum")["two_node"] == "1");
+        switch (wish.Method ?? Choose(choices))
+        {
+            case FencingChoices.Watchdog: UseWatchdogs(choices, coverage); break;
+            case FencingChoices.Sbd or "fence_sbd": UseSbd(choices, hosts); break;
+            case FencingChoices.Ipmi: UseAgent("fence_ipmilan", hosts); break;
+            case var name: UseAgent(name.StartsWith("fence_", StringComparison.Ordinal) ? name : $"fence_{name}", hosts); break;
+        }
+    }
+
+    /// <summary>Says how each node is fenced, and returns those whose fencing no drill has proven.</summary>
+    public List<string> ShowCoverage()
+    {
+        var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
+        var coverage = new FencingCoverage(cluster);
+        var covered = coverage.Nodes.Except(coverage.Uncovered, StringComparer.Ordinal).ToList();
+        var unproven = covered.FindAll(node => FencingProof.Read(cluster.Cib, cluster.Means, node).PassedAt is null);
+        foreach (var node in covered)
+        {
+            var means = Message.Join(ListStyle.And, coverage.MeansOf(node));
+            if (unproven.Contains(node) && !coverage.IsNamed(node))
+            {
+                session.Emit(Report.Info(
+                    "fencing-node-unknown", $"It is unknown whether {means:means} covers {node:node}: 'mainstay stonith test' asks it."));
+                continue;
+            }
+
+            session.Emit(unproven.Contains(node)
+                ? Report.Info("fencing-node-unproven", $"{node:node} is fenced by {means:means}. No drill has proven that yet.")
+                : Report.Info("fencing-node-proven", $"{node:node} is fenced by {means:means}. A drill has proven that."));
+        }
+
+        foreach (var node in coverage.Uncovered)
+        {
+            session.Emit(Report.Warning("fencing-node-uncovered", $"{node:node} cannot be fenced: run 'mainstay fencing setup' for it"));
+        }
+
+        return unproven;
+    }
+
+    private SurveyedHost Survey(string node) =>
+        new(node, session.Peers.AskThisRelease(node, OwnCalls.Machine.With(NoData.Value)), HostWatchdogs.Ask(session, node));
+
+    private void SayUnchanged() => session.Emit(Report.Info("fencing-nothing-to-do", "Fencing is set up already. Nothing was changed."));
+
+    private string Choose(FencingChoices choices)
+    {
+        var used = _cluster.Means.Devices.Where(device => device.IsMeans).Select(device => device.Agent);
+        if (used.Distinct(StringComparer.Ordinal).ToList() is [var present]) return present;
+        var all = choices.All();
+        session.Emit(Report.Info("fencing-choices", "What these hosts can use:"));
+        foreach (var choice in all)
+        {
+            var method = choice.Method.PadRight(all.Max(other => other.Method.Length));
+            session.Emit(choice.IsUsable
+                ? Report.Info("fencing-choice-usable", $"  {method:method}  yes  {choice.Reason:reason}")
+                : Report.Info("fencing-choice-unusable", $"  {method:method}  no   {choice.Reason:reason}"));
+        }
+
+        session.Emit(Report.Info(
+            "fencing-other-agents", "A host cannot see a power switch. For such a device, name its agent from 'mainstay stonith list'."));
+
+        // Without a person or parameters, only watchdogs can be set up.
+        var needsNothing = !dialogue.CanAsk && wish is { Parameters.Count: 0, Map.Count: 0 };
+        var best = all.Find(choice => choice.IsUsable && (!needsNothing || choice.Method == FencingChoices.Watchdog))?.Method;
+        var question = best is null
+            ? Message.Of("fencing-ask-method", "Method or fence agent")
+            : Message.Of("fencing-ask-method-or", $"Method or fence agent [{best:method}]");
+        return dialogue.Ask(question) ?? best ?? throw CommandFailure.Of(
+            "fencing-method-missing", "name a method or a fence agent, as in 'mainstay fencing setup ipmi'; --help has examples");
+    }
+
+    private void RefuseUnused(string method, params string[] parameters)
+    {
+        if (wish is { Map.Count: 0, Nodes.Count: 0 } && !wish.Parameters.Keys.Except(parameters, StringComparer.Ordinal).Any()) return;
+        throw CommandFailure.Of(
+            "fencing-options-unused", $"{method:method} takes no login, --map or --nodes: leave them out, or name a fence agent");
+    }
+
+    private void UseWatchdogs(FencingChoices choices, FencingCoverage coverage)
+    {
+        RefuseUnused(FencingChoices.Watchdog);
+        if (coverage.AreWatchdogsArmed && _cluster.Means.IsEnabled)
+        {
+            SayUnchanged();
+            return;
+        }
+
+        if (choices.OfWatchdogs() is { IsUsable: false } unfit) throw new CommandFailure(new Report(ReportSeverity.Error, unfit.Reason));
+        Message[] plan =
+        [
+            Message.Of("fencing-plan-watchdogs", "Let each node reset itself when it loses the cluster (stonith-watchdog-timeout=-1)."),
+            Message.Of("fencing-plan-paused", "A paused virtual machine is not reset. If yours can be paused, use their hypervisor."),
+        ];
+        if (!Approve(plan)) return;
+        _steps.Take(Message.Of("fencing-step-watchdogs", "Arming the watchdogs"), () =>
+        {
+            Write(draft => draft.SetProperty("watchdog-timeout", "-1"));
+            if (!FencingCoverage.AwaitWatchdogs(_context).AreWatchdogsArmed)
+            {
+                throw CommandFailure.Of("fencing-not-armed", "not all watchdogs are armed: 'mainstay status' says why");
+            }
+        });
+    }
+
+    private void UseSbd(FencingChoices choices, List<SurveyedHost> hosts)
+    {
+        RefuseUnused(FencingChoices.Sbd, "devices");
+        var named = wish.Parameters.GetValueOrDefault("devices");
+        if (_cluster.Means.Devices.FirstOrDefault(device => device.Agent == "fence_sbd") is { } present)
+        {
+            if (named is not null && named != present.Parameters.GetValueOrDefault("devices"))
+            {
+                throw CommandFailure.Of("fencing-sbd-exists", "sbd has other disks already: change them with 'mainstay stonith sbd'");
+            }
+
+            Configure([]);
+            return;
+        }
+
+        // An interrupted run has given the watchdogs to sbd already.
+        if (choices.WatchdogProblem is { } problem && !hosts.TrueForAll(host => host.Watchdog.Standing == WatchdogStanding.Sbd))
+        {
+            throw new CommandFailure(new Report(ReportSeverity.Error, problem));
+        }
+
+        RequirePrograms(hosts, "sbd", "fence_sbd");
+        var disks = (named ?? dialogue.Ask(Message.Of("fencing-ask-disk", "Path of a blank shared disk")))?.Split(',');
+        if (disks is not { Length: <= 3 } || !disks.All(SbdPreparation.IsStablePath))
+        {
+            throw CommandFailure.Of("fencing-disk-missing", "sbd needs one to three blank shared disks: give devices=/dev/disk/by-id/...");
+        }
+
+        var sbd = new SbdPreparation(session, hosts.ConvertAll(host => host.Name), disks);
+        if (!Approve([.. sbd.Plan(), .. Describe([sbd.Device])])) return;
+        _steps.Take(Message.Of("fencing-step-sbd", "Setting up sbd"), () =>
+        {
+            sbd.Apply();
+            Test(sbd.Device, hosts);
+            Write(draft =>
+            {
+                draft.Put(sbd.Device);
+                draft.SetProperty("watchdog-timeout", "");
+                draft.SetProperty("timeout", "120s");
+            });
+        });
+    }
+
+    private void UseAgent(string name, List<SurveyedHost> hosts)
+    {
+        var facts = new HostFacts(InstalledAgents.Open(_context));
+        var id = new AgentId(AgentStandard.Stonith, "", name);
+        var agent = facts.Describe(id) ?? throw CommandFailure.Of(
+            "fencing-agent-unknown",
+            $"this host has no fence agent {name:agent}{facts.Hint(id):hint}: install it on all nodes, or see 'mainstay stonith list'",
+            ReportCategory.NotFound);
+        if (!new EnabledFenceDevice(name, name, wish.Parameters).IsMeans || agent.Actions.Any(action => action.IsAutomatic))
+        {
+            throw CommandFailure.Of(
+                "fencing-agent-unfit", $"{name:agent} does not cut a host's power: set it up with 'mainstay stonith create'");
+        }
+
+        RequirePrograms(hosts, name);
+        var present = _cluster.Means.Devices.Where(device => device.Agent == name).Select(WithSecrets).ToList();
+        var chosen = hosts.FindAll(host => wish.Nodes.Count == 0 || wish.Nodes.Contains(host.Name, StringComparer.Ordinal));
+        var ids = new IdPool(CibSource.Of(_context).Read());
+        var devices = new DeviceInterview(_context, wish, agent with { Name = name }, dialogue, ids) { Present = present }.Run(chosen);
+
+        // The first failure ends the tests, because further logins could lock the account.
+        foreach (var device in devices) Test(device, chosen);
+        Configure(devices.FindAll(device => !IsPresent(device)));
+
+        bool IsPresent(EnabledFenceDevice device) =>
+            present.Exists(old => old.Id == device.Id && !device.Parameters.Except(old.Parameters).Any());
+    }
+
+    private void Configure(List<EnabledFenceDevice> devices)
+    {
+        if (devices.Count == 0 && _cluster.Means.IsEnabled)
+        {
+            SayUnchanged();
+            return;
+        }
+
+        if (!Approve(Describe(devices))) return;
+        _steps.Take(Message.Of("fencing-step-devices", "Configuring the cluster"), () =>
+        {
+            // The secrets come first, so that no agent finds a marker without its value.
+            var present = Draft(CibSource.Of(_context).Read());
+            foreach (var device in devices) StoreSecrets(device, present);
+            Write(draft => devices.ForEach(draft.Put));
+            ClusterSettling.TryWait(_context, TimeSpan.FromMinutes(2));
+        });
+        TestFromAllNodes(devices);
+    }
+
+    // Other nodes fence this one, and they may lack a route or a key file that this one has.
+    private void TestFromAllNodes(List<EnabledFenceDevice> devices)
+    {
+        var failures = new List<Report>();
+        foreach (var host in ClusterHealth.Inspect(_context, ClusterFacts.ReadLive(_context, isBrief: true), DeviceCheckScope.All))
+        {
+            var checks = host.Inspection?.Devices.Where(check => devices.Exists(device => device.Id == check.Device)) ?? [];
+            foreach (var problem in checks.Select(check => check.Problem).Append(host.Problem).OfType<Message>())
+            {
+                failures.Add(Report.Error("host-problem", $"{host.Node:host}: {problem:problem}"));
+            }
+        }
+
+        if (failures.Count == 0) return;
+        var outcome = Report.Error(
+            "fencing-fails-elsewhere",
+            "fencing is configured, but not every node can use it: fix the cause, and run 'mainstay health check-devices'");
+        throw new CommandFailure([.. failures, outcome]);
+    }
+
+    private void StoreSecrets(EnabledFenceDevice device, FencingDraft draft)
+    {
+        foreach (var (name, value) in device.Parameters.Where(pair => draft.IsSecret(device, pair.Key)))
+        {
+            new ResourceSecrets(_context, skipsCib: true).Set(device.Id, name, value);
+        }
+    }
+
+    private EnabledFenceDevice WithSecrets(EnabledFenceDevice device)
+    {
+        var secrets = new ResourceSecrets(_context);
+        var values = device.Parameters.Select(
+            pair => (pair.Key, pair.Value == SecretFiles.Marker ? secrets.Get(device.Id, pair.Key) : pair.Value));
+        return device with { Parameters = ResourceDraft.Pairs(values) };
+    }
+
+    private void RequirePrograms(List<SurveyedHost> hosts, params string[] programs)
+    {
+        var call = OwnCalls.Needs.With(new HostCheckRequest([.. programs.Select(name => new HostNeed(HostNeedKind.Program, name))]));
+        Peers.All(hosts.Select(host => host.Name), node =>
+            session.Peers.Ask(node, call).FirstOrDefault(need => need.IsMet != true) is { } lack
+                ? throw new HostException(lack.Finding)
+                : node);
+    }
+
+    private void Test(EnabledFenceDevice device, List<SurveyedHost> hosts)
+    {
+        var nodes = hosts.Select(host => host.Name).Where(node => device.Covers(node) != false).ToList();
+        var test = new DeviceTest(_context, device, isOnline: _ => true) { RequiresAllNodes = true, Warn = session.Emit };
+        var result = test.RunAsync(nodes).GetAwaiter().GetResult();
+        if (result.Failures.Count > 0) throw new CommandFailure(result.Failures);
+        var names = Message.Join(ListStyle.And, nodes);
+        session.Emit(result.Covered.All(node => node.Power == NodePower.On)
+            ? Report.Info("fencing-tested", $"The login works, and the device reports power for {names:nodes}.")
+            : Report.Info("fencing-tested-login", $"The login works, but the device cannot report the power of {names:nodes}."));
+    }
+
+    private List<Message> Describe(List<EnabledFenceDevice> devices)
+    {
+        var draft = Draft(CibSource.Of(_context).Read());
+        devices.ForEach(draft.Put);
+        draft.Check().ForEach(session.Emit);
+        var lines = new List<Message>();
+        foreach (var device in devices)
+        {
+            var plain = device.Parameters.Where(pair => !draft.IsSecret(device, pair.Key));
+            var settings = ShellScript.Words(plain.Select(pair => $"{pair.Key}={EmbeddedSecrets.Hide(pair.Value)}"));
+            lines.Add(Message.Of("fencing-plan-device", $"Set up {device.Id:device}: {device.Agent:agent} {settings:settings}"));
+        }
+
+        var secrets = devices.SelectMany(device => device.Parameters.Keys.Where(name => draft.IsSecret(device, name)));
+        foreach (var name in secrets.Distinct(StringComparer.Ordinal))
+        {
+            lines.Add(Message.Of("fencing-plan-secret", $"Keep the {name:name} as a secret, outside the configuration."));
+        }
+
+        return lines;
+    }
+
+    private bool Approve(IReadOnlyList<Message> plan)
+    {
+        session.RefuseDuringRoutine();
+        var enabling = Message.Of("fencing-plan-enable", "Switch fencing on (stonith-enabled=true).");
+        var verdict = Message.Of("fencing-verdict", "unknown. Only a drill shows whether fencing resets the right host.");
+        return dialogue.Approve(_cluster.Means.IsEnabled ? plan : [.. plan, enabling], verdict);
+    }
+
+    private FencingDraft Draft(XDocument cib) => new(_context, cib);
+
+    private void Write(Action<FencingDraft> edit)
+    {
+        CibSource.Of(_context).Rewrite(cib =>
+        {
+            var draft = Draft(cib);
+            edit(draft);
+            if (!_cluster.Means.IsEnabled) draft.SetProperty("enabled", "true");
+            return draft.Cib;
+        });
+        HasChanged = true;
+    }
+}

@@ -1,0 +1,90 @@
+using Mainstay.Hosts.Trust;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Logins;
+
+namespace Mainstay.Operations.Guided;
+
+/// <summary>Gets the invitation of another host through the administrator's ssh, or has the administrator paste it.</summary>
+internal sealed class HostIntroduction(HostSession session, ClusterWish wish, ISetupDialogue dialogue)
+{
+    private const string InviteScript = "PATH=$PATH:/usr/sbin; [ $(id -u) = 0 ] || set -- sudo -n; exec \"$@\" mainstay host invite";
+
+    /// <summary>Whether this host can administer another one already.</summary>
+    public bool IsIntroduced(string host) => Peers.Try(host, name => session.Peers.Call(name, "check_auth")).Failure is null;
+
+    /// <summary>Introduces one host after the other, because ssh may ask questions.</summary>
+    public void Introduce(IEnumerable<string> hosts)
+    {
+        var logins = new HostLogins(session)
+        {
+            OnAuthorized = host => session.Emit(Report.Info("create-authorized", $"{host.Name:host}: Authorized")),
+        };
+        var missing = new List<string>();
+        foreach (var host in hosts)
+        {
+            if ((FetchInvitation(host) ?? AskForInvitation(host)) is { } invited) logins.Join(invited, invited.Token!);
+            else missing.Add(host);
+        }
+
+        if (missing.Count == 0) return;
+        throw CommandFailure.Of(
+            "create-hosts-unknown",
+            $"this host cannot administer {Message.Join(ListStyle.And, missing):hosts}: run 'mainstay host invite' there as root, "
+            + $"and type each line that it prints here");
+    }
+
+    /// <summary>Reads the command line that <c>host invite</c> prints. The token of the result is the invitation.</summary>
+    internal static KnownHost? ReadInvitation(string host, string address, string text)
+    {
+        var values = text.Split([' ', '\n', '\r']).Select(word => word.Trim('\'').Split('=', 2)).Where(parts => parts.Length == 2)
+            .ToLookup(parts => parts[0], parts => parts[1], StringComparer.Ordinal);
+        if (!values.Contains("invitation") || !values.Contains("fingerprint")) return null;
+        var invited = HostLogins.HostAt(host, values["addr"].LastOrDefault(address));
+        return invited with { Token = values["invitation"].Last(), Fingerprint = values["fingerprint"].Last() };
+    }
+
+    private string AddressOf(string host) => wish.Plan.Nodes.Find(node => node.Name == host).Addresses?[0] ?? host;
+
+    private string[] Shells()
+    {
+        if (!wish.UsesSsh) return [];
+        if (wish.RemoteShell is { } named) return [named];
+        var ssh = dialogue.CanAsk ? "ssh -o ConnectTimeout=15" : "ssh -o ConnectTimeout=15 -o BatchMode=yes";
+
+        // Under sudo, the keys and the known hosts are usually those of the administrator's own account.
+        return session.Context.Environment("SUDO_USER") is { } user and not "root"
+            ? [$"runuser -u {ShellScript.Quote(user)} -- {ssh}", ssh]
+            : [ssh];
+    }
+
+    private KnownHost? FetchInvitation(string host)
+    {
+        var target = HostAddresses.Resolve(host).Count > 0 ? host : AddressOf(host);
+        var reasons = new List<string>();
+        foreach (var shell in Shells())
+        {
+            string[] arguments = ["-c", $"exec {shell} \"$@\"", "sh", target, $"sh -c {ShellScript.Quote(InviteScript)}"];
+            var result = HostProgram.Run("sh", arguments, cancellation: session.Context.Cancellation);
+            if (result.Code == 0 && ReadInvitation(host, AddressOf(host), result.Output) is { } invited) return invited;
+            reasons.Add(result.Error.Trim());
+        }
+
+        foreach (var reason in reasons.Distinct(StringComparer.Ordinal))
+        {
+            session.Emit(Report.Warning("create-ssh-failed", $"ssh has brought no invitation from {host:host}: {reason:reason}"));
+        }
+
+        return null;
+    }
+
+    private KnownHost? AskForInvitation(string host)
+    {
+        var question = Message.Of("create-ask-invitation", $"Run 'mainstay host invite' on {host:host}, and paste its last line here");
+        while (dialogue.Ask(question) is { } line)
+        {
+            if (ReadInvitation(host, AddressOf(host), line) is { } invited) return invited;
+        }
+
+        return null;
+    }
+}

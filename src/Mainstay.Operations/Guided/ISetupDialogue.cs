@@ -1,0 +1,15 @@
+namespace Mainstay.Operations.Guided;
+
+/// <summary>The administrator with whom a guided command talks.</summary>
+public interface ISetupDialogue
+{
+    /// <summary>Whether anybody answers questions.</summary>
+    bool CanAsk { get; }
+
+    /// <summary>Asks for a value. Returns null for an empty answer, and if nobody can be asked.</summary>
+    string? Ask(Message question, bool isSecret = false);
+
+    /// <summary>Shows a plan, and returns whether to carry it out. The result is false for a preview, which also shows the verdict.</summary>
+    /// <exception cref="CommandFailure">The administrator has not agreed.</exception>
+    bool Approve(IReadOnlyList<Message> plan, Message verdict);
+}

@@ -1,0 +1,139 @@
+using System.Xml.Linq;
+using Mainstay.Agents;
+using Mainstay.Hosts.Calls;
+using Mainstay.Hosts.Setup;
+using Mainstay.Operations.Changes;
+using Mainstay.Operations.Guided;
+using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Readiness;
+using Mainstay.Operations.Health.Rules;
+using Mainstay.Operations.Hosts;
+using Mainstay.Scheduler;
+
+namespace Mainstay.Operations.Protection;
+
+/// <summary>Asks the scheduler and the nodes what would become of a planned service.</summary>
+internal sealed class ProtectionForecast(HostSession session, ClusterFacts present, ProtectionPlan plan)
+{
+    private readonly Findings _findings = new(session);
+    private readonly HashSet<string?> _members = [.. plan.Members.Select(member => member.Id)];
+    private bool _stopsOthers = plan.Changes(UnitChange.Stop).Any();
+    private bool _hasWarnings;
+
+    /// <summary>The verdict for a preview, after <see cref="Check"/>.</summary>
+    public Message Verdict => (_stopsOthers, _hasWarnings) switch
+    {
+        (true, _) => Message.Of("protect-verdict-stops", "caution. The plan stops something that runs now."),
+        (_, true) => Message.Of("protect-verdict-warnings", "caution. Nothing would stop or move. Read the warnings."),
+        _ => Message.Of("protect-verdict-ok", "ok. Nothing would stop or move."),
+    };
+
+    /// <summary>Returns further lines for the plan.</summary>
+    /// <exception cref="CommandFailure">The service would not stay or start, or a node could not run it.</exception>
+    public List<Message> Check(XDocument draft)
+    {
+        CheckFencing();
+        var found = new SimulationScenario { Results = [.. RunningMembers()] };
+        var future = new ClusterFacts(AssumedEvents.Inject(PlannedFuture.Upgraded(draft), present.Planning, found), present.Time);
+        var lines = CheckPlacement(Planner.Plan(future.Cib, future.Planning));
+        CheckReadiness(future);
+        if (plan.Members.FirstOrDefault(member => member.Agent == ServiceGroup.DiskAgent) is { } disk) RehearseProbe(disk);
+        _findings.StopIfAny();
+        return lines;
+    }
+
+    private IEnumerable<OperationSpec> RunningMembers()
+    {
+        if (plan.Home is not { } home) return [];
+        var units = home.Survey.Units.Where(unit => unit.IsActive).Select(unit => ServiceGroup.IdOf(unit.Name));
+        return plan.NewMembers
+            .Where(member => member.Agent == ServiceGroup.AddressAgent
+                || (member.Agent == ServiceGroup.DiskAgent && home.Survey.Mount == MountUse.Wanted)
+                || units.Contains(member.Id, StringComparer.Ordinal))
+            .Select(member => new OperationSpec(member.Id, "start", IntervalMs: 0, home.Name, Result: OcfExitCode.Success));
+    }
+
+    private void CheckFencing()
+    {
+        var uncovered = new FencingCoverage(present).Uncovered.FindAll(node => plan.Hosts.Any(host => host.Name == node));
+        if (uncovered.Count == 0) return;
+        _hasWarnings = true;
+        var problem = Report.Error(
+            "protect-without-fencing",
+            $"the cluster cannot fence {Message.Join(ListStyle.And, uncovered):nodes}, so a failover is not safe: "
+            + $"run 'mainstay fencing setup'");
+
+        // An administrator who has switched fencing off has accepted the risk, unless a disk could now be mounted twice.
+        if (!present.Means.IsEnabled && plan.Wish.Disk is null) session.Emit(problem.AsWarning());
+        else _findings.Add(problem, isOverridable: plan.Wish.Disk is null && uncovered.Count < plan.Hosts.Count);
+        _findings.StopIfAny();
+    }
+
+    private List<Message> CheckPlacement(Plan schedule)
+    {
+        var members = schedule.State.FindResource(plan.Name)!.Children;
+        var places = members.Select(member => member.IsManaged ? Plan.WillRunOn(member)?.Name : null).ToList();
+        var wanted = plan.Home?.Name ?? places[0];
+        if (places.Exists(place => place is null || place != wanted) || !schedule.State.HasQuorum)
+        {
+            var nodes = Message.Join(ListStyle.Or, plan.Home is { } home ? [home.Name] : plan.Hosts.Select(host => host.Name));
+            throw CommandFailure.Of(
+                "protect-would-not-run",
+                $"the cluster would not run the service on {nodes:nodes}: look for standby, maintenance or a missing quorum in "
+                + $"'mainstay status', and for constraints and defaults in 'mainstay config'");
+        }
+
+        var moved = schedule.PlannedChanges.Resources
+            .Where(change => !_members.Contains(change.Resource) && change.Origin is not null && !change.KeepsNode)
+            .Where(change => schedule.State.FindResource(change.Resource)?.AgentClass != "stonith")
+            .Select(change => Message.Of("protect-plan-displaces", $"{change.Resource:resource} has to leave {change.Origin:node}."))
+            .ToList();
+        _stopsOthers |= moved.Count > 0;
+        if (plan.Home is { RunsUnit: true }) return moved;
+        return [Message.Of("protect-plan-start", $"Start the service on {wanted:node}."), .. moved];
+    }
+
+    // If the cluster's probe of the file system failed, the cluster would stop the running service behind it.
+    private void RehearseProbe(NewPrimitive disk)
+    {
+        var command = $"mainstay agent run {disk.Agent} monitor {ShellScript.Pairs(disk.Parameters)}";
+        var results = Peers.All(plan.Hosts.Select(host => host.Name), node => session.Peers.Ask(node, OwnCalls.Run.With(command)));
+        foreach (var (host, result) in plan.Hosts.Zip(results))
+        {
+            if (result.Code == (host.Survey.Mount == MountUse.Wanted ? OcfExitCode.Success : OcfExitCode.NotRunning)) continue;
+            var reason = result.Error.Trim().Split('\n')[^1];
+            _findings.Add(Report.Error(
+                "protect-probe-fails", $"the cluster could not watch the file system on {host.Name:node}: {reason:reason}"));
+        }
+    }
+
+    private void CheckReadiness(ClusterFacts future)
+    {
+        var disabled = plan.Changes(UnitChange.Disable).ToHashSet();
+        var issues = ReadinessSurvey.Of(session.Context, future).Run(future, hosts: []).Issues
+            .Where(issue => issue.Resource is null || _members.Contains(issue.Resource))
+            .Where(issue => issue.Kind != ReadinessIssueKind.Stray)
+            .Where(issue => issue.Kind != ReadinessIssueKind.StartsAtBoot || !disabled.Contains((issue.Node, issue.Subject ?? "")))
+            .ToList();
+        foreach (var issue in issues)
+        {
+            _hasWarnings = true;
+            var report = Report.Error("protect-not-ready", $"{ReadinessRules.FindingOf(issue).Summary:problem} ({issue.Command:command})");
+            if (issue is { Kind: ReadinessIssueKind.Difference } or { Kind: ReadinessIssueKind.Unknown, Resource: not null })
+            {
+                session.Emit(report.AsWarning());
+            }
+            else
+            {
+                // A file system that a boot mounts a second time is destroyed.
+                _findings.Add(report, isOverridable: plan.Wish.Disk is null || issue.Kind != ReadinessIssueKind.StartsAtBoot);
+            }
+        }
+
+        // The copy on this node may be the idle one that the package has started.
+        var stopped = plan.Changes(UnitChange.Stop).Select(step => step.Node).ToList();
+        var differ = issues.Exists(issue => issue.Kind == ReadinessIssueKind.Difference && stopped.Contains(issue.Node));
+        if (!differ || plan.Wish.From is not null || plan.Home!.HoldsAddressOrDisk) return;
+        _findings.Add(Report.Error("protect-copies-differ", "the running copies differ: name the node that keeps the service in --from"));
+    }
+}

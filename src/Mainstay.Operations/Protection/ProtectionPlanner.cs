@@ -1,0 +1,224 @@
+using System.Xml.Linq;
+using Mainstay.Agents;
+using Mainstay.Hosts.Setup;
+using Mainstay.Operations.Health.Readiness.Probes;
+using EffectiveResource = Mainstay.Cib.EffectiveResource;
+
+namespace Mainstay.Operations.Protection;
+
+/// <summary>Makes the plan from what the nodes have reported, or refuses the wish. It asks nobody.</summary>
+/// <param name="receiver">Takes the warnings.</param>
+/// <param name="wish">What the administrator wants.</param>
+/// <param name="hosts">The nodes that may run the service.</param>
+/// <param name="ownNode">The node on which the command runs.</param>
+internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish wish, List<ServiceHost> hosts, string? ownNode)
+{
+    private static readonly string[] s_vitalPrefixes =
+        ["mainstay-", "systemd-", "dbus", "sbd.", "ssh.", "sshd.", "NetworkManager.", "networking.", "network.", "wicked", "chrony"];
+
+    private readonly Findings _findings = new(receiver);
+
+    private IReadOnlyList<UnitFacts> Units => hosts[0].Survey.Units;
+
+    /// <exception cref="CommandFailure">Something speaks against the wish.</exception>
+    public ProtectionPlan Plan(XDocument cib)
+    {
+        CheckUnits();
+        _findings.StopIfAny();
+        var name = wish.Name ?? ServiceGroup.IdOf(Path.GetFileNameWithoutExtension(Units[0].Name));
+        var complete = wish.Disk is { Type: null } disk ? wish with { Disk = disk with { Type = hosts[0].Survey.Disk?.Type } } : wish;
+        var members = ServiceGroup.MembersFor(name, complete, [.. Units.Select(WithLongestLimits)]);
+        var plan = new ProtectionPlan(name, complete, hosts, members, CountPresent(cib, name, members), Home: null);
+        if (!plan.AddsUnits) return plan with { Home = hosts.FindAll(host => host.RunsUnit) is [var only] ? only : null };
+        RefuseRivals(cib, plan);
+        var home = ChooseHome();
+        CheckStarters();
+        if (home is { RunsUnit: true }) CheckAdoption(home);
+        if (wish.Ip is { } ip) CheckAddress(ip, home);
+        if (complete.Disk is { } wanted) CheckDisk(wanted, home);
+        _findings.StopIfAny();
+        return plan with { Home = home };
+    }
+
+    private static Message Names(IEnumerable<ServiceHost> some) => Message.Join(ListStyle.And, some.Select(host => host.Name));
+
+    private int CountPresent(XDocument cib, string name, List<NewPrimitive> members)
+    {
+        if (CibTree.FindResource(cib, name) is not { } group) return 0;
+        var present = group.Elements("primitive").Select(CibTree.Effective).ToList();
+        var hasUnits = present.Exists(member => member.Class == "systemd");
+        var isBeginning = group.Name == "group" && CibTree.Parent(group) is null && present.Count <= members.Count
+            && present.Zip(members).All(pair => IsSame(pair.First, pair.Second))
+            && ServiceGroup.NodesOf(cib, name).SetEquals(wish.Nodes)
+            && !(hasUnits && members.Skip(present.Count).Any(member => member.Agent.Standard == AgentStandard.Systemd));
+        return isBeginning ? present.Count : throw CommandFailure.Of(
+            "protect-exists",
+            $"{name:id} exists with other settings: run 'mainstay unprotect {name:_}' first, which leaves it running, or give --name",
+            ReportCategory.AlreadyExists);
+
+        static bool IsSame(EffectiveResource present, NewPrimitive wanted) => present.Id == wanted.Id
+            && present.Type == wanted.Agent.Type
+            && wanted.Parameters.All(pair => present.Parameter(pair.Key) == pair.Value);
+    }
+
+    private static void RefuseRivals(XDocument cib, ProtectionPlan plan)
+    {
+        foreach (var other in EffectiveResource.Primitives(CibTree.FindSection(cib, "resources")))
+        {
+            var part = plan.NewMembers.Select(member => SharedPart(other, member)).OfType<string>().FirstOrDefault();
+            if (part is null) continue;
+            throw CommandFailure.Of(
+                "protect-other-resource",
+                $"the resource {other.Id:resource} manages {part:part} already: see 'mainstay resource config {other.Id:_}'",
+                ReportCategory.AlreadyExists);
+        }
+    }
+
+    private static string? SharedPart(EffectiveResource other, NewPrimitive member)
+    {
+        if (member.Agent.Standard != AgentStandard.Systemd)
+        {
+            var unique = member.Parameters.Where(pair => pair.Key is "ip" or "directory" || (pair.Key == "device" && pair.Value != "none"));
+            return unique.FirstOrDefault(pair => other.Parameter(pair.Key)?.TrimEnd('/') == pair.Value).Value;
+        }
+
+        var unit = UnitDefinition.NameOf(member.Agent.Type);
+        var isSame = other.Type switch
+        {
+            "apache" => unit is "apache2.service" or "httpd.service",
+            "mysql" or "galera" => unit is "mariadb.service" or "mysql.service" or "mysqld.service",
+            var type => UnitDefinition.NameOf(type ?? "") == unit || other.Parameter("unit") == unit,
+        };
+        return isSame ? unit : null;
+    }
+
+    private UnitFacts WithLongestLimits(UnitFacts unit, int index)
+    {
+        var copies = hosts.ConvertAll(host => host.Survey.Units[index]);
+        return unit with { StartSeconds = Longest(copy => copy.StartSeconds), StopSeconds = Longest(copy => copy.StopSeconds) };
+
+        int? Longest(Func<UnitFacts, int?> limit) => copies.Exists(copy => limit(copy) is null) ? null : copies.Max(limit);
+    }
+
+    private void CheckUnits()
+    {
+        foreach (var (index, unit) in Units.Index())
+        {
+            var byState = hosts.GroupBy(host => host.Survey.Units[index].LoadState, StringComparer.Ordinal);
+            foreach (var alike in byState.Where(alike => alike.Key != "loaded"))
+            {
+                _findings.Add(Report.Error(
+                    "protect-unit-missing",
+                    $"systemd cannot load {unit.Name:unit} on {Names(alike):nodes} ({alike.Key:state}): install or unmask it there, "
+                    + $"or name the other nodes in --nodes"));
+            }
+
+            if (s_vitalPrefixes.Any(prefix => unit.Name.StartsWith(prefix, StringComparison.Ordinal)))
+            {
+                _findings.Add(Report.Error("protect-unit-vital", $"every node needs {unit.Name:unit}, so it cannot run on only one"));
+            }
+
+            if (unit is { IsOneShot: true, RemainsAfterExit: false })
+            {
+                _findings.Add(Report.Error(
+                    "protect-unit-ends", $"{unit.Name:unit} is a job that ends, so the cluster would repeat it: name only its timer"));
+            }
+
+            if (Path.GetExtension(unit.Name) == ".target")
+            {
+                _findings.Add(Report.Error("protect-unit-target", $"the cluster cannot watch {unit.Name:unit}: name its services instead"));
+            }
+        }
+    }
+
+    private void CheckStarters()
+    {
+        var triggers = hosts.SelectMany(host => host.Survey.Units).SelectMany(unit => unit.Triggers);
+        foreach (var trigger in triggers.Except(Units.Select(unit => unit.Name), StringComparer.Ordinal))
+        {
+            _findings.Add(Report.Error(
+                "protect-unit-triggered", $"{trigger:unit} could start the service on a second node: name that unit too, or disable it"));
+        }
+
+        foreach (var unit in Units.Where(unit => unit.IsOneShot))
+        {
+            receiver.Emit(Report.Warning(
+                "protect-unit-one-shot", $"{unit.Name:unit} has Type=oneshot, so its monitor cannot notice that a process has died"));
+        }
+    }
+
+    private ServiceHost? ChooseHome()
+    {
+        var running = hosts.FindAll(host => host.RunsUnit);
+        if (wish.From is { } named)
+        {
+            return running.Find(host => host.Name == named) ?? throw CommandFailure.Of(
+                "protect-not-running-there", $"the service does not run on {named:node}: correct --from, or leave it out");
+        }
+
+        if (running.Count <= 1) return running.FirstOrDefault() ?? hosts.Find(host => host.HoldsAddressOrDisk);
+        return running.Find(host => host.HoldsAddressOrDisk) ?? running.Find(host => host.Name == ownNode) ?? throw CommandFailure.Of(
+            "protect-runs-twice", $"the service runs on {Names(running):nodes}: name the node that keeps it in --from");
+    }
+
+    // The start of a member restarts all later members of its group.
+    private void CheckAdoption(ServiceHost home)
+    {
+        var rest = home.Survey.Units.SkipWhile(unit => unit.IsActive).ToList();
+        if (rest.Find(unit => unit.IsActive) is not { } later) return;
+        _findings.Add(Report.Error(
+            "protect-partly-running",
+            $"{later.Name:unit} runs on {home.Name:node} without {rest[0].Name:earlier}, so the cluster would restart it: "
+            + $"start that unit there first"));
+    }
+
+    private void CheckAddress(string ip, ServiceHost? home)
+    {
+        var holders = hosts.FindAll(host => host.Survey.Address is AddressUse.Own or AddressUse.Additional);
+        foreach (var host in holders.Where(host => host != home || host.Survey.Address == AddressUse.Own))
+        {
+            _findings.Add(Report.Error("protect-address-taken", $"{ip:address} is an address of {host.Name:node}: choose a free address"));
+        }
+
+        if (holders.Count == 0 && hosts.Exists(host => host.Survey.Address == AddressUse.Elsewhere))
+        {
+            var answers = Report.Error("protect-address-answers", $"another machine answers at {ip:address}: choose a free address");
+            _findings.Add(answers, isOverridable: true);
+        }
+    }
+
+    private void CheckDisk(ServiceDisk disk, ServiceHost? home)
+    {
+        var users = hosts.Where(host => host.Survey.Mount != MountUse.None);
+        foreach (var host in users.Where(host => host != home || host.Survey.Mount == MountUse.Other))
+        {
+            _findings.Add(Report.Error(
+                "protect-disk-mounted", $"{host.Name:node} uses {disk.Device:device} or {disk.Directory:path} already: unmount it there"));
+        }
+
+        if (home is { RunsUnit: true, Survey.Mount: MountUse.None })
+        {
+            _findings.Add(Report.Error(
+                "protect-disk-hides-data",
+                $"the service runs on {home.Name:node} without the file system, which would hide its files in {disk.Directory:path}: "
+                + $"stop the service on all nodes, and copy the files to the disk"));
+        }
+
+        var isBlockDevice = disk.Device.StartsWith("/dev/", StringComparison.Ordinal);
+        if (disk.Type is null && !isBlockDevice)
+        {
+            _findings.Add(Report.Error("protect-type-missing", $"{disk.Device:device} is no path below /dev: give --fstype"));
+        }
+        else if (isBlockDevice && hosts.FindAll(host => host.Survey.Disk is null) is [_, ..] blind)
+        {
+            _findings.Add(Report.Error(
+                "protect-disk-unreadable",
+                $"{Names(blind):nodes} cannot read a file system on {disk.Device:device}: name a formatted disk that all nodes share"));
+        }
+        else if (hosts.DistinctBy(host => host.Survey.Disk).Count() > 1)
+        {
+            _findings.Add(Report.Error(
+                "protect-disk-differs", $"{disk.Device:device} is not the same file system on all nodes: name a disk that they share"));
+        }
+    }
+}

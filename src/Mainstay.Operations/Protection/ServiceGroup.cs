@@ -1,0 +1,132 @@
+using System.Xml.Linq;
+using Mainstay.Agents;
+using Mainstay.Hosts.Setup;
+using Mainstay.Operations.Guided;
+using Mainstay.Operations.Resources;
+
+namespace Mainstay.Operations.Protection;
+
+/// <summary>Edits the group of a protected service in a copy of the CIB.</summary>
+internal sealed class ServiceGroup(OperationContext context, XDocument original, string name) : ResourceDraft(context, original)
+{
+    public static readonly AgentId AddressAgent = new(AgentStandard.Ocf, "mainstay", "Address");
+    public static readonly AgentId DiskAgent = new(AgentStandard.Ocf, "heartbeat", "Filesystem");
+    public static readonly AgentId CheckAgent = new(AgentStandard.Ocf, "mainstay", "HttpCheck");
+
+    private const string NodesSuffix = "on-its-nodes";
+    private const string PinSuffix = "being-adopted";
+    private const string ReleaseSuffix = "being-released";
+    private const int LeastSeconds = 100;
+    private const int UnlimitedSeconds = 1800;
+
+    public XElement? Element => CibTree.FindResource(Cib, name);
+
+    /// <summary>Whether <c>unprotect</c> has begun.</summary>
+    public bool IsBeingReleased => CibTree.FindById(Cib, $"{name}-{ReleaseSuffix}") is not null;
+
+    /// <summary>
+    /// The members in their order. The address comes first, because a running service can then be added behind it without a restart.
+    /// </summary>
+    public static List<NewPrimitive> MembersFor(string group, ProtectionWish wish, IReadOnlyList<UnitFacts> units)
+    {
+        var members = new List<NewPrimitive>();
+        if (wish.Address is { } address)
+        {
+            members.Add(new($"{group}-address", AddressAgent, AddressParameters(address), Pairs(("failure-timeout", "60s")), []));
+        }
+
+        if (wish.Disk is { } disk)
+        {
+            var parameters = Pairs(("device", disk.Device), ("directory", disk.Directory), ("fstype", disk.Type ?? ""));
+            members.Add(new($"{group}-files", DiskAgent, parameters, Pairs(), []));
+        }
+
+        members.AddRange(units.Select(OfUnit));
+        if (wish.Url is { } url)
+        {
+            var parameters = Pairs(("url", url));
+            if (wish.Ip is { } ip) parameters["connect_to"] = ip;
+
+            // A failure of the check restarts its container, and counts against that resource.
+            members.Add(new($"{group}-check", CheckAgent, parameters, Pairs(("container", IdOf(units[0].Name))), []));
+        }
+
+        return members;
+    }
+
+    /// <summary>The id for the name of a unit.</summary>
+    public static string IdOf(string unit)
+    {
+        var id = string.Concat(unit.Select(letter => char.IsAsciiLetterOrDigit(letter) || letter == '_' ? letter : '-'));
+        return char.IsAsciiLetter(id[0]) ? id : $"unit-{id}";
+    }
+
+    /// <summary>The nodes to which a group is limited. The set is empty if it may run on all members.</summary>
+    public static HashSet<string?> NodesOf(XDocument cib, string group) =>
+        [.. CibTree.FindById(cib, $"{group}-{NodesSuffix}")?.Descendants("expression").Select(test => test.Text("value")) ?? []];
+
+    /// <summary>Adds those of some members that the group lacks. The first one creates the group.</summary>
+    public ServiceGroup Extend(IEnumerable<NewPrimitive> members, IReadOnlyList<string> nodes)
+    {
+        var isNew = Element is null;
+        var present = Element?.Elements("primitive").Count() ?? 0;
+        List<string> added = [.. members.Skip(present).Select(member => Add(member).Id())];
+        if (added.Count > 0) GroupEdits.AddMembers(this, name, added, position: null);
+        CibTree.FindById(Cib, $"{name}-{PinSuffix}")?.Remove();
+        if (!isNew) return this;
+        if (ServiceDefaults.MissingIn(Cib) is { Count: > 0 } defaults) ResourceEdits.SetMeta(this, Element!, defaults);
+
+        // Nobody has checked the other nodes, and a unit of the same name may have another job there.
+        if (nodes.Count > 0) AddRule(Outside(nodes, NodesSuffix) with { Discovery = "never" });
+        else AddRule(Rule(name, "on-members", "#kind", "ne", "cluster") with { Discovery = "never" });
+        return this;
+    }
+
+    /// <summary>Keeps the group on one node until it is extended again.</summary>
+    public ServiceGroup Pin(string node)
+    {
+        AddRule(Outside([node], PinSuffix));
+        return this;
+    }
+
+    /// <summary>Makes the cluster neither touch nor probe the group.</summary>
+    public ServiceGroup LetGo()
+    {
+        if (IsBeingReleased) return this;
+        foreach (var resource in Element!.DescendantsAndSelf().Where(CibTree.IsResource).ToList())
+        {
+            ResourceEdits.SetMeta(this, resource, Pairs(("maintenance", "true")));
+        }
+
+        AddRule(Rule(name, ReleaseSuffix, "defined", "#uname") with { Discovery = "never" });
+        return this;
+    }
+
+    public ServiceGroup Remove()
+    {
+        if (Element is { } group) new ResourceRemoval(Cib).Remove([group]);
+        return this;
+    }
+
+    // A stop that times out gets its node fenced. systemd grants its limit to the stop command, and then again to SIGTERM.
+    private static NewPrimitive OfUnit(UnitFacts unit)
+    {
+        var type = unit.Name.EndsWith(".service", StringComparison.Ordinal) ? Path.GetFileNameWithoutExtension(unit.Name) : unit.Name;
+        NewOperation[] operations =
+        [
+            Operation("start", "0s", unit.StartSeconds + 10),
+            Operation("stop", "0s", (2 * unit.StopSeconds) + 20),
+            Operation("monitor", "10s", LeastSeconds),
+        ];
+
+        // A new node often runs the unit since its installation. The cluster then stops only one of the two copies.
+        var meta = Pairs(("multiple-active", "stop_unexpected"));
+        return new(IdOf(unit.Name), new AgentId(AgentStandard.Systemd, "", type), Pairs(), meta, operations);
+
+        static NewOperation Operation(string action, string interval, int? seconds) =>
+            new(action, Pairs(("interval", interval), ("timeout", $"{Math.Max(LeastSeconds, seconds ?? UnlimitedSeconds)}s")));
+    }
+
+    private NewLocationRule Outside(IEnumerable<string> nodes, string suffix) =>
+        Rule(name, suffix, [.. nodes.SelectMany(node => new[] { "and", "#uname", "ne", node }).Skip(1)]);
+}

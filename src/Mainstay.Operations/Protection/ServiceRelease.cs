@@ -1,0 +1,162 @@
+using System.Xml.Linq;
+using Mainstay.Hosts.Calls;
+using Mainstay.Hosts.Setup;
+using Mainstay.Operations.Guided;
+using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Readiness.Probes;
+using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Local;
+using Mainstay.Operations.Resources;
+using Mainstay.Scheduler;
+using EffectiveResource = Mainstay.Cib.EffectiveResource;
+
+namespace Mainstay.Operations.Protection;
+
+/// <summary><c>unprotect</c>: gives a service back to the systemd of the node on which it runs, and stops nothing.</summary>
+public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
+{
+    private readonly OperationContext _context = session.Context;
+
+    private CibSource Store => CibSource.Of(_context);
+
+    /// <summary>Shows the plan for a group or for one of its units, and carries it out.</summary>
+    public void Run(string name)
+    {
+        var cib = Store.Read();
+        if (FindGroup(cib, name) is not { } group)
+        {
+            var hint = Suggestion.For(name, CibTree.TopResources(cib).Select(CibTree.Id));
+            session.Emit(Report.Info("unprotect-nothing-to-do", $"The cluster has no service {name:id}{hint:hint}. Nothing was changed."));
+            return;
+        }
+
+        var members = group.Elements("primitive").Select(CibTree.Effective).ToList();
+        CheckGroup(cib, group, members);
+        var disk = members.Find(member => member.Type == ServiceGroup.DiskAgent.Type);
+        var question = new ServiceSurveyRequest(
+            [.. members.Where(member => member.Class == "systemd").Select(member => UnitDefinition.NameOf(member.Type!))],
+            members.Find(member => member.Type == ServiceGroup.AddressAgent.Type)?.Parameter("ip"),
+            disk?.Parameter("device"),
+            disk?.Parameter("directory"));
+        var id = group.Id();
+        var verdict = Message.Of("unprotect-verdict", "caution. Nothing would stop, but nobody would recover the service.");
+        if (!dialogue.Approve([.. Describe(id, question, FindHome(id, question))], verdict)) return;
+        session.Peers.Claim(ClusterFacts.ReadLive(_context, isBrief: true).Members.Select(node => node.Name));
+        var steps = new RepeatableSteps(session, Message.Of(
+            "unprotect-unfinished", $"nothing was stopped, but the cluster may no longer watch {id:group}: run the command again"));
+        steps.Take(Message.Of("unprotect-step", "Giving the service back"), () => Release(id, question));
+    }
+
+    /// <summary>
+    /// Removes a group without stopping it. The cluster stops a deleted resource that it knows to run, so it has to forget the
+    /// history first, and must not probe again.
+    /// </summary>
+    internal void Forget(string id)
+    {
+        LetGo(id);
+        ResourceCleanup.RunExactly(_context, new CleanupScope { Resource = id, IsRefresh = true });
+        ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout);
+        Store.Rewrite(cib =>
+        {
+            var state = ClusterSnapshot.Read(cib, _context.Now.ToUnixTimeSeconds()).State;
+            if (!ResourceStatus.Find(state, id).Any(ResourceStatus.IsActive)) return new ServiceGroup(_context, cib, id).Remove().Cib;
+            throw CommandFailure.Of("unprotect-still-known", $"the cluster has probed {id:group} again, and would stop it at its removal");
+        });
+    }
+
+    private static XElement? FindGroup(XDocument cib, string name)
+    {
+        var found = CibTree.FindResource(cib, name) ?? EffectiveResource.Primitives(CibTree.FindSection(cib, "resources"))
+            .FirstOrDefault(member => member.Class == "systemd" && UnitDefinition.NameOf(member.Type!) == UnitDefinition.NameOf(name))
+            ?.Element;
+        return found is null ? null : CibTree.Outermost(found);
+    }
+
+    private static void CheckGroup(XDocument cib, XElement group, List<EffectiveResource> members)
+    {
+        var others = members.Where(member => member.Class != "systemd").Select(member => member.Type).ToList();
+        string[] known = [ServiceGroup.AddressAgent.Type, ServiceGroup.DiskAgent.Type, ServiceGroup.CheckAgent.Type];
+        if (group.Name != "group" || others.Intersect(known, StringComparer.Ordinal).Count() < others.Count)
+        {
+            throw CommandFailure.Of(
+                "unprotect-foreign", $"{group.Id():id} is no group of 'mainstay protect': 'mainstay resource delete' stops and removes it");
+        }
+
+        var ids = members.Select(member => member.Id).Append(group.Id()).ToHashSet(StringComparer.Ordinal);
+        var tags = CibTree.FindSection(cib, "tags")?.Elements().Where(tag => tag.Elements().Any(entry => ids.Contains(entry.Id()))) ?? [];
+        ids.UnionWith([.. tags.Select(CibTree.Id)]);
+        var relation = CibTree.FindSection(cib, "constraints")?.Elements().Where(constraint => constraint.Name != "rsc_location")
+            .FirstOrDefault(constraint => CibTree.ResourceReferences(constraint).Any(reference => ids.Contains(reference.Value)));
+        if (relation is null) return;
+        throw CommandFailure.Of(
+            "unprotect-constrained",
+            $"the constraint {relation.Id():id} ties the service to others, which could stop: delete the constraint first");
+    }
+
+    private static IEnumerable<Message> Describe(string id, ServiceSurveyRequest question, ServiceHost? home)
+    {
+        yield return Message.Of("unprotect-plan-remove", $"Remove {id:group} from the cluster. The service will no longer fail over.");
+        if (home is null)
+        {
+            yield return Message.Of("unprotect-plan-stopped", "The service stays stopped and disabled on all nodes.");
+            yield break;
+        }
+
+        if (home.RunsUnit)
+        {
+            yield return question.Device is null
+                ? Message.Of("unprotect-plan-enable", $"Leave the service running on {home.Name:node}, and enable it at boot there.")
+                : Message.Of(
+                    "unprotect-plan-disabled",
+                    $"Leave the service running on {home.Name:node}. Enable it at boot yourself, once /etc/fstab has its file system.");
+        }
+
+        foreach (var part in new[] { question.Address, question.Directory }.OfType<string>())
+        {
+            yield return Message.Of("unprotect-plan-keeps", $"{home.Name:node} keeps {part:part} only until its next boot.");
+        }
+    }
+
+    // The hosts know it even after the cluster has forgotten. The drop-in tells the cluster's copy from one on an excluded node.
+    private ServiceHost? FindHome(string id, ServiceSurveyRequest question)
+    {
+        var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
+        if (cluster.IsFencingNeeded || !cluster.State.HasQuorum)
+        {
+            throw CommandFailure.Of("unprotect-unsettled", "it is unknown where the service runs: wait for the quorum and for all fencing");
+        }
+
+        var hosts = Peers.All(
+            cluster.Members.Select(node => node.Name),
+            node => new ServiceHost(node, session.Peers.AskThisRelease(node, OwnCalls.Service.With(question))));
+        var places = ResourceStatus.Locations(ResourceStatus.Find(cluster.State, id));
+        return hosts.Find(host => places.Any(place => place.Node == host.Name))
+            ?? hosts.Find(host => host.HoldsAddressOrDisk || host.Survey.Units.Any(unit => unit is { IsActive: true, HasDropIn: true }))
+            ?? hosts.Find(host => host.Survey.Units.Any(unit => unit is { IsActive: true, IsEnabled: true }));
+    }
+
+    private void LetGo(string id)
+    {
+        Store.Rewrite(cib => new ServiceGroup(_context, cib, id).LetGo().Cib);
+        ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout);
+    }
+
+    private void Release(string id, ServiceSurveyRequest question)
+    {
+        LetGo(id);
+
+        // The service may have moved since the plan, but it cannot move any more.
+        var home = FindHome(id, question);
+        foreach (var unit in home is { RunsUnit: true } ? question.Units : [])
+        {
+            // Without its file system, the service would start on an empty folder.
+            UnitChange[] changes = question.Device is null ? [UnitChange.Enable, UnitChange.RemoveDropIn] : [UnitChange.RemoveDropIn];
+            foreach (var change in changes) session.Peers.Tell([home!.Name], OwnCalls.ChangeUnit.With(new(unit, change)).Call);
+        }
+
+        Forget(id);
+        session.Emit(home is { RunsUnit: true }
+            ? Report.Info("unprotect-done", $"{id:group} runs on {home.Name:node}, outside the cluster.")
+            : Report.Info("unprotect-done-stopped", $"{id:group} is no longer in the cluster."));
+    }
+}
