@@ -26,6 +26,7 @@ parts=(
     live agents predictions health routines upgrade backup takeover takeover-dead-node takeover-remote takeover-dnf takeover-zypper
     remote-forms failover-goal failover-soak booth tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
     harmless-device harmless-watchdogs outages power-cut sbd-arbiter readiness
+    guided-ipmi guided-watchdogs guided-pair guided-sbd
     vm-watchdog vm-watchdog-drivers vm-memory vm-sbd vm-gfs2 vm-scsi vm-drbd vm-nfs vm-wizards vm-situations
     vm-database-postgresql vm-database-mariadb vm-database-mysql
     vm-tutorial-nfs vm-tutorial-drbd-mariadb vm-tutorial-gfs2 vm-tutorial-sbd
@@ -113,7 +114,8 @@ takeover_with_remote_node() {
 
 tutorials() {
     bash "$root/eng/install-databases.sh" debian || return 1
-    MAINSTAY_PACKAGE=$MAINSTAY_PACKAGE MAINSTAY_TUTORIALS='first-cluster two-nodes postgresql mysql remote-node' MAINSTAY_LABS=1 \
+    MAINSTAY_PACKAGE=$MAINSTAY_PACKAGE MAINSTAY_LABS=1 \
+        MAINSTAY_TUTORIALS='first-cluster with-pcs two-nodes postgresql mysql remote-node' \
         dotnet run --project "$root/tests/Mainstay.Lab.Tests" -- --filter-class '*.TutorialTests' --fail-skips on
 }
 
@@ -202,6 +204,7 @@ run_part() {
     health) build_package && host_script 'health-*.long' ;;
     routines) build_package && routines ;;
     upgrade) build_package && build_earlier_package 005d047 && routines --upgrade-from "$earlier_package" ;;
+    guided-*) build_package && LAB_DIR=$labs/guided "$root/lab/guided.py" "${1#guided-}" --package "$MAINSTAY_PACKAGE" ;;
     harmless-device) build_package && build_earlier_package 8adc3c2 && harmless ;;
     harmless-watchdogs) build_package && build_earlier_package 8adc3c2 && harmless --watchdogs --in-place ;;
     outages) build_package && MAINSTAY_LABS=1 host_script 'outage-*.long' ;;

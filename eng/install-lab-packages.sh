@@ -19,6 +19,7 @@ packages=(
     zlib1g-dev binutils lintian dpkg-repack                                        # machine code, and the package
     rpm rpmlint dnf createrepo-c cpio xz-utils patchelf                            # the RPM, the tarball, and the old glibc
     openssh-client libwrap0                                                        # 'mainstay takeover' between hosts
+    openipmi ipmitool                                                              # the lab's BMC, and its client
     libaio1 libdlm3 libplumb2 libplumbgpl2                                         # what sbd, DLM's fence agent and booth load
     dbus systemd                                                                   # hosts with a real systemd
     pcs libnss3-tools                                                              # the real pcs and pcsd as peers; certificates

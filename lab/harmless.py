@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Plays harmless events on the cluster of the first tutorial, under a client. LAB_DIR names the lab."""
+"""Plays harmless events on a web server's cluster, under a client. LAB_DIR names the lab."""
 from pathlib import Path
 
 from labkit import Hardware, scenario

@@ -7,6 +7,7 @@
 #   host.sh purge-peer                            also removes their libraries, files and accounts ('lab up --fresh')
 #   host.sh install-package FILE                  installs the Debian package in their place
 #   host.sh install-programs BIN [TOKEN_MS NODES] links loose programs; with the numbers, also writes a corosync.conf
+#   host.sh start-ssh KEY                         lets root log in from each host that has this key, until the next boot
 #   host.sh link-tools PROGRAM NAME...            makes PROGRAM available under these names
 #   host.sh write-boot-script RING MANAGER        lets /etc/lab/boot start these two command lines
 set -eu
@@ -54,6 +55,19 @@ purge_peer() {
 install_package() {
     remove_peer
     dpkg --install "$1"
+}
+
+# The hosts share /root with the machine, so all files of ssh are in /etc. One key serves as host key and as root's key.
+start_ssh() {
+    getent passwd sshd >/dev/null || useradd --system sshd
+    install -m 600 "$1" /etc/ssh/key
+    ssh-keygen -y -f /etc/ssh/key >/etc/ssh/key.pub
+    echo "n* $(cat /etc/ssh/key.pub)" >/etc/ssh/ssh_known_hosts
+    printf '%s\n' 'IdentityFile /etc/ssh/key' 'IdentitiesOnly yes' 'UserKnownHostsFile /dev/null' >/etc/ssh/ssh_config
+    printf '%s\n' 'HostKey /etc/ssh/key' 'AuthorizedKeysFile /etc/ssh/key.pub' 'PasswordAuthentication no' \
+        'SetEnv HOME=/run/sshd' >/etc/ssh/sshd_config
+    mkdir -p /run/sshd
+    "${MAINSTAY_SSHD:-/opt/mainstay-lab/usr/sbin/sshd}"
 }
 
 # Agents call the native tools by their full paths (spec/agents.md section 14).
@@ -125,6 +139,7 @@ remove-peer) remove_peer "$@" ;;
 purge-peer) purge_peer ;;
 install-package) install_package "$@" ;;
 install-programs) install_programs "$@" ;;
+start-ssh) start_ssh "$@" ;;
 link-tools) link_tools "$@" ;;
 write-boot-script) write_boot_script "$@" ;;
 *) sed -n 's/^#   //p' "$0" >&2; exit 64 ;;

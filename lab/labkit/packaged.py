@@ -19,7 +19,7 @@ export MAINSTAY_FINGERPRINT=sha256:$digest
 
 
 def start_default_cluster(lab: Lab, package: Path, options: str = "") -> None:
-    """Follows the first tutorial on all hosts, up to its fence device. The options go to `cluster setup`."""
+    """Sets up a cluster of all hosts with a fence device. The options go to `cluster setup`."""
     install(lab, lab.hosts, package)
     invite(lab, lab.hosts[1:])
     for host in lab.hosts:

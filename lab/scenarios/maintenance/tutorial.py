@@ -1,4 +1,4 @@
-"""The cluster of the first tutorial with ocf:mainstay:Address, and the proof that its service was not interrupted."""
+"""A web server with ocf:mainstay:Address, and the proof that its service was not interrupted."""
 import time
 from contextlib import contextmanager
 from pathlib import Path

@@ -1,0 +1,110 @@
+"""The cases for `cluster create` and `fencing setup`."""
+import os
+import subprocess
+
+from labkit import Lab, expect, expect_text, packaged
+from labkit.hosts import HOST_SCRIPT
+
+from .terminal import DISK, answered, attach_disk, interrupted, refused, typed, unchanging
+
+CREATE = "mainstay cluster create shop n1 n2 n3"
+CREATE_PAIR = "mainstay cluster create shop n1 n2 --yes"
+BOARDS = "--map n1=10.77.0.201,n2=10.77.0.202,n3=10.77.0.203"
+IPMI = "mainstay fencing setup ipmi cipher=3 power_wait=0"
+UNCHANGED = "Nothing was changed"
+
+
+def prepare_hosts(lab: Lab) -> None:
+    key = lab.run("n1", "ssh-keygen -q -t ed25519 -N '' -f /var/tmp/key; cat /var/tmp/key")
+    for host in lab.hosts:
+        lab.run(host, f"cat >/var/tmp/key; {HOST_SCRIPT} start-ssh /var/tmp/key", stdin=f"{key.strip()}\n")
+        lab.set_boot_script(host, packaged.START_ENABLED_UNITS)
+
+
+def through_ssh(lab: Lab) -> None:
+    create = f"{CREATE} --without-watchdog"
+    unchanging(lab, f"{create} --preview", "resource-stickiness=100")
+    refused(lab, create, "--yes")
+    refused(lab, "mainstay cluster create shop n2 n3 --yes", "none of the nodes")
+    lab.run("n1", "mv /etc/ssh/ssh_known_hosts /var/tmp")
+    refused(lab, f"{create} --yes", "Host key verification failed")
+    lab.run("n1", "mv /var/tmp/ssh_known_hosts /etc/ssh")
+    interrupted(lab, f"{create} --yes", "Starting the cluster", "TERM")
+    typed(lab, f"{create} --yes", "Next step: mainstay fencing setup")
+    lab.run_on(lab.hosts, "for unit in ring manager node; do systemctl is-enabled mainstay-$unit; done")
+    expect_text("failure-timeout=5min", lab.run("n3", "mainstay resource defaults"))
+    unchanging(lab, create, "https://n1:2224/")
+    refused(lab, "mainstay cluster create other n1 n2 --yes", "belongs to the cluster shop")
+    refused(lab, "mainstay protect nginx --yes", "mainstay fencing setup")
+
+
+def management_boards(lab: Lab) -> None:
+    """Debian's fence_ipmilan works on the simulated boards. They end with the lab's controller."""
+    script = HOST_SCRIPT.parents[1] / "fixtures" / "bmc.sh"
+    boards = subprocess.check_output([script, "3"], env={**os.environ, "LAB_DIR": str(lab.folder)}, text=True).split()
+    controller = (lab.folder / "pid").read_text().strip()
+    ending = f"tail --pid={controller} --follow /dev/null; kill {' '.join(boards)}"
+    subprocess.run(["setsid", "--fork", "sh", "-c", ending], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+    login = f"{IPMI} username=admin --password-file - --yes"
+    refused(lab, f"echo wrong | {login} {BOARDS}", "does not answer")
+    refused(lab, f"echo secret | {login} {BOARDS.replace('202', '201')}", "wrong host")
+    refused(lab, f"echo secret | {login}", "--map")
+    questions = [(f"board of n{number}", f"10.77.0.20{number}") for number in (1, 2, 3)]
+    questions += [("(username)", "admin"), ("(password)", "secret"), ("Go on? [y/N]", "y"), ("n3. [y/N]", "y")]
+    typed(lab, answered(IPMI, questions), "n3 was fenced by 'fence-n3'")
+    expect('value="secret"' not in lab.run("n2", "cibadmin -Q"), "the CIB has the password")
+    unchanging(lab, f"echo secret | {login} {BOARDS}", UNCHANGED)
+    unchanging(lab, "mainstay fencing setup", "n2 is fenced by fence-n2. A drill has proven that.")
+
+
+def by_invitations(lab: Lab) -> None:
+    refused(lab, f"{CREATE} --no-ssh --yes", "mainstay host invite")
+    lines = [printed.splitlines()[-1] for printed in lab.run_on(["n2", "n3"], "mainstay host invite")]
+    questions = [("[y/N]", "y"), ("line here", "nonsense"), *(("line here", line) for line in lines)]
+    typed(lab, answered(f"{CREATE} --no-ssh", questions), "Next step: mainstay protect")
+    unchanging(lab, "mainstay fencing setup", "n3 is fenced by watchdog")
+
+
+def two_nodes(lab: Lab) -> None:
+    typed(lab, CREATE_PAIR, "--arbiter HOST")
+    refused(lab, "mainstay fencing setup --yes", "only with an arbiter")
+    typed(lab, f"{CREATE_PAIR} --arbiter n3", "The cluster shop runs")
+    lab.until("n2", "corosync-quorumtool | grep 'Total votes: *3'")
+    unchanging(lab, f"{CREATE_PAIR} --arbiter n3", UNCHANGED)
+    typed(lab, "mainstay fencing setup --yes", "n2 is fenced by watchdog")
+
+
+def new_node(lab: Lab) -> None:
+    """A repetition extends the fencing and the protection to a node that has joined since."""
+    refused(lab, "mainstay fencing setup lab --map n1=n9 --yes", "does not list 'n9'")
+    typed(lab, "mainstay fencing setup lab --yes", "n1:n1;n2:n2")
+    lab.run("n1", "mainstay property set stonith-watchdog-timeout=0; mainstay quorum device remove")
+    protect = "mainstay protect nginx --address 10.77.0.100 --check http://localhost/ --yes"
+    typed(lab, protect, "Start the service on")
+    processes = "crm_resource --wait; systemctl show -P MainPID nginx"
+    before = lab.run_on(["n1", "n2"], processes)
+    lab.run("n3", "systemctl enable --now nginx")
+    lab.run("n1", "mainstay cluster node add n3 --start --enable --wait")
+    lab.until("n3", "! systemctl is-active nginx")
+    expect(lab.run_on(["n1", "n2"], processes) == before, "the copy on the new node has restarted the service")
+    typed(lab, "mainstay fencing setup --yes", "n3 is fenced by fence-lab")
+    typed(lab, protect, "Disable nginx.service at boot on n3")
+    typed(lab, "mainstay health", "OK")
+
+
+def poison_pill(lab: Lab) -> None:
+    attach = attach_disk(lab)
+
+    # The lab's watchdog has a fixed timeout, so -T keeps sbd from setting one.
+    lab.run_on(["n1", "n2"], """
+        dpkg --install /opt/mainstay-lab/packages/sbd.deb
+        sed -i '/^ExecStart/s/sbd /sbd -T /; /^ExecStart/a Environment=SBD_MOVE_TO_ROOT_CGROUP=no' \\
+            /lib/systemd/system/sbd.service
+        systemctl daemon-reload""")
+    lab.set_boot_script("n2", f"{attach}; {packaged.START_ENABLED_UNITS}")
+    typed(lab, CREATE_PAIR, "The cluster shop runs")
+    setup = f"mainstay fencing setup sbd devices={DISK} --yes"
+    refused(lab, setup, "holds data")
+    lab.run("n1", f"dd if=/dev/zero of={DISK} bs=1M count=16 oflag=direct")
+    typed(lab, f"{setup} --drill", "n2 was fenced by 'fence-sbd'")
+    unchanging(lab, setup, UNCHANGED)
