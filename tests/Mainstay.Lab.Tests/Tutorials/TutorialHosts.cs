@@ -12,6 +12,7 @@ namespace Mainstay.Lab.Tests.Tutorials;
 /// names, addresses   The hosts become node1 to node3, with 192.168.1.11 to .13. The lab's switch is the client.
 /// apt-get            It installs the package under test. Debian's packages must be on the machine already.
 /// fence_apc          The real agent checks the parameters, but the lab's power controller does the switching.
+/// ssh                root has a key for all hosts, and knows their host keys.
 /// watchdog           The hosts have none.
 /// a power cut        The lab switches the host off, because not every kernel has /proc/sysrq-trigger.
 /// a boot             A host starts its enabled services only when the page next types a command on it.
@@ -55,10 +56,16 @@ internal sealed partial class TutorialHosts : IDisposable
 
     private static string LabName(string host) => host == "client" ? "sw" : host.Replace("node", "n");
 
+    private static IEnumerable<string> DialogueIn(string output) =>
+        output.Split('\n').Where(line => line.EndsWith('⏎')).SelectMany(line => line.TrimEnd('⏎').Split(": ", 2));
+
     private void Prepare()
     {
         _hosts.Run($"{s_script} prepare {Path.GetFullPath(PackagedHosts.Package!)}", "all");
         _hosts.Run("ip address add 192.168.1.50/24 dev br0", "sw");
+        var key = _hosts.Run("ssh-keygen -q -t ed25519 -N '' -f /var/tmp/key; base64 -w 0 /var/tmp/key");
+        _hosts.Run($"echo {key} | base64 -d >/var/tmp/key", "all");
+        _hosts.Lab.RunHostStep("all", "start-ssh", "/var/tmp/key");
     }
 
     private async Task TypeAsync(TutorialStep step)
@@ -75,7 +82,7 @@ internal sealed partial class TutorialHosts : IDisposable
         var limit = OnlyLooks().IsMatch(step.Command) ? s_limit : TimeSpan.Zero;
         await LabCluster.UntilAsync($"{step.Host}# {step.Command}\nThe page shows:\n{step.Output}\n", limit, () =>
         {
-            var result = RunOnTerminal(host, WithInvitation(step.Command));
+            var result = RunOnTerminal(host, WithInvitation(step.Command), DialogueIn(step.Output));
             printed = result.Output + result.Error;
             return (result.ExitCode == 0 && ShownOutput.Matches(step.Output, printed), $"{printed}(exit code {result.ExitCode})");
         });
@@ -95,14 +102,14 @@ internal sealed partial class TutorialHosts : IDisposable
     private string WithInvitation(string command) =>
         Invitation().Match(command) is { Success: true } join ? _invitations[join.Groups["node"].Value] : command;
 
-    private CommandResult RunOnTerminal(string host, string command)
+    private CommandResult RunOnTerminal(string host, string command, params IEnumerable<string> dialogue)
     {
-        string[] terminal = ["script", "--quiet", "--return", "--command", $"stty cols 120; cd /var/tmp\n{command}", "/dev/null"];
+        string[] terminal = [Path.Combine(Repository.Root, "lab", "labkit", "answer.py"), $"cd /var/tmp\n{command}", .. dialogue];
         return _hosts.Lab.Try(host, ["sh", "-c", "exec env -i \"$@\" </dev/null", "sh", .. s_environment, .. terminal]);
     }
 
     // The cluster works in the background. Like a reader, the test repeats a command that changes nothing until the result appears.
-    [GeneratedRegex(@"^curl |^(psql|mysql) .*""SELECT |^mainstay (\w+ )*(status|history)\b|^mainstay node attribute$")]
+    [GeneratedRegex(@"^curl |^(psql|mysql) .*""SELECT |^(mainstay|pcs) (\w+ )*(status|history)\b|^mainstay node attribute$")]
     private static partial Regex OnlyLooks();
 
     [GeneratedRegex(@"mainstay host join (?<node>\w+) .*")]

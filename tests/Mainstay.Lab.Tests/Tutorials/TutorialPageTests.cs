@@ -11,6 +11,7 @@ public sealed class TutorialPageTests
 
     [Theory]
     [InlineData("first-cluster.md")]
+    [InlineData("with-pcs.md")]
     [InlineData("two-nodes.md")]
     [InlineData("postgresql.md")]
     [InlineData("mysql.md")]

@@ -14,7 +14,7 @@ public sealed class TutorialTests
     [MemberData(nameof(Names))]
     public Task A_tutorial_works_as_its_page_shows(string name)
     {
-        LabCluster.SkipWhereImpossible("script", "curl", "certutil", "fence_apc", "apache2", "pg_ctlcluster");
+        LabCluster.SkipWhereImpossible("ssh", "curl", "certutil", "fence_apc", "apache2", "pg_ctlcluster");
         return TutorialHosts.FollowAsync($"tutorials/{name}.md");
     }
 }

@@ -67,13 +67,13 @@ apt_get() {
     done
 }
 
-# The real agent describes and checks the parameters. Outlet N of the power switch is the lab's host N.
+# The real agent describes and checks the parameters. Outlet N of the power switch is the lab's host N, labelled nodeN.
 fence_apc() {
     [ $# = 0 ] || exec /usr/sbin/real_fence_apc "$@"
     local request
     request=$(cat)
     if grep -qE '^action=(metadata|validate-all)$' <<<"$request"; then exec /usr/sbin/real_fence_apc <<<"$request"; fi
-    sed -E 's/^(plug|port)=/&n/' <<<"$request" | fence_lab | sed -E 's/^n([0-9]),/\1,/'
+    sed -E 's/^(plug|port)=/&n/' <<<"$request" | fence_lab | sed -E 's/^n([0-9]),/\1,node\1/'
     return "${PIPESTATUS[1]}"
 }
 
