@@ -89,7 +89,7 @@ internal sealed class CompletionTool : ITool
         var group = words is [var first, ..] ? Group(first) : [];
         var command = group.Where(candidate => candidate.Matches(words)).MaxBy(candidate => candidate.Pattern.Length);
         var common = words.Count == 0 || group is [PcsCommand, ..] ? CommonOptions.Everywhere : [];
-        return common.Concat(command?.Options ?? [])
+        return common.Concat(command?.AcceptedOptions ?? [])
             .SelectMany(option => option.Spellings)
             .Append("--help")
             .Distinct(StringComparer.Ordinal)

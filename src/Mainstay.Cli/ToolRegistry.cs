@@ -33,9 +33,9 @@ internal static class ToolRegistry
     // Functions, because a method that makes any of the tools has all their types loaded at every start.
     private static Func<ITool>? CreatorOf(string name) => name switch
     {
-        "pcs" => static () => new PcsTool(Words),
+        "pcs" => static () => CreateGrammar(),
         "crm" => static () => new CrmTool(),
-        "pcsd" => static () => new PcsdTool(),
+        "pcsd" => static () => new PcsdTool(CreateGrammar()),
         "pacemakerd" => static () => new PacemakerdTool(),
         "corosync" => static () => new CorosyncVersionTool(),
         "corosync-keygen" => static () => new KeygenTool(),
@@ -137,7 +137,7 @@ internal static class ToolRegistry
             if (FindWord(args[0]) is { } worded)
             {
                 if (args[^1] == "--help" && TryPrintHelp(context, args)) return 0;
-                return worded.Run(context, [.. args.Skip(1)]);
+                return CommandPreview.TryShowOwn(context, args) ?? worded.Run(context, [.. args.Skip(1)]);
             }
 
             if (FindNative(args[0]) is { } named)
@@ -146,8 +146,11 @@ internal static class ToolRegistry
             }
         }
 
-        return new PcsTool(Words).Run(context, args);
+        return CreateGrammar().Run(context, args);
     }
+
+    private static PcsTool CreateGrammar() =>
+        new(Words) { ShowPreview = static (session, command) => new CommandPreview(Toolbox, session, command).Show() };
 
     // A command that passes its arguments on passes --help on too.
     private static bool TryPrintHelp(ToolContext context, IReadOnlyList<string> args)

@@ -1,5 +1,6 @@
 using System.Text;
 using Mainstay.Api;
+using Mainstay.Cli.Commands.Pcs;
 using Mainstay.Operations.Definitions;
 
 namespace Mainstay.Cli.Api;
@@ -8,7 +9,7 @@ namespace Mainstay.Cli.Api;
 internal sealed class ApplyTool(Toolbox toolbox) : ITool
 {
     private const string Usage = """
-        Usage: mainstay apply FILE [--dry-run] [--prune] [--force] [--confirm-within SECONDS]
+        Usage: mainstay apply FILE [--preview | --dry-run] [--prune] [--force] [--confirm-within SECONDS]
 
         Makes the cluster match FILE, which holds definitions in the language of 'crm configure', or a CIB.
         '-' is standard input. The command prints the difference and what will start, stop or move. It then
@@ -16,6 +17,7 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         'cluster NAME NODE...', with the arguments of 'cluster setup', sets up and starts a cluster if this
         host is in none.
 
+          --preview    Show the plan and a verdict, and change nothing.
           --dry-run    Only print what would change.
           --prune      Also remove what FILE does not name. Nodes and their attributes stay.
           --force      Go on in spite of problems that can be overridden.
@@ -36,7 +38,7 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         Option[] options =
         [
             Option.Flag("dry-run"), Option.Flag("force"), Option.Flag("prune"), Option.Valued("take-back-after"),
-            Option.Valued("take-back-after").Alias("confirm-within"), new('h', "help"),
+            Option.Valued("take-back-after").Alias("confirm-within"), Option.Flag("preview"), new('h', "help"),
         ];
         var given = OptionReader.Read(options, args);
         if (given.Has("help"))
@@ -88,6 +90,7 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
         if (setup is not null && NeedsSetup(cluster, setup))
         {
             context.Out.WriteLine($"setup    cluster {string.Join(' ', setup)}");
+            if (given.Has("preview")) return PreviewText.Describe(context, PcsCommandTable.Find(["cluster", "setup"])!);
             if (given.Has("dry-run")) return WouldChange;
             var step = ChangeStep.Of("cluster setup", setup).With("start").With("wait").With("enable");
             if (Carry(context, cluster, new ChangeRequest { Steps = [step], Force = given.Has("force") }) != 0)
@@ -105,6 +108,7 @@ internal sealed class ApplyTool(Toolbox toolbox) : ITool
             Prune = given.Has("prune"),
             TakeBackAfter = TrialSeconds(given),
         };
+        if (given.Has("preview")) return PreviewText.Print(context, cluster.Preview(change with { CompareSafety = true }));
         var preview = text is null ? null : cluster.Preview(change);
         if (preview is not { Difference.Length: > 0 })
         {

@@ -21,6 +21,9 @@ internal sealed class OwnCluster(ToolContext context, Toolbox toolbox) : IHistor
     /// <inheritdoc/>
     public ChangePreview Preview(ChangeRequest change) => ChangePrediction.Make(_session, change);
 
+    /// <summary>What a step would do that a command has parsed and checked.</summary>
+    public ChangePreview Preview(StepRequest step) => ChangePrediction.Make(_session, new ChangeRequest { CompareSafety = true }, step);
+
     /// <inheritdoc/>
     public TaskView Run(ChangeRequest change, Action ask)
     {

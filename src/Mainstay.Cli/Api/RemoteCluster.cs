@@ -38,7 +38,18 @@ internal sealed class RemoteCluster : IHistorySource
         Wait(Api.GetAsync<ConfigurationExport>("/configuration/export"));
 
     /// <inheritdoc/>
-    public ChangePreview Preview(ChangeRequest change) => Wait(Api.PreviewAsync(change));
+    public ChangePreview Preview(ChangeRequest change)
+    {
+        try
+        {
+            return Wait(Api.PreviewAsync(change));
+        }
+        catch (ApiException refusal) when (change.CompareSafety && refusal.Problem.Code == ApiCodes.InvalidRequest)
+        {
+            // A node of an earlier release refuses the member that it does not know.
+            return Preview(change with { CompareSafety = false });
+        }
+    }
 
     /// <inheritdoc/>
     public TaskView Run(ChangeRequest change, Action ask)

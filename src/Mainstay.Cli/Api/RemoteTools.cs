@@ -90,6 +90,7 @@ internal static class RemoteTools
             context.Emit(notice);
         }
 
+        if (isPcs && CommandPreview.TryShowRemote(context, words) is { } exitCode) return exitCode;
         using var remote = new RemoteCluster(context);
         return new TaskPrinter(context).RunAsync(remote.Api, Change(words)).GetAwaiter().GetResult();
     }

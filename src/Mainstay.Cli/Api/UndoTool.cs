@@ -8,20 +8,31 @@ internal sealed class UndoTool(Toolbox toolbox) : ITool
 {
     private const int WouldChange = 2;
 
-    private static readonly HistoryArguments s_arguments =
-        new("undo", OperandsMax: 1, [Option.Flag("dry-run"), Option.Flag("yes"), Option.Flag("force"), Option.Flag("dismiss")]);
+    private static readonly HistoryArguments s_arguments = new(
+        "undo",
+        OperandsMax: 1,
+        [Option.Flag("preview"), Option.Flag("dry-run"), Option.Flag("yes"), Option.Flag("force"), Option.Flag("dismiss")]);
 
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args) =>
         s_arguments.Run(context, args, given => given.Has("dismiss") ? Dismiss(context, given) : Undo(context, given));
 
-    private static int Dismiss(ToolContext context, GivenOptions given)
+    private int Dismiss(ToolContext context, GivenOptions given)
     {
         if (given.Rest is not [var name] || !Forks.IsFork(name) || given.Has("dry-run") || RemoteCluster.IsChosen(context))
         {
             throw CommandFailure.Of(
                 "dismiss-needs-fork",
                 "--dismiss needs the name of a fork from 'mainstay history'; run it on a node, without --dry-run and MAINSTAY_API");
+        }
+
+        if (given.Has("preview"))
+        {
+            var plan = Message.Of("preview-dismissal", $"The changes of {name:name} stay dropped, and its health finding ends.");
+            using var cluster = new OwnCluster(context, toolbox);
+            _ = cluster.Revision(name);
+            var preview = cluster.Preview(new ChangeRequest { CompareSafety = true });
+            return PrintPreview(context, given, preview with { Reports = [ApiReport.Of("info", "remark", plan), .. preview.Reports] });
         }
 
         Forks.Settle(context, name);
@@ -58,6 +69,13 @@ internal sealed class UndoTool(Toolbox toolbox) : ITool
         throw CommandFailure.Of("undo-cancelled", "nothing was changed");
     }
 
+    private static int PrintPreview(ToolContext context, GivenOptions given, ChangePreview preview)
+    {
+        if (!HistoryArguments.WantsJson(given)) return PreviewText.Print(context, preview);
+        context.Out.WriteLine(ContractJson.Write(preview));
+        return 0;
+    }
+
     private static int PrintResult(ToolContext context, TaskView task, string revision, bool wantsJson)
     {
         var hasSucceeded = task.State == TaskStates.Succeeded;
@@ -70,12 +88,13 @@ internal sealed class UndoTool(Toolbox toolbox) : ITool
     {
         using var cluster = IHistorySource.Open(context, toolbox);
         var revision = Choose(cluster, given);
-        var change = new ChangeRequest { Undo = revision.Revision, Force = given.Has("force") };
+        var change = new ChangeRequest { Undo = revision.Revision, Force = given.Has("force"), CompareSafety = given.Has("preview") };
         var preview = cluster.Preview(change);
         var isNeeded = preview.Difference.Length > 0;
         var wantsJson = HistoryArguments.WantsJson(given);
         var forPerson = wantsJson ? context.Error : context.Out;
         forPerson.Write(RevisionText.Of(revision));
+        if (given.Has("preview")) return PrintPreview(context, given, preview);
         forPerson.Write(isNeeded ? ReportText.Of(preview) : "No change: nothing of this revision is left to undo\n");
         if (!isNeeded && revision.Fork is { IsSettled: false }) forPerson.WriteLine("Add --dismiss to end the report of this fork.");
         ReportText.Print(context, preview.Reports);

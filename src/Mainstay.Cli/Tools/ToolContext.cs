@@ -127,6 +127,16 @@ internal sealed class ToolContext : OperationContext
             HidesSecrets = HidesSecrets,
         };
 
+    /// <summary>The same context, whose reports are collected instead of printed.</summary>
+    public ToolContext ReportingTo(ICollection<Report> sink) =>
+        new(InvokedName, Out, () => Error, () => In, Environment, () => Terminal, () => Cancellation)
+        {
+            StandIns = StandIns,
+            Clock = Clock,
+            ReportSink = sink,
+            HidesSecrets = HidesSecrets,
+        };
+
     /// <summary>The same context for a tool that goes on after those it calls: their garbage is collected.</summary>
     public ToolContext Lasting() =>
         new(InvokedName, Out, () => Error, () => In, Environment, () => Terminal, () => Cancellation)

@@ -8,7 +8,7 @@ using Mainstay.Operations.Views;
 namespace Mainstay.Operations.Changes;
 
 /// <summary>Previews a change: makes it on a draft, plans the draft, and words the change for pcs and crm.</summary>
-public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
+public sealed class ChangePrediction(ApiSession session, ChangeRequest request, StepRequest? parsed)
 {
     /// <summary>The number is low because a preview may run agents.</summary>
     private const int AttemptsMax = 5;
@@ -20,14 +20,17 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
 
     /// <summary>Makes the preview. It changes nothing, and really runs only the test of a fence device.</summary>
     /// <remarks>A preview that names no version is made again if another writer comes between.</remarks>
-    public static ChangePreview Make(ApiSession session, ChangeRequest request)
+    /// <param name="session">The caller.</param>
+    /// <param name="request">The change.</param>
+    /// <param name="parsed">A step that a command on this host has parsed and checked itself.</param>
+    public static ChangePreview Make(ApiSession session, ChangeRequest request, StepRequest? parsed = null)
     {
         var attempts = 0;
         return CibSource.RetryOvertaken(
             number =>
             {
                 attempts = number;
-                return new ChangePrediction(session, request).MakeOnce();
+                return new ChangePrediction(session, request, parsed).MakeOnce();
             },
             mayRepeat: () => request.Version is null or "*" && attempts < AttemptsMax);
     }
@@ -49,6 +52,7 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
         _script.Edit(draft);
         if (_script.HasEdits) pcs = WordEdits(start, Shown(draft.Cib), andThen: pcs);
         var worded = ModelSteps(draft, future, start);
+        if (parsed is not null) Play(parsed, draft, future);
         var edited = Shown(draft.Cib);
         var beforeRemovals = _script.HasEdits ? before : draft.Cib;
         _script.Load(draft);
@@ -116,7 +120,8 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
     /// <summary>The present CIB; null if the cluster is down and no step needs its configuration.</summary>
     private XDocument? Present()
     {
-        var worksWithoutCluster = _script is { Text: null, Steps.Count: > 0, NeedsVersion: false };
+        var worksWithoutCluster = parsed is UnpredictedStep { KnownPart: not EditStep }
+            || _script is { Text: null, Steps.Count: > 0, NeedsVersion: false };
         try
         {
             return session.Source.Read();
@@ -181,6 +186,34 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
                 MakeInterimEdit(step, draft, earlierReports);
                 draft.Write(draft.Cib, future.Restart(before, draft.Cib));
                 break;
+            case { } other:
+                Play(other, draft, future);
+                break;
+            default:
+                if (step.Command.Scope is ApiScopes.Hosts or ApiScopes.Operate) _isPredicted = false;
+                break;
+        }
+    }
+
+    private void Play(StepRequest step, DraftCib draft, PlannedFuture future)
+    {
+        var before = draft.Cib;
+        switch (step)
+        {
+            case EditStep edit:
+                edit.Edit(draft);
+                draft.Write(draft.Cib, future.StopRemoved(before, PlannedFuture.WithStatusOf(draft.Cib, before)));
+                break;
+            case InterimConfigurationStep interim:
+                draft.Write(before, PlannedFuture.WithStatusOf(before, future.Settle(interim.Cib)));
+                break;
+            case BeginRoutineStep work:
+                draft.Write(before, new RoutineForecast(future, before).Play(work.Routine));
+                break;
+            case UnpredictedStep { KnownPart: { } part }:
+                Play(part, draft, future);
+                _isPredicted = false;
+                break;
             case CleanupStep cleanup:
                 future.CleanUp(draft.Cib, cleanup.Scope);
                 break;
@@ -198,7 +231,7 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request)
                 future.Confirmed.Add(confirmation.Node);
                 break;
             default:
-                if (step.Command.Scope is ApiScopes.Hosts or ApiScopes.Operate) _isPredicted = false;
+                _isPredicted = false;
                 break;
         }
     }

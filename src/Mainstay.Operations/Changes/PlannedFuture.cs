@@ -73,6 +73,15 @@ internal sealed class PlannedFuture
     public void Assume(string kind, IEnumerable<string> nodes) =>
         _assumed.AddRange(nodes.Select(node => new Assumption(kind, node)));
 
+    /// <summary>Says why the preview may be wrong.</summary>
+    public void Doubt(Message reason) => _warnings.Doubt(reason);
+
+    /// <summary>Adds the fencing of a node that runs nothing, which the scheduler does not plan.</summary>
+    public void FenceDrained(string node) => _moves.Moves.Add(new PlannedMove("fence", node, From: null, To: null, IsBlocked: false, []));
+
+    /// <summary>What runs where in a draft.</summary>
+    public ClusterState StateOf(XDocument draft) => Planner.ReadState(Upgraded(draft), _options);
+
     /// <summary>Forgets failures in a draft's status.</summary>
     public void CleanUp(XDocument draft, CleanupScope scope) => FailureCleanup.Apply(draft, scope, _options);
 

@@ -1,5 +1,8 @@
+using System.Xml.Linq;
 using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Databases;
+using Mainstay.Operations.Local;
+using Mainstay.Operations.Records;
 using Mainstay.Operations.Resources;
 
 namespace Mainstay.Operations.Changes;
@@ -57,6 +60,18 @@ public sealed record CreateDatabaseStep(DatabaseRequest Request) : StepRequest;
 
 /// <summary>Move the primary of a database to a node, or else to the best standby.</summary>
 public sealed record SwitchDatabaseStep(string Database, string? Node) : StepRequest;
+
+/// <summary>Edit the configuration.</summary>
+public sealed record EditStep(Action<DraftCib> Edit) : StepRequest;
+
+/// <summary>Use another configuration until the cluster has followed it, and then return to the present one.</summary>
+public sealed record InterimConfigurationStep(XDocument Cib) : StepRequest;
+
+/// <summary>Do rolling work or a drill.</summary>
+public sealed record BeginRoutineStep(RoutineRecord Routine) : StepRequest;
+
+/// <summary>Do work of which the scheduler can play through only a part, or nothing.</summary>
+public sealed record UnpredictedStep(StepRequest? KnownPart = null) : StepRequest;
 
 /// <summary>All nodes, the named ones, or else this host.</summary>
 public sealed record ChosenNodes(IReadOnlyList<string> Named, bool IsAll)

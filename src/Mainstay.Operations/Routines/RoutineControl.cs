@@ -172,6 +172,21 @@ public sealed class RoutineControl(OperationContext context, HostSession session
 
     private RoutineRecord Plan(RoutineRequest request)
     {
+        var record = Rehearse(request);
+        Peers.All(record.Nodes, node =>
+        {
+            // The command stays out of the record. Readers of the CIB must not see it, and writers must not change it.
+            if (request.Command is not null) _hosts.PrepareJob(node, record.Id, request.Command);
+            return true;
+        });
+        Keys.Share(record);
+        return record;
+    }
+
+    /// <summary>Runs the checks of <see cref="Begin"/>, and changes nothing.</summary>
+    /// <exception cref="CommandFailure">The routine would be refused.</exception>
+    public RoutineRecord Rehearse(RoutineRequest request)
+    {
         RefuseOpen(Latest());
         NonMembers.Refuse(NodeSection.Remotes(CibSource.Of(context).Read()), request.Nodes, MemberWork.Restart);
         Guards.RefuseClaimedHosts(_hosts);
@@ -197,12 +212,8 @@ public sealed class RoutineControl(OperationContext context, HostSession session
         Peers.All(nodes, node =>
         {
             _hosts.CheckReady(node, RoutinePlan.Reboots(record));
-
-            // The command stays out of the record. Readers of the CIB must not see it, and writers must not change it.
-            if (request.Command is not null) _hosts.PrepareJob(node, record.Id, request.Command);
             return true;
         });
-        Keys.Share(record);
         return record;
     }
 

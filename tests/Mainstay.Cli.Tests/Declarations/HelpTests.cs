@@ -69,7 +69,7 @@ public sealed class HelpTests
         Assert.Contains("--off", CompletionTool.Options(["stonith", "fence", "node1"]));
         Assert.Contains("--force", CompletionTool.Options(["-f", "cib.xml", "stonith", "fence"]));
         Assert.DoesNotContain("--off", CompletionTool.Options(["stonith", "confirm"]));
-        Assert.Equal(["--help", "--id", "--timeout"], CompletionTool.Options(["agent", "run"]));
+        Assert.Equal(["--help", "--id", "--preview", "--timeout"], CompletionTool.Options(["agent", "run"]));
     }
 
     [Theory]

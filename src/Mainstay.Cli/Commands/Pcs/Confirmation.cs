@@ -7,6 +7,7 @@ internal static class Confirmation
     /// <exception cref="CommandFailure">The answer is no, or there is no terminal to ask at.</exception>
     public static void Require(PcsSession session, Message warning)
     {
+        if (session.EndsAtQuestion) throw new QuestionReachedException(warning);
         if (session.Options.Has("yes") || session.Options.Force)
         {
             if (!session.Options.Has("yes"))

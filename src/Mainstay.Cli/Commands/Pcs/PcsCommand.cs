@@ -16,6 +16,9 @@ internal sealed record PcsCommand(string Words, string Usage, Func<PcsSession, I
     /// <summary>The parts of the command, if it has a request.</summary>
     public RequestHandler? Handler { get; }
 
+    /// <summary>What <c>--preview</c> runs in place of the command. An edit or a command with a request usually needs none.</summary>
+    public PreviewPlan? Plan { get; init; }
+
     /// <summary>A group's default: it takes no arguments, so a word after it is an unknown sub-command.</summary>
     public bool IsGroup { get; init; }
 

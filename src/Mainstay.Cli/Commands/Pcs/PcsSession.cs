@@ -89,6 +89,9 @@ internal sealed class PcsSession : ICibDraft, IDisposable
     /// <summary>What the command has parsed its words into, if it has a <see cref="RequestHandler"/>.</summary>
     public StepRequest? Request { get; set; }
 
+    /// <summary>Whether the command only runs its checks, and ends where it would ask for confirmation.</summary>
+    public bool EndsAtQuestion { get; set; }
+
     /// <summary>The ids in use.</summary>
     public IdPool Ids => _ids ??= new IdPool(Cib);
 

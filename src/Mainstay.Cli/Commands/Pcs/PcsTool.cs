@@ -14,6 +14,9 @@ internal sealed class PcsTool(IEnumerable<CommandWord> otherCommands) : ITool
     /// <summary>How far the command goes. Anything less than a run is for previews.</summary>
     public RequestUse Use { get; init; }
 
+    /// <summary>Shows the common preview of a command, and returns the exit code. Without it, the option is refused.</summary>
+    public Func<PcsSession, PcsCommand, int>? ShowPreview { get; init; }
+
     /// <summary>The request that the command has parsed, if it has one.</summary>
     public StepRequest? Request { get; private set; }
 
@@ -117,7 +120,8 @@ internal sealed class PcsTool(IEnumerable<CommandWord> otherCommands) : ITool
             return Unknown(context, table, words);
         }
 
-        options.CheckAgainst(command.Options.Select(option => option.Name));
+        var accepted = ShowPreview is null ? command.Options : command.AcceptedOptions;
+        options.CheckAgainst(accepted.Select(option => option.Name));
         try
         {
             // "cluster kill node2" must not kill this node.
@@ -145,6 +149,7 @@ internal sealed class PcsTool(IEnumerable<CommandWord> otherCommands) : ITool
             if (tries == 1) command = FinishOldForm(session, command);
             var args = options.Words[command.Pattern.Length..];
             if (Use != RequestUse.Run) return Preview(command, session, args);
+            if (options.Has("preview") && command.UsesCommonPreview) return ShowPreview!(session, command);
             var exitCode = CommandRelay.TryRun(session) ?? command.Run(session, args);
             Request = session.Request;
             return exitCode;

@@ -17,7 +17,7 @@ internal static class AutomationDeclarations
             in one change. A second run changes nothing.
 
             With `--prune`, the command first stops every resource that the file does not name, and then deletes it. An
-            incomplete file therefore takes services down, so try it with `--dry-run` first.
+            incomplete file therefore takes services down, so try it with `--preview` first.
 
             A line `cluster NAME NODE...`, with the arguments of `cluster setup`, sets up and starts a cluster if this
             host is in none.
@@ -27,6 +27,7 @@ internal static class AutomationDeclarations
             """,
         Options =
         [
+            CommandOption.Preview,
             Flag("dry-run", "Print what would change, and change nothing."),
             Flag("prune", "Also remove what the file does not name. Nodes and their attributes stay."),
             Flag("force", "Go on in spite of problems that can be overridden."),

@@ -45,6 +45,7 @@ internal static class HistoryDeclarations
             """,
         Options =
         [
+            CommandOption.Preview,
             Flag("dry-run", "Print the preview, and change nothing."),
             Flag("yes", "Do not ask. This needs REVISION, because the newest change may be somebody else's."),
             Flag("force", "Go on in spite of problems that can be overridden. A conflict can be overridden only for a fork."),

@@ -9,6 +9,9 @@ internal sealed record NativeCommand(string Words) : CommandDeclaration(Words, "
     /// <summary>The option that makes the tool list its options and do nothing else; null if it has none.</summary>
     public string? HelpOption { get; init; } = "--help";
 
+    /// <summary>A tool has only the options of its model.</summary>
+    public override bool UsesCommonPreview => false;
+
     /// <inheritdoc/>
     public override bool PassesArgumentsOn { get; init; } = true;
 

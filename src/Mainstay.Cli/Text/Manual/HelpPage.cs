@@ -20,12 +20,12 @@ internal static class HelpPage
         while (words.Count > 0 && !group.Any(command => command.BeginsWith(words))) words.RemoveAt(words.Count - 1);
 
         var candidates = group.Where(command => command.BeginsWith(words)).ToList();
-        if (candidates is [var only]) return Of(ManualEntry.Of(program, only));
+        if (candidates is [var only]) return Of(program, only);
 
         var text = new StringBuilder();
         if (candidates.Find(command => command.Pattern.Length == words.Count) is { } named)
         {
-            text.Append(Of(ManualEntry.Of(program, named))).Append('\n');
+            text.Append(Of(program, named)).Append('\n');
             candidates.Remove(named);
         }
 
@@ -54,8 +54,10 @@ internal static class HelpPage
         return text.ToString();
     }
 
-    private static string Of(ManualEntry entry)
+    private static string Of(string program, CommandDeclaration command)
     {
+        var entry = ManualEntry.Of(program, command);
+        if (program != "pcs") entry = entry with { Options = command.AcceptedOptions };
         var text = new StringBuilder(Hanging("Usage: ", entry.Synopsis, "         "));
         text.Append($"\n{Quoted(entry.Summary)}.\n");
         foreach (var paragraph in entry.Description)

@@ -34,6 +34,13 @@ internal abstract record CommandDeclaration(string Words, string Usage)
     /// <summary>Its own options, and the common ones that have a particular meaning here.</summary>
     public IReadOnlyList<CommandOption> Options { get; init; } = [];
 
+    /// <summary>Whether the common preview serves <c>--preview</c>. A command that declares the option serves it itself.</summary>
+    public virtual bool UsesCommonPreview => Effect is not (CommandEffect.Reads or CommandEffect.TestsFenceDevice)
+        && Options.All(option => option.Name != CommandOption.Preview.Name);
+
+    /// <summary>Its options, together with <c>--preview</c> if it changes something.</summary>
+    public IReadOnlyList<CommandOption> AcceptedOptions => UsesCommonPreview ? [.. Options, CommandOption.Preview] : Options;
+
     /// <summary>Whether its arguments are another program's, so that they may hold secrets or options.</summary>
     public virtual bool PassesArgumentsOn { get; init; }
 

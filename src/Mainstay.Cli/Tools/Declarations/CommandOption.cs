@@ -6,6 +6,9 @@ namespace Mainstay.Cli.Tools.Declarations;
 /// <param name="Description">What it does, in full sentences.</param>
 internal sealed record CommandOption(string Name, string? Argument, string Description)
 {
+    /// <summary><c>--preview</c>, which every command takes that changes something.</summary>
+    public static CommandOption Preview { get; } = Flag("preview", "Show the plan and a verdict, and change nothing.");
+
     /// <summary>The short spelling of a long option, if it has one.</summary>
     public char? Letter { get; init; }
 

@@ -22,6 +22,13 @@ internal static class ClusterNodes
         (session, removal) => new ClusterMembers(session.Hosts).RehearseRemove(removal.Nodes),
         RunRemoval);
 
+    /// <summary>The preview of <see cref="Remove"/>, which begins with the stop of the nodes.</summary>
+    public static StepRequest PlanRemoval(PcsSession session, IReadOnlyList<string> nodes)
+    {
+        Remove.Rehearse(session, Remove.Read(session, nodes));
+        return new UnpredictedStep(new StopNodesStep(new ChosenNodes(nodes, IsAll: false)));
+    }
+
     /// <summary><c>cluster node add-outside MEMBER NODE ...</c>: the member does it.</summary>
     public static int AddFromOutside(PcsSession session, IReadOnlyList<string> args)
     {

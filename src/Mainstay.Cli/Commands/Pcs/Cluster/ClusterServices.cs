@@ -48,25 +48,27 @@ internal static class ClusterServices
     /// <summary><c>cluster destroy [--all]</c>.</summary>
     public static int Destroy(PcsSession session, IReadOnlyList<string> args)
     {
-        if (args.Count > 0)
-        {
-            throw new UsageFailure(Message.Of(
-                "destroy-takes-no-names", "the command takes no names: 'cluster node remove' is for single nodes"));
-        }
-
-        session.RefuseFileOption();
-        var destruction = new ClusterDestruction(session.Hosts, session.Options.Has("all"));
+        var destruction = ReadDestruction(session, args);
 
         // Scripts for pcs do not expect a question (spec/automation.md section 1.5).
         if (!session.IsPcs || session.Context.Terminal.IsInteractive)
         {
-            Confirmation.Require(session, Message.Of(
-                "destroy-confirmation",
-                $"All cluster configuration and state of {OptionNames.Quoted(destruction.Hosts):nodes} will be removed permanently"));
+            Confirmation.Require(session, DescribeLoss(destruction));
         }
 
         destruction.Run();
         return 0;
+    }
+
+    /// <summary>The preview of <see cref="Kill"/>. The other nodes see a failure, and fence this one.</summary>
+    public static StepRequest PlanKill(PcsSession session, IReadOnlyList<string> args) =>
+        new UnpredictedStep(new FenceNodeStep(session.Paths.Name, StaysOff: false));
+
+    /// <summary>The preview of <see cref="Destroy"/>.</summary>
+    public static StepRequest PlanDestruction(PcsSession session, IReadOnlyList<string> args)
+    {
+        session.Emit(new Report(ReportSeverity.Warning, DescribeLoss(ReadDestruction(session, args))));
+        return new UnpredictedStep(new StopNodesStep(new ChosenNodes([], session.Options.Has("all"))));
     }
 
     /// <summary><c>--enable</c>, <c>--start</c> and <c>--wait</c> of a command that has made nodes.</summary>
@@ -79,6 +81,22 @@ internal static class ClusterServices
     /// <summary>How long <c>--wait</c> waits for nodes to join; null without the option.</summary>
     public static TimeSpan? Wait(PcsSession session) =>
         session.Options["wait"] is { } text ? LimitWords.WaitForHosts(text) : null;
+
+    private static ClusterDestruction ReadDestruction(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args.Count > 0)
+        {
+            throw new UsageFailure(Message.Of(
+                "destroy-takes-no-names", "the command takes no names: 'cluster node remove' is for single nodes"));
+        }
+
+        session.RefuseFileOption();
+        return new ClusterDestruction(session.Hosts, session.Options.Has("all"));
+    }
+
+    private static Message DescribeLoss(ClusterDestruction destruction) => Message.Of(
+        "destroy-confirmation",
+        $"All cluster configuration and state of {OptionNames.Quoted(destruction.Hosts):nodes} will be removed permanently");
 
     private static void RehearseStart(PcsSession session, StartNodesStep start) =>
         new ClusterDaemons(session.Hosts).RehearseStart(Members(session, start.Nodes, MemberWork.Start));

@@ -1,3 +1,4 @@
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Nodes;
 using Mainstay.Operations.Records;
 using Mainstay.Operations.Routines;
@@ -10,15 +11,8 @@ internal static class DrillCommands
     /// <summary><c>drill [NODE... | --all]</c>.</summary>
     public static int Fence(PcsSession session, IReadOnlyList<string> args)
     {
-        session.RequireLive();
-        var isAll = session.Options.Has("all");
-        if (isAll && args.Count > 0) throw new UsageFailure();
-        foreach (var node in args) session.Node(node);
-        if (args.Count > 0) NonMembers.Refuse(NodeSection.Remotes(session.Cib), args, MemberWork.FencingDrill);
-        var request = isAll || args.Count > 0
-            ? new RoutineRequest(RoutineKind.Drill, args)
-            : new Drills(session.Context).MostOverdue();
-        var nodes = isAll
+        var request = ReadFencing(session, args);
+        var nodes = session.Options.Has("all")
             ? Message.Of("drill-each-node", "one node after the other")
             : Message.Join(ListStyle.And, request.Nodes);
         Confirmation.Require(
@@ -29,21 +23,21 @@ internal static class DrillCommands
     /// <summary><c>drill failover SERVICE [probe=ADDRESS:PORT]</c>.</summary>
     public static int Failover(PcsSession session, IReadOnlyList<string> args)
     {
-        session.RequireLive();
-        var probe = args switch
-        {
-            [_] => null,
-            [_, var word] when word.Split('=', 2) is ["probe", var target] => target,
-            _ => throw new UsageFailure(),
-        };
-        var fences = session.Options.Has("fence");
-        var request = new Drills(session.Context).Failover(session.Resource(args[0]), fences, probe);
-        var warning = fences
+        var request = ReadFailover(session, args);
+        var warning = request.Kind == RoutineKind.FailoverByFencing
             ? Message.Of("drill-confirm-crash", $"This drill fences {request.Nodes[0]:node} while its services run")
             : Message.Of("drill-confirm-move", $"This drill interrupts {request.Service:resource}");
         Confirmation.Require(session, warning);
         return RollingCommands.Begin(session, request);
     }
+
+    /// <summary>The preview of <see cref="Fence"/>.</summary>
+    public static StepRequest PlanFencing(PcsSession session, IReadOnlyList<string> args) =>
+        RollingCommands.Plan(session, ReadFencing(session, args));
+
+    /// <summary>The preview of <see cref="Failover"/>.</summary>
+    public static StepRequest PlanFailover(PcsSession session, IReadOnlyList<string> args) =>
+        RollingCommands.Plan(session, ReadFailover(session, args));
 
     /// <summary><c>drill schedule</c>.</summary>
     public static int ShowSchedule(PcsSession session, IReadOnlyList<string> _)
@@ -73,6 +67,31 @@ internal static class DrillCommands
         if (args is not [var calendar]) throw new UsageFailure();
         Schedule(session).Trigger(calendar);
         return 0;
+    }
+
+    private static RoutineRequest ReadFencing(PcsSession session, IReadOnlyList<string> args)
+    {
+        session.RequireLive();
+        var isAll = session.Options.Has("all");
+        if (isAll && args.Count > 0) throw new UsageFailure();
+        foreach (var node in args) session.Node(node);
+        if (args.Count > 0) NonMembers.Refuse(NodeSection.Remotes(session.Cib), args, MemberWork.FencingDrill);
+        return isAll || args.Count > 0
+            ? new RoutineRequest(RoutineKind.Drill, args)
+            : new Drills(session.Context).MostOverdue();
+    }
+
+    private static RoutineRequest ReadFailover(PcsSession session, IReadOnlyList<string> args)
+    {
+        session.RequireLive();
+        var probe = args switch
+        {
+            [_] => null,
+            [_, var word] when word.Split('=', 2) is ["probe", var target] => target,
+            _ => throw new UsageFailure(),
+        };
+        var fences = session.Options.Has("fence");
+        return new Drills(session.Context).Failover(session.Resource(args[0]), fences, probe);
     }
 
     private static DrillSchedule Schedule(PcsSession session)

@@ -1,4 +1,5 @@
 using Mainstay.Cli.Text.Hosts;
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Records;
 using Mainstay.Operations.Routines;
 
@@ -16,12 +17,18 @@ internal static class RollingCommands
         Begin(session, new RoutineRequest(RoutineKind.Reboot, args));
 
     /// <summary><c>cluster rolling run COMMAND [NODE...]</c>.</summary>
-    public static int Run(PcsSession session, IReadOnlyList<string> args)
-    {
-        if (args.Count == 0 || string.IsNullOrWhiteSpace(args[0])) throw new UsageFailure();
-        var kind = session.Options.Has("reboot") ? RoutineKind.RunAndReboot : RoutineKind.Run;
-        return Begin(session, new RoutineRequest(kind, [.. args.Skip(1)]) { Command = args[0] });
-    }
+    public static int Run(PcsSession session, IReadOnlyList<string> args) => Begin(session, ReadRun(session, args));
+
+    /// <summary>The preview of <see cref="Restart"/>.</summary>
+    public static StepRequest PlanRestart(PcsSession session, IReadOnlyList<string> args) =>
+        Plan(session, new RoutineRequest(RoutineKind.Restart, args));
+
+    /// <summary>The preview of <see cref="Reboot"/>.</summary>
+    public static StepRequest PlanReboot(PcsSession session, IReadOnlyList<string> args) =>
+        Plan(session, new RoutineRequest(RoutineKind.Reboot, args));
+
+    /// <summary>The preview of <see cref="Run"/>.</summary>
+    public static StepRequest PlanRun(PcsSession session, IReadOnlyList<string> args) => Plan(session, ReadRun(session, args));
 
     /// <summary><c>cluster rolling resume</c>.</summary>
     public static int Resume(PcsSession session, IReadOnlyList<string> args)
@@ -56,14 +63,37 @@ internal static class RollingCommands
     /// <summary>Begins a routine with the options that all kinds have.</summary>
     public static int Begin(PcsSession session, RoutineRequest request)
     {
-        Control(session).Begin(request with
-        {
-            Limit = Limit(session),
-            ReturnsServices = session.Options.Has("return"),
-            Force = session.IsForced,
-        });
+        Control(session).Begin(WithOptions(session, request));
         return 0;
     }
+
+    /// <summary>Runs the checks of <see cref="Begin"/>, and lists the nodes and the steps.</summary>
+    public static StepRequest Plan(PcsSession session, RoutineRequest request)
+    {
+        var routine = Control(session).Rehearse(WithOptions(session, request));
+        var nodes = Message.Join(ListStyle.Commas, routine.Nodes);
+        session.Emit(Report.Info("preview-routine-nodes", $"The work takes these steps on one node at a time ({nodes:nodes}):"));
+        foreach (var (index, step) in RoutinePlan.Steps(routine).Index())
+        {
+            session.Emit(Report.Info("preview-routine-step", $"  {index + 1:number}. {RoutinePlan.Describe(step):step}"));
+        }
+
+        return new BeginRoutineStep(routine);
+    }
+
+    private static RoutineRequest ReadRun(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args.Count == 0 || string.IsNullOrWhiteSpace(args[0])) throw new UsageFailure();
+        var kind = session.Options.Has("reboot") ? RoutineKind.RunAndReboot : RoutineKind.Run;
+        return new RoutineRequest(kind, [.. args.Skip(1)]) { Command = args[0] };
+    }
+
+    private static RoutineRequest WithOptions(PcsSession session, RoutineRequest request) => request with
+    {
+        Limit = Limit(session),
+        ReturnsServices = session.Options.Has("return"),
+        Force = session.IsForced,
+    };
 
     private static RoutineControl Control(PcsSession session)
     {

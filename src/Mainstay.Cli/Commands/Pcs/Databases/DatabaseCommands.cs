@@ -21,6 +21,17 @@ internal static class DatabaseCommands
     public static RequestHandler Switchover => RequestHandler.Of<SwitchDatabaseStep>(
         ReadSwitchover, (session, step) => new DatabaseSwitchover(session.Context, step.Database).Plan(step.Node), RunSwitchover);
 
+    /// <summary>The preview of <see cref="Switchover"/>.</summary>
+    public static StepRequest PlanSwitchover(PcsSession session, IReadOnlyList<string> args)
+    {
+        session.RequireLive();
+        var step = ReadSwitchover(session, args);
+        var (view, target) = new DatabaseSwitchover(session.Context, step.Database).Plan(step.Node);
+        session.Emit(Report.Info(
+            "preview-switchover", $"The primary of {step.Database:resource} is on {view.Primary:source}, and would be on {target:node}."));
+        return new UnpredictedStep();
+    }
+
     /// <summary><c>database status [NAME]</c>.</summary>
     public static int Status(PcsSession session, IReadOnlyList<string> args)
     {

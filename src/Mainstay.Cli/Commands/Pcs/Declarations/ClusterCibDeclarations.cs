@@ -34,6 +34,7 @@ internal static class ClusterCibDeclarations
         Summary = "Load the configuration from an XML file",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ReplacesConfiguration,
+        Plan = PreviewPlans.OnDraft(ClusterCib.Put),
         Files = FileUse.Always,
         Description = """
             The cluster acts on the new configuration at once. It stops the resources that the file does not have.
@@ -51,6 +52,7 @@ internal static class ClusterCibDeclarations
         Summary = "Convert the configuration to the newest schema",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ReplacesConfiguration,
+        Plan = PreviewPlans.OnDraft(ClusterCib.Upgrade),
         Description = """
             Rewrites old constructs in today's form, and warns about those that it had to change. Older versions of
             Pacemaker may not read the result.

@@ -107,6 +107,7 @@ internal static class ClusterDeclarations
         Summary = "End the cluster daemons on this host at once",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ChangesHosts,
+        Plan = ClusterServices.PlanKill,
         Description = """
             Kills the manager, the quorum device client and the ring without stopping any resource. The other nodes see
             a failed node and fence it, and an armed watchdog resets this host. Unwritten data is then lost. Use
@@ -145,9 +146,10 @@ internal static class ClusterDeclarations
         Summary = "Stop the cluster and delete its configuration",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ChangesHosts,
+        Plan = ClusterServices.PlanDestruction,
         Description = """
             Stops the cluster on this host, then deletes corosync.conf, the keys, the configuration of all resources and
-            the stored state. You cannot undo this; run `config backup` first. With `--all`, every service of the
+            the stored state. You cannot undo this; run `backup create` first. With `--all`, every service of the
             cluster stops.
 
             With `--all`, a running cluster also stops the daemons of its remote nodes and removes their keys. The

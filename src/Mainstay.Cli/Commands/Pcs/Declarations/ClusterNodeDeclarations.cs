@@ -106,6 +106,7 @@ internal static class ClusterNodeDeclarations
         Summary = "Remove nodes from the cluster",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ChangesNodeList,
+        Plan = ClusterNodes.PlanRemoval,
         Description = """
             Stops the cluster on the nodes, removes them from corosync.conf and from the configuration, and deletes the
             cluster's files on them. Their resources move to the other nodes.
@@ -189,6 +190,7 @@ internal static class ClusterNodeDeclarations
         Summary = "Add a remote node",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.EditsConfiguration,
+        Plan = PreviewPlans.PartlyOnDraft(RemoteNodes.AddRemote),
         Description = """
             Run the command on a member that knows the new host (`host invite` or `host auth`). It checks the host,
             gives it the key, and enables and starts its daemon. It then creates the connection, which is a resource of
@@ -209,6 +211,7 @@ internal static class ClusterNodeDeclarations
         Summary = "Make a resource a guest node",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.EditsConfiguration,
+        Plan = PreviewPlans.PartlyOnDraft(RemoteNodes.AddGuest),
         Description = """
             RESOURCE is the primitive that runs the virtual machine. The options are `remote-addr`, `remote-port` and
             `remote-connect-timeout`. The command prepares the running guest as `cluster node add-remote` prepares a
@@ -226,6 +229,7 @@ internal static class ClusterNodeDeclarations
         Summary = "Remove a remote node",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.EditsConfiguration,
+        Plan = PreviewPlans.PartlyOnDraft(RemoteNodes.DeleteRemote),
         Description = """
             Deletes the node's connection resource and all that refers to it. NODE is the name or the address of the
             node.
@@ -246,6 +250,7 @@ internal static class ClusterNodeDeclarations
         Summary = "Make a guest node an ordinary resource again",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.EditsConfiguration,
+        Plan = PreviewPlans.PartlyOnDraft(RemoteNodes.DeleteGuest),
         Description = """
             Removes the meta attributes that make the resource a node. The resource stays. NODE is the name or the
             address of the node, or the id of the resource.

@@ -53,6 +53,7 @@ internal static class DatabaseDeclarations
         Summary = "Move the primary to a standby, without losing a commit",
         Permission = CommandPermission.Operate,
         Effect = CommandEffect.ActsOnCluster,
+        Plan = DatabaseCommands.PlanSwitchover,
         Description = """
             Ends the sessions of all clients, and promotes a standby that has no lag. The former primary becomes a standby.
             The command leaves no constraint.
@@ -66,6 +67,7 @@ internal static class DatabaseDeclarations
         Summary = "Give a standby or a new node a fresh copy of the primary",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ChangesHosts,
+        Plan = PreviewPlans.UntilQuestion(DatabaseCommands.Rebuild),
         Description = """
             The old data moves into a folder named `kept-DATE`, and stays until you remove it. A new node also gets the
             primary's configuration files. The copy goes on if the command is interrupted.
@@ -79,6 +81,7 @@ internal static class DatabaseDeclarations
         Summary = "Promote a copy that may lack commits",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ChangesHosts,
+        Plan = PreviewPlans.UntilQuestion(DatabaseCommands.Promote),
         Description = """
             Use it only if the nodes that the cluster waits for will not return. The commits that NODE lacks are lost to
             your clients. A node that returns with such commits keeps its data until you rebuild it.
@@ -97,6 +100,7 @@ internal static class DatabaseDeclarations
         Summary = "Take a database out of the cluster, and leave a plain server",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ChangesHosts,
+        Plan = PreviewPlans.UntilQuestion(DatabaseCommands.Release),
         Description = """
             Restarts the primary with its own systemd unit, and removes the addresses and Mainstay's accounts. The standbys
             keep their data, and their units stay blocked. If the command is interrupted, run it again.

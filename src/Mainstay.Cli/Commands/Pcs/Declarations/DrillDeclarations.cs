@@ -13,6 +13,7 @@ internal static class DrillDeclarations
         Summary = "Prove that a node can be fenced, by really fencing it",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.RunsDrill,
+        Plan = DrillCommands.PlanFencing,
         Description = """
             Moves the services away from a node, has the cluster fence it, waits until it has booted, and brings it
             back. Without arguments, it takes the node whose last proof is oldest. The host loses its power, so programs
@@ -31,6 +32,7 @@ internal static class DrillDeclarations
         Summary = "Make a service fail over, and measure the gap",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.RunsDrill,
+        Plan = DrillCommands.PlanFailover,
         Description = """
             Forces a service off its node, and measures the time until it runs on another. With `probe=`, it also
             connects to that TCP port every 50 ms, and reports how long a client could not. The service is really

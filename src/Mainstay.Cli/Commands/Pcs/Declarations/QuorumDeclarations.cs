@@ -88,6 +88,7 @@ internal static class QuorumDeclarations
         Summary = "Stop waiting for nodes that are off",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ActsOnCluster,
+        Plan = PreviewPlans.UntilQuestion(QuorumStatus.Unblock),
         Description = """
             With `wait_for_all`, which two-node clusters have by default, a starting cluster has no quorum until it has
             seen all nodes. This command ends the wait, and tells the cluster that all missing nodes are fenced. Nothing

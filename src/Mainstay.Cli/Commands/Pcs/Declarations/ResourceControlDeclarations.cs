@@ -231,6 +231,7 @@ internal static class ResourceControlDeclarations
         Summary = "Move resources back to their preferred nodes",
         Permission = CommandPermission.Operate,
         Effect = CommandEffect.MovesResources,
+        Plan = ResourceRelocation.Plan,
         Description = """
             Moves the named resources, or all, to the nodes where they would run without stickiness. Each service that
             moves is interrupted. The command creates temporary constraints, waits for the cluster, and removes them.
@@ -243,6 +244,7 @@ internal static class ResourceControlDeclarations
         Summary = "Remove what an interrupted relocation has left",
         Permission = CommandPermission.Operate,
         Effect = CommandEffect.MovesResources,
+        Plan = PreviewPlans.OnDraft(ResourceRelocation.Clear),
         Description = """
             Deletes the temporary constraints of `resource relocate run`. Their ids begin with `pcs-relocate-`.
             """,

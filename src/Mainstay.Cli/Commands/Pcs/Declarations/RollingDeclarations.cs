@@ -22,6 +22,7 @@ internal static class RollingDeclarations
         Summary = "Restart the cluster daemons on one node after the other",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ChangesHosts,
+        Plan = RollingCommands.PlanRestart,
         Description = """
             Moves the services away from a node, restarts its daemons, and checks the health of the cluster before it
             goes to the next node. Without arguments, it works on all nodes. Each move interrupts a service briefly.
@@ -38,6 +39,7 @@ internal static class RollingDeclarations
         Summary = "Reboot one node after the other",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ChangesHosts,
+        Plan = RollingCommands.PlanReboot,
         Description = """
             Works like `cluster rolling restart`, but reboots each host. When this host reboots, your session ends and
             another node completes the work. `cluster rolling status` shows the result.
@@ -52,6 +54,7 @@ internal static class RollingDeclarations
         Summary = "Run a command, such as an upgrade, on one node after the other",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ChangesHosts,
+        Plan = RollingCommands.PlanRun,
         PassesArgumentsOn = true,
         Description = """
             Works like `cluster rolling restart`, and runs a shell command as root while the node's daemons are stopped.

@@ -205,6 +205,7 @@ internal static class StonithDeclarations
         Summary = "Change the disks of a SCSI fence device without restarting services",
         Permission = CommandPermission.Configure,
         Effect = CommandEffect.EditsConfiguration,
+        Plan = ScsiDisksCommand.Plan,
         Description = """
             The device must be of the type `fence_scsi` or `fence_mpath`. The command waits until the cluster has
             registered every online node with the disks. The services are unmanaged for that time. If a node cannot be

@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Operations.Changes;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Pcs.Resources;
@@ -38,6 +39,13 @@ internal static class ResourceRelocation
 
         session.WaitIfAsked();
         return 0;
+    }
+
+    /// <summary>The preview of <see cref="Run"/>.</summary>
+    public static StepRequest Plan(PcsSession session, IReadOnlyList<string> args)
+    {
+        foreach (var move in AnnounceMoves(session, args)) RelocationEdits.Pin(session, move.Id, move.Node, move.IsPromoted);
+        return new InterimConfigurationStep(session.Cib);
     }
 
     /// <summary><c>resource relocate clear</c>: what an interrupted run has left.</summary>

@@ -1,3 +1,4 @@
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Fencing;
 
 namespace Mainstay.Cli.Commands.Pcs.Stonith;
@@ -21,6 +22,16 @@ internal static class ScsiDisksCommand
 
         update.Run(before, after);
         return 0;
+    }
+
+    /// <summary>The plain edit would predict the restarts that this command avoids, so the plan only names the disks.</summary>
+    public static StepRequest Plan(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args is not [var device, _, _, ..]) throw new UsageFailure();
+        var before = new ScsiDiskUpdate(session.Context, device).ReadDisks(session.Cib);
+        var disks = Message.Join(ListStyle.And, Apply(Parse(args.Skip(1)), before));
+        session.Emit(Report.Info("preview-scsi-disks", $"{device:device} would use {disks:disks}."));
+        return new UnpredictedStep();
     }
 
     /// <summary>Groups the disks by the keyword before them.</summary>
