@@ -73,6 +73,7 @@ internal sealed class CompletionTool : ITool
             return ExplainWords(context, words);
         }
 
+        if (words is ["logs"]) return ResourceNames(context).Order(StringComparer.Ordinal);
         var group = Group(words[0]);
         var next = group.Where(command => command.Pattern.Length > words.Count && command.BeginsWith(words))
             .SelectMany(command => command.Pattern[words.Count])

@@ -87,6 +87,7 @@ internal static class ToolRegistry
         ("export", "Print the running configuration as a file for apply", static () => new ExportTool(Toolbox)),
         ("history", "List who changed what in the configuration, and when", static () => new HistoryTool(Toolbox)),
         ("incidents", "List each failure with its cause, fencing and outage", static () => new IncidentsTool(Toolbox)),
+        ("logs", "Show or follow the logs of all nodes in one list", static () => new LogsTool(Toolbox)),
         ("manual", "Write the man pages or the command reference into a folder", static () => new ManualTool()),
         ("simulate", "Show what the cluster would do (crm_simulate)", static () => new SimulateTool()),
         ("replay", "Show step by step what a manager saw and did", static () => new ReplayTool()),

@@ -139,12 +139,12 @@ public sealed partial class HostService(HostPaths paths, string name)
         ? ReadJournal(lines)
         : string.Join('\n', File.Exists(LogFile) ? File.ReadLines(LogFile).TakeLast(lines) : []);
 
-    /// <summary>The last lines of one priority or a range of them. Only the journal knows priorities.</summary>
-    public string LogOfPriority(string priority, int lines) =>
-        IsUnit ? ReadJournal(lines, $"--priority={priority}") : "";
+    /// <summary>The lines that options of journalctl select. Their times are exact enough to merge the logs of several hosts.</summary>
+    public string SearchJournal(params string[] filters) =>
+        HostProgram.Run("journalctl", ["--quiet", "--output=short-iso-precise", "--identifier", name, .. filters]).Output;
 
-    private string ReadJournal(int lines, params string[] filters) => HostProgram.Run(
-        "journalctl", ["--quiet", "--output=short-iso", $"--lines={lines}", "--identifier", name, .. filters]).Output;
+    private string ReadJournal(int lines) =>
+        HostProgram.Run("journalctl", ["--quiet", "--output=short-iso", $"--lines={lines}", "--identifier", name]).Output;
 
     // systemd applies the limits of the unit. A stop lasts as long as that of all resources, and a start may wait behind it.
     private void RunJob(string verb) => HostProgram.Require(ProcessRunner.NoLimit, "systemctl", verb, name);

@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Hosts.Calls;
 
 namespace Mainstay.Cli.Api;
 
@@ -17,4 +18,13 @@ internal interface IHistorySource : IApplyTarget
 
     /// <summary>The failures between two moments.</summary>
     IncidentList Incidents(string? from, string? to);
+
+    /// <summary>The names of all nodes, including remote and guest nodes.</summary>
+    IReadOnlyList<string> Nodes();
+
+    /// <summary>The ids of a resource and of all resources inside it; none if it is not configured.</summary>
+    IReadOnlyList<string> Family(string resource);
+
+    /// <summary>The newest lines of a node that a search selects, the newest first and without secrets.</summary>
+    ClusterLog Log(string node, LogSearch search);
 }

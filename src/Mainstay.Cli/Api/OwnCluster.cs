@@ -1,4 +1,6 @@
 using Mainstay.Api;
+using Mainstay.Cib.Secrets;
+using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Api.Views;
 using Mainstay.Operations.Changes;
 using Mainstay.Operations.History;
@@ -44,6 +46,26 @@ internal sealed class OwnCluster(ToolContext context, Toolbox toolbox) : IHistor
 
     /// <inheritdoc/>
     public IncidentList Incidents(string? from, string? to) => RecordedIncidents.Read(_session, from, to);
+
+    /// <inheritdoc/>
+    public IReadOnlyList<string> Nodes() => [.. MemberViews.AllNodes(_session)];
+
+    /// <inheritdoc/>
+    public IReadOnlyList<string> Family(string resource) => _session.Stored is { } cib && CibTree.FindResource(cib.Xml, resource) is { } top
+        ? [.. top.DescendantsAndSelf().Where(CibTree.IsResource).Select(CibTree.Id)]
+        : [];
+
+    /// <inheritdoc/>
+    public ClusterLog Log(string node, LogSearch search)
+    {
+        var log = MemberViews.Logs(_session, search, node);
+
+        // The copy on the disk can be read while the manager is down or hangs.
+        var mask = new SecretMask();
+        if (_session.Stored is { } cib) mask.Learn(cib.Xml);
+        var lines = log.Lines.Select(line => line with { Text = mask.Apply(line.Text), Body = mask.Apply(LogCall.BodyOf(line)) });
+        return log with { Lines = [.. lines] };
+    }
 
     /// <inheritdoc/>
     public void Dispose()

@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Hosts.Calls;
 
 namespace Mainstay.Cli.Api;
 
@@ -85,6 +86,34 @@ internal sealed class RemoteCluster : IHistorySource
     /// <inheritdoc/>
     public IncidentList Incidents(string? from, string? to) =>
         Wait(Api.GetAsync<IncidentList>(ApiClient.PathOf("/incidents", ("from", from), ("to", to))));
+
+    /// <inheritdoc/>
+    public IReadOnlyList<string> Nodes() => [.. Wait(Api.GetAsync<ClusterView>("/state")).Nodes.Select(node => node.Name)];
+
+    /// <inheritdoc/>
+    public IReadOnlyList<string> Family(string resource)
+    {
+        var all = Wait(Api.GetAsync<ClusterView>("/state")).Resources;
+        return [.. all.Where(view => view.Id == resource).SelectMany(WithMembers)];
+
+        IEnumerable<string> WithMembers(ResourceView top) =>
+            all.Where(view => view.Parent == top.Id).SelectMany(WithMembers).Prepend(top.Id);
+    }
+
+    /// <inheritdoc/>
+    public ClusterLog Log(string node, LogSearch search)
+    {
+        var path = ApiClient.PathOf(
+            "/logs",
+            ("node", node),
+            ("search", search.Words),
+            ("severity", search.Severity),
+            ("from", Moment(search.From)),
+            ("to", Moment(search.To)));
+        return Wait(Api.GetAsync<ClusterLog>(path));
+
+        static string? Moment(long? time) => time is { } known ? MomentText.Print(DateTimeOffset.FromUnixTimeMilliseconds(known)) : null;
+    }
 
     /// <inheritdoc/>
     public void Dispose() => _http.Dispose();

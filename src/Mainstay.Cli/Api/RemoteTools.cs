@@ -63,7 +63,7 @@ internal static class RemoteTools
         ToolContext context, IReadOnlyList<string> args, Toolbox toolbox, Func<string, bool> isNative)
     {
         string[] words = isNative(context.InvokedName) ? [context.InvokedName, .. args] : [.. args];
-        if (words is ["history" or "incidents" or "undo", ..]) return toolbox.Run(context, args);
+        if (words is ["history" or "incidents" or "logs" or "undo", ..]) return toolbox.Run(context, args);
         if (words is ["api" or "apply" or "export", ..]) return toolbox.Run(context, args);
 
         // The name "pcsd" belongs to a tool, and also to a group of commands.

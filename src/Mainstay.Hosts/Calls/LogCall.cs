@@ -13,6 +13,7 @@ public static partial class LogCall
 
     private const int SearchedLinesMax = 20_000;
     private const int LineLengthMax = 2000;
+    private const long WholePeriodMaxMs = 24 * 3600 * 1000;
 
     internal static CallKind Kind(LocalHost host, TimeProvider clock) =>
         CallKind.Reading(OwnCalls.Log, RoutePermission.Full, search => Search(host, search, clock.GetLocalNow()));
@@ -41,28 +42,43 @@ public static partial class LogCall
         }
     }
 
+    /// <summary>The text of a line without its time, program and severity. Earlier releases send only the whole text.</summary>
+    public static string BodyOf(LogEntry line) => line.Body ?? line.Text[Prefix().Match(line.Text).Length..];
+
     private static IReadOnlyList<LogEntry> Search(LocalHost host, LogSearch search, DateTimeOffset now)
     {
         var words = search.Words.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        var lines = new[] { host.Ring, host.Manager, host.Agent, host.Qdevice }
-            .SelectMany(daemon => Read(daemon, host.Paths.Name, now))
+        var lines = new[] { host.Ring, host.Manager, host.Agent, host.Qdevice, host.Remote }
+            .SelectMany(daemon => Read(daemon, host.Paths.Name, Extent(search, now), now))
             .Where(search.Admits)
             .Where(line => Array.TrueForAll(words, word => Mentions(line, word)));
         return [.. lines.OrderBy(line => line.Time).TakeLast(LinesMax + 1)];
     }
 
-    // The text of the journal has no priorities, so the lines of the two graver ones are read separately.
-    private static IEnumerable<LogEntry> Read(HostService daemon, string node, DateTimeOffset now)
+    // A short period is found however old it is, and costs a reader who follows the log little.
+    private static string[] Extent(LogSearch search, DateTimeOffset now)
     {
-        IEnumerable<LogEntry> Lines(string log) => Parse(log, node, daemon.Name, now);
-        var all = Lines(daemon.Log(SearchedLinesMax));
-        var errors = Lines(daemon.LogOfPriority("err", SearchedLinesMax)).ToHashSet();
-        var warnings = Lines(daemon.LogOfPriority("warning..warning", SearchedLinesMax)).ToHashSet();
-        foreach (var line in all)
+        var end = search.To ?? now.ToUnixTimeMilliseconds();
+        if (search.From is not { } from || end - from > WholePeriodMaxMs) return [$"--lines={SearchedLinesMax}"];
+        return [$"--since=@{from / 1000}", $"--until=@{(end / 1000) + 1}"];
+    }
+
+    // The text of the journal has no priorities, so the lines of the two graver ones are read separately.
+    private static List<LogEntry> Read(HostService daemon, string node, string[] extent, DateTimeOffset now)
+    {
+        if (!daemon.IsUnit) return Lines(daemon.Log(SearchedLinesMax));
+        var all = Lines(daemon.SearchJournal(extent));
+        if (all.Count == 0) return all;
+        var errors = Lines(daemon.SearchJournal([.. extent, "--priority=err"])).ToHashSet();
+        var warnings = Lines(daemon.SearchJournal([.. extent, "--priority=warning..warning"])).ToHashSet();
+        return all.ConvertAll(WithPriority);
+
+        List<LogEntry> Lines(string log) => [.. Parse(log, node, daemon.Name, now)];
+
+        LogEntry WithPriority(LogEntry line)
         {
-            if (errors.Contains(line)) yield return line with { Severity = "error" };
-            else if (warnings.Contains(line)) yield return line with { Severity = "warning" };
-            else yield return line;
+            if (errors.Contains(line)) return line with { Severity = "error" };
+            return warnings.Contains(line) ? line with { Severity = "warning" } : line;
         }
     }
 

@@ -77,6 +77,36 @@ internal static class HistoryDeclarations
         Examples = [new("incidents"), new("incidents --from 12H --output-format json")],
     };
 
+    private static OwnCommand Logs => new("logs", "[RESOURCE] [--follow] [--incident NUMBER]")
+    {
+        Summary = "Show or follow the logs of all nodes in one list",
+        Permission = CommandPermission.LocalOnly,
+        Effect = CommandEffect.Reads,
+        Description = """
+            Merges the logs of Mainstay's daemons on all nodes by their times, and masks secrets. With RESOURCE, the
+            command shows the lines that name the resource or one of its members. It does not read a service's own log.
+
+            The command asks the node agents, so it also works while the cluster is stopped. A warning names each node
+            that does not answer.
+
+            TIME is `YYYY-MM-DD hh:mm`, `hh:mm` for today, or `30M`, `12H` or `3d` for so long ago.
+
+            Exit status: 0 all nodes have answered; 1 failed; 2 the log of a node is missing; 64 an unknown option.
+            """,
+        Options =
+        [
+            Flag("follow", "Keep printing new lines until you press Ctrl-C.") with { Letter = 'f' },
+            Valued("incident", "NUMBER", "Show the time around this entry of `mainstay incidents`. 1 is the newest."),
+            Valued("node", "NODE", "Ask only this node. You can repeat the option."),
+            Valued("from", "TIME", "Leave out earlier lines."),
+            Valued("to", "TIME", "Leave out later lines."),
+            Valued("severity", "warning|error", "Leave out less serious lines."),
+            Valued("limit", "NUMBER", "Show this many of the newest lines. The default is 100, or all of a period.") with { Letter = 'n' },
+            Valued("output-format", "FORMAT", "Print `text` (the default), or `json` with one object on each line."),
+        ],
+        Examples = [new("logs"), new("logs web --from 30M", "See what has happened to one resource")],
+    };
+
     /// <summary>The commands, in the order of the manual.</summary>
-    public static CommandDeclaration[] All() => [History, Undo, Incidents];
+    public static CommandDeclaration[] All() => [History, Undo, Incidents, Logs];
 }

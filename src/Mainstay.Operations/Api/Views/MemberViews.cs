@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Cib;
 using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Sessions;
@@ -6,7 +7,7 @@ using Mainstay.Operations.Sessions;
 namespace Mainstay.Operations.Api.Views;
 
 /// <summary>Questions that all nodes answer about their own hosts. They work while the cluster is down.</summary>
-internal static class MemberViews
+public static class MemberViews
 {
     private const int NeedsMax = 50;
     private static readonly HostOptions s_options = new() { RequestTimeout = TimeSpan.FromSeconds(10) };
@@ -15,7 +16,7 @@ internal static class MemberViews
     /// <summary>The newest lines that contain all words of a search.</summary>
     /// <param name="session">The caller.</param>
     /// <param name="search">The words, the period and the severity.</param>
-    /// <param name="node">The only node to ask, or null for all.</param>
+    /// <param name="node">The only node to ask, which may be a remote node, or null for all members.</param>
     public static ClusterLog Logs(ApiSession session, LogSearch search, string? node)
     {
         session.DemandNoAcls(Message.Of("logs-subject", "reading the logs"));
@@ -26,7 +27,7 @@ internal static class MemberViews
         }
 
         using var hosts = new HostSession(session.Context, s_options);
-        var nodes = NodesOf(session).FindAll(name => node is null || name == node);
+        var nodes = node is null ? NodesOf(session) : [.. AllNodes(session).Where(name => name == node).Take(1)];
         if (nodes.Count == 0)
         {
             throw new ApiException(ApiCodes.NotFound, Message.Of("api-node-not-found", $"there is no node '{node:id}'"));
@@ -42,9 +43,17 @@ internal static class MemberViews
             .OrderBy(line => line.Time)
             .Reverse()
             .ToList();
-        var missing = answers.Select(answer => answer.Problem).OfType<Message>().Select(problem =>
+        var missing = answers.Select(answer => answer.Problem ?? MissedPeriod(answer, search)).OfType<Message>().Select(problem =>
             ApiReport.Of("warning", ApiCodes.Unreachable, Message.Of("logs-lack-host", $"a log is missing: {problem:problem}")));
         return new ClusterLog([.. lines.Take(LogCall.LinesMax)], lines.Count > LogCall.LinesMax, [.. missing]);
+    }
+
+    /// <summary>The members, and then the remote and guest nodes.</summary>
+    public static IEnumerable<string> AllNodes(ApiSession session)
+    {
+        foreach (var member in NodesOf(session)) yield return member;
+        if (session.Stored is not { } cib) yield break;
+        foreach (var remote in RemoteNodeList.Read(cib.Section("resources")).Nodes) yield return remote.Name;
     }
 
     /// <summary>The present figures of each member's host.</summary>
@@ -75,6 +84,16 @@ internal static class MemberViews
         }
 
         return results;
+    }
+
+    // An earlier release ignores the period, and sends its newest lines.
+    private static Message? MissedPeriod(PeerAnswer<IReadOnlyList<LogEntry>> answer, LogSearch search)
+    {
+        var lines = answer.Value!;
+        var isMissed = lines.Count > LogCall.LinesMax && lines[^1].Time > search.To && lines[0].Time > (search.From ?? 0);
+        return isMissed
+            ? Message.Of("logs-period-missed", $"{answer.Name:node} runs an earlier release, which sends only its newest lines")
+            : null;
     }
 
     private static List<string> NodesOf(ApiSession session) => [.. session.Paths.ReadConf()?.NodeNames ?? [session.Paths.Name]];
