@@ -63,6 +63,9 @@ internal static class ManualFiles
         pages["README.md"] = ReferencePage.Notice
             + "# Command reference\n"
             + ReferencePage.Prose(Introduction)
+            + ReferencePage.Prose("`mainstay --help` names one command for each common job:")
+            + "\n"
+            + string.Concat(TaskHelp.Tasks.SelectMany(task => task.Commands).Select(entry => $"* `{entry.Line}`: {entry.Job}.\n"))
             + ReferencePage.Prose("The page on [the API](../api.md) explains the scopes.")
             + ReferencePage.Prose("The [syntax of older versions of pcs](../old-pcs-syntax.md) works too.")
             + ReferencePage.Prose("All commands that `mainstay` shares with `pcs` accept these options:")
@@ -78,6 +81,12 @@ internal static class ManualFiles
         page.Prose($"`{program}` [OPTION...] GROUP [SUB-COMMAND] [ARGUMENT...]");
         page.Heading("Description");
         page.Prose(Introduction);
+        if (program == Program)
+        {
+            page.Heading("Common jobs");
+            foreach (var (line, job) in TaskHelp.Tasks.SelectMany(task => task.Commands)) page.Term($"{Program} {line}", job + ".");
+        }
+
         page.Heading("Options");
         page.Options(CommonOptions.Everywhere);
         Sections(program, topics).ForEach(page.Section);

@@ -80,7 +80,7 @@ internal static class ToolRegistry
         ("agent-service", "Run the service process of a built-in agent", static () => new AgentServiceTool()),
         ("api", "Manage the API's tokens and roles, and run commands through it", static () => new ApiTool(Toolbox)),
         ("apply", "Make the cluster match a file, and show what will move", static () => new ApplyTool(Toolbox)),
-        ("check", "Show which services the loss of a node would stop", static () => new ResilienceTool()),
+        ("check", "Simulate the loss of chosen nodes, in more detail than 'health'", static () => new ResilienceTool()),
         ("completion", "Print the completion script for bash", static () => new CompletionTool()),
         ("demo", "Watch a cluster of three nodes fail over on this machine", static () => new DemoTool()),
         ("explain", "Say why a resource runs where it does, or why it does not run", static () => new ExplainTool()),

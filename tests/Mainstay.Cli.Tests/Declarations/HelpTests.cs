@@ -63,6 +63,32 @@ public sealed class HelpTests
     public void Help_goes_as_far_as_the_words(string line, string expected) =>
         Assert.Contains(expected, Declared.Run("mainstay", line.Split(' ')).Text);
 
+    [Theory]
+    [InlineData("--help")]
+    [InlineData("-h")]
+    [InlineData("help")]
+    public void The_first_help_is_short_and_names_one_command_for_each_job(string word)
+    {
+        var (code, text) = Declared.Run("mainstay", [word]);
+
+        Assert.Equal(0, code);
+        Assert.Contains("The first step is:\n  mainstay cluster create ", text);
+        Assert.InRange(text.Split('\n').Length, 20, 32);
+        Assert.All(text.Split('\n'), line => Assert.True(line.Length <= 80, line));
+        Assert.DoesNotMatch("doctor|resilience|verify|checkpoint|config backup|booth|pcs", text);
+    }
+
+    [Theory]
+    [InlineData("mainstay", "help all")]
+    [InlineData("pcs", "--help")]
+    public void The_long_help_lists_every_first_word(string program, string line)
+    {
+        var text = Declared.Run(program, line.Split(' ')).Text;
+
+        Assert.StartsWith($"Usage: {program} [options] GROUP", text);
+        Assert.All(Declared.All.Where(command => command is not NativeCommand), command => Assert.Contains($"\n  {command.Pattern[0][0]} ", text));
+    }
+
     [Fact]
     public void Options_are_completed_for_the_command()
     {

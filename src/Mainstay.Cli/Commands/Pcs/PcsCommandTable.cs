@@ -17,7 +17,7 @@ internal static class PcsCommandTable
         ("config", "the whole configuration"),
         ("constraint", "where, with whom and after whom resources run"),
         ("database", "PostgreSQL, MariaDB and MySQL that fail over and heal by themselves"),
-        ("doctor", "what is wrong between the hosts, and what to do"),
+        ("doctor", "the hosts before a setup, or while the cluster is down; otherwise use 'health'"),
         ("dr", "the status of a recovery site beside this one's"),
         ("drill", "prove fencing and measure failovers, now or on a schedule"),
         ("fencing", "find, test and configure a way to cut off a failed node"),

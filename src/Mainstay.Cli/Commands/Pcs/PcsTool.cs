@@ -81,17 +81,19 @@ internal sealed class PcsTool(IEnumerable<CommandWord> otherCommands) : ITool
             return 0;
         }
 
+        var isPcs = context.InvokedName == "pcs";
         if (words.Count == 0 || words[0] == "help")
         {
             var stream = words.Count == 0 && !options.Has("help") ? context.Error : context.Out;
-            stream.Write(PcsUsage.Overview(context.InvokedName, otherCommands));
+            var listsAll = isPcs || words.Count > 1;
+            stream.Write(listsAll ? PcsUsage.Overview(context.InvokedName, otherCommands) : TaskHelp.Text(context.InvokedName));
             return words.Count == 0 && !options.Has("help") ? 1 : 0;
         }
 
         var table = PcsCommandTable.Group(words[0]);
         if (table is null)
         {
-            var ownCommands = context.InvokedName == "pcs" ? [] : otherCommands.Select(command => command.Word).ToList();
+            var ownCommands = isPcs ? [] : otherCommands.Select(command => command.Word).ToList();
             if (ownCommands.Contains(words[0], StringComparer.Ordinal))
             {
                 throw CommandFailure.Of(
@@ -104,7 +106,7 @@ internal sealed class PcsTool(IEnumerable<CommandWord> otherCommands) : ITool
             throw CommandFailure.Of(
                 "pcs-group-unknown",
                 $"unknown command '{words[0]:word}'{hint:hint}; "
-                + $"'{context.InvokedName:program} --help' lists the commands");
+                + $"'{context.InvokedName:program} {(isPcs ? "--help" : "help all"):_}' lists the commands");
         }
 
         if (options.Has("help") || (words.Count > 1 && words[1] == "help"))

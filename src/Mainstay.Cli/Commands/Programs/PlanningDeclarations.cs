@@ -37,6 +37,8 @@ internal static class PlanningDeclarations
         Permission = CommandPermission.Operate,
         Effect = CommandEffect.Reads,
         Description = """
+            To check a running cluster, use `mainstay health`. This command adds detail, pairs of nodes, and files.
+
             Simulates the loss of each node: the fencing, the recovery, and what would no longer run and why. Nothing
             changes in the cluster. In a large cluster, the simulation can take minutes.
 

@@ -79,6 +79,8 @@ internal static class ClusterCibDeclarations
         Permission = CommandPermission.Configure,
         Effect = CommandEffect.Reads,
         Description = """
+            To check a running cluster, use `mainstay health`. This command reads only the configuration.
+
             Checks the configuration against the schema. It also looks for values that the cluster would ignore, and for
             fencing levels that name a missing device or node. The exit status is 1 if it finds an error.
             """,

@@ -46,6 +46,8 @@ internal static class ConfigDeclarations
         Effect = CommandEffect.Reads,
         Files = FileUse.Always,
         Description = """
+            For a backup, use `mainstay backup create`. This command is for scripts that need the older archive.
+
             Packs the CIB, corosync.conf and the keys of this node into FILE, and adds `.tar.bz2` to the name if it is
             missing. Without FILE, the archive goes to standard output. It holds keys and passwords, so protect it. It
             holds no data of your services.
@@ -64,6 +66,8 @@ internal static class ConfigDeclarations
         Effect = CommandEffect.ChangesHosts,
         Files = FileUse.Always,
         Description = """
+            This command reads archives of `config backup`. For a whole backup, use `mainstay backup restore`.
+
             Overwrites the CIB, corosync.conf and the keys on all nodes that the archive names. All changes since the
             backup are lost. The cluster must be stopped on these nodes. Without FILE, the command reads standard input.
             """,
@@ -78,6 +82,8 @@ internal static class ConfigDeclarations
         Effect = CommandEffect.Reads,
         IsGroup = true,
         Description = """
+            To see who changed what, use `mainstay history`.
+
             This is the short form of `config checkpoint list`. The manager keeps recent versions of the configuration.
             The command lists those of this node, with their numbers and times.
             """,
@@ -90,6 +96,8 @@ internal static class ConfigDeclarations
         Permission = CommandPermission.Configure,
         Effect = CommandEffect.Reads,
         Description = """
+            To see who changed what, use `mainstay history`.
+
             The manager keeps recent versions of the configuration. The command lists those of this node, with their
             numbers and times.
             """,
@@ -127,6 +135,8 @@ internal static class ConfigDeclarations
         Permission = CommandPermission.Configure,
         Effect = CommandEffect.EditsConfiguration,
         Description = """
+            To revert a change, use `mainstay undo`. This command also drops all later changes.
+
             Writes the checkpoint as a new version, and the cluster acts on it at once. Resources that were created
             since then are stopped and deleted. The list of nodes stays as it is today, but their attributes, such as
             standby, are rolled back too.

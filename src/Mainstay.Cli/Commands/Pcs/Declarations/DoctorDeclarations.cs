@@ -16,6 +16,8 @@ internal static class DoctorDeclarations
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.Reads,
         Description = """
+            To check a running cluster, use `mainstay health`. This command is for hosts on which it does not run.
+
             Checks names, addresses, firewalls, logins, certificates, clocks, versions and disks. In a cluster, it also
             compares the members' corosync.conf and keys, and checks the ring, the quorum device and self-fencing. If
             the cluster runs here, it adds the findings of `mainstay health` about links, fencing, agents and daemons.
