@@ -117,7 +117,7 @@ public sealed class AgentClient : IDisposable
         400 or 429 => new(Trimmed(sent.Detail)) { Category = sent.Category },
         401 => new(Message.Of(
             "host-login-needed",
-            $"Unable to authenticate (HTTP error: 401), try running 'pcs host auth "
+            $"Unable to authenticate (HTTP error: 401), try running 'mainstay host auth "
             + $"{_host.Name:host}'"), HostLayer.Login),
         403 => new(Denial(call, DenialReason(Trimmed(sent.Detail))), HostLayer.Permission),
         404 => new(Message.Of(

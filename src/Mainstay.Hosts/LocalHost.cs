@@ -48,7 +48,7 @@ public sealed class LocalHost(HostPaths paths)
             var missing = Message.Of(
                 "ring-configuration-not-found",
                 $"cluster is not currently configured on this node: '{paths.CorosyncConf:id}' does not exist; use "
-                + $"'cluster setup' first");
+                + $"'mainstay cluster create' first");
             throw new HostException(missing) { Category = ReportCategory.NotFound };
         }
 

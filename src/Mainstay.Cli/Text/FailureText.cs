@@ -9,7 +9,7 @@ internal static class FailureText
         foreach (var report in failure.Reports) context.Emit(report);
         if (failure.Reports.Count > 1 && context.ReportSink is null)
         {
-            context.Error.WriteLine("Error: Errors have occurred, therefore pcs is unable to continue");
+            context.Error.WriteLine($"Error: Errors have occurred, therefore {context.InvokedName} is unable to continue");
         }
     }
 }

@@ -85,7 +85,8 @@ internal sealed class ToolContext : OperationContext
             ReportSeverity.Warning => "Warning: ",
             _ => "",
         };
-        Emit(report, prefix + report.Text, Error);
+        var text = InvokedName == "pcs" ? PcsPhrases.TextOf(report.Message) + report.OverrideHint : report.Text;
+        Emit(report, prefix + text, Error);
     }
 
     /// <summary>Passes a report to the caller. A person reads <paramref name="line"/>, the tool's own wording.</summary>

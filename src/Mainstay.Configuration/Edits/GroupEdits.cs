@@ -130,7 +130,7 @@ public static class GroupEdits
         if (CibTree.IsFenceDevice(resource))
         {
             draft.Emit(Report.Warning(
-                "fence-device-in-group", $"'{id:id}' is a stonith resource: pcs 0.12 does not put it into a group"));
+                "fence-device-in-group", $"'{id:id}' is a stonith resource: it does not belong in a group"));
         }
 
         if (CibTree.Parent(resource) is { } parent && (CibTree.IsClone(parent) || parent.Name == "bundle"))

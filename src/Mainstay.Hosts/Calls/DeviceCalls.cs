@@ -16,7 +16,7 @@ internal sealed class DeviceCalls(LocalHost host)
             _ => Convert.ToBase64String(HostFile.Read(_arbiter.AuthorityFile)
             ?? throw new HostException(Message.Of(
                 "host-is-no-arbiter",
-                "it is not an arbiter yet: run 'pcs qdevice setup model net --enable --start' there")))),
+                "it is not an arbiter yet: run 'mainstay qdevice setup model net --enable --start' there")))),
 
         // Who has a certificate can vote as the cluster.
         Changing("qdevice_net_sign_node_certificate", Full, call =>

@@ -125,7 +125,7 @@ public sealed class HostCertificate(HostPaths paths)
     private Message? ProblemOfPeriod(DateTimeOffset begin, DateTimeOffset end, DateTimeOffset now)
     {
         var remedy = Message.Of(
-            "certificate-remedy", "renew it, or install another with 'pcs pcsd certkey CERTIFICATE KEY --force'");
+            "certificate-remedy", "renew it, or install another with 'mainstay pcsd certkey CERTIFICATE KEY --force'");
         var lastDay = end.ToString("yyyy-MM-dd");
         if (now >= end)
         {

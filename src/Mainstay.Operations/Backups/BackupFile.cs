@@ -167,8 +167,8 @@ public sealed class BackupFile
         {
             throw CommandFailure.Of(
                 "backup-foreign",
-                $"'{_path:file}' was not made by 'mainstay backup create'. For an archive of 'pcs config backup', "
-                + $"use 'pcs config restore'");
+                $"'{_path:file}' was not made by 'mainstay backup create'. For an archive of 'mainstay config backup', "
+                + $"use 'mainstay config restore'");
         }
 
         if (_bytes.Length < HeaderSize || Number(s_format) == Format) return;

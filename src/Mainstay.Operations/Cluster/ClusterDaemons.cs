@@ -215,7 +215,14 @@ public sealed class ClusterDaemons(HostSession session)
     private List<PeerAnswer<string>> StopPart(IReadOnlyList<string> nodes, string part) => Do(
         nodes,
         HostCall.Of("cluster_stop", ("component", part), ("force", "1"), ("for", StoppingUser), (StopAnswer.Parameter, "1")),
-        host => Report.Info("hosts-stopping", $"{host:host}: Stopping Cluster ({part:part})..."));
+        host => Report.Info("hosts-stopping", $"{host:host}: Stopping Cluster ({DaemonOf(part):daemon})...").With("part", part));
+
+    private string DaemonOf(string part) => (session.Context.InvokedName, part) switch
+    {
+        ("pcs" or "crm", _) => part,
+        (_, "pacemaker") => "mainstay-manager",
+        _ => "mainstay-ring",
+    };
 
     private List<PeerAnswer<string>> Do(IReadOnlyList<string> nodes, HostCall call, Func<string, Report> done)
     {

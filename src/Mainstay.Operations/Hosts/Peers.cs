@@ -49,7 +49,7 @@ public sealed class Peers : IDisposable
     public IReadOnlyList<string> Members => Local.Paths.ReadConf()?.NodeNames
         ?? throw CommandFailure.Of(
             "cluster-not-configured-here",
-            "cluster is not currently configured on this node: use 'cluster setup' first, or name the nodes");
+            "cluster is not currently configured on this node: use 'mainstay cluster create' first, or name the nodes");
 
     /// <summary>Asks all at once, and waits for all.</summary>
     public static List<PeerAnswer<T>> Each<T>(IEnumerable<string> names, Func<string, T> ask)
@@ -110,7 +110,7 @@ public sealed class Peers : IDisposable
     public KnownHost Entry(string name) => Known.Find(name) ?? throw new HostException(Message.Of(
         "host-not-introduced",
         $"the host is not known here: run 'mainstay host invite' there and type the line that it prints here, "
-        + $"or 'pcs host auth {name:host}'"), HostLayer.Login);
+        + $"or 'mainstay host auth {name:host}'"), HostLayer.Login);
 
     /// <summary>One call to one host.</summary>
     public string Call(string name, HostCall call)

@@ -196,7 +196,7 @@ public sealed class QuorumDeviceSetup(HostSession session)
             session.Emit(Report.Warning(
                 "arbiter-silent",
                 $"no arbiter answers at {host:host} port {port:port} ({error.Message:reason}): until one does, "
-                + $"the device has no vote. Run 'pcs qdevice start net' there, and open the port"));
+                + $"the device has no vote. Run 'mainstay qdevice start net' there, and open the port"));
             return false;
         }
     }

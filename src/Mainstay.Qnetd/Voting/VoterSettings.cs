@@ -17,7 +17,7 @@ public sealed class VoterSettings
     {
         (_keys, NodeId, Cluster, Host) =
             (keys, nodeId, keys.GetValueOrDefault("totem.cluster_name", ""), keys.GetValueOrDefault(Section + "net.host", ""));
-        if (Text("model") != "net") _problems.Add("quorum.device.model is not 'net': 'pcs quorum device add' configures a device");
+        if (Text("model") != "net") _problems.Add("quorum.device.model is not 'net': 'mainstay quorum device add' configures a device");
         else if (Host.Length == 0 || Cluster.Length == 0) _problems.Add("quorum.device.net.host and totem.cluster_name have to be set");
         (TimeoutMs, SyncTimeoutMs, Port) =
             (Number("timeout", 10_000), Number("sync_timeout", 30_000), (int)Number("net.port", 5403, ushort.MaxValue));

@@ -299,6 +299,9 @@ internal sealed class PcsSession : ICibDraft, IDisposable
     /// </summary>
     public bool ShowsTables => ListingWriter.IsWanted(Context) && !Options.Has("output-format");
 
+    /// <summary>Chooses a heading. Programs find a section by its released heading, so only a terminal gets Mainstay's own.</summary>
+    public string Heading(string released, string own) => IsPcs || !Context.Terminal.IsInteractive ? released : own;
+
     /// <summary>Shows listings.</summary>
     /// <returns>The exit code.</returns>
     public int Show(IEnumerable<Listing> listings)

@@ -63,7 +63,7 @@ internal sealed class DeviceCertificateTool(bool isArbiter) : ITool
                 return "The cluster's certificate and key are imported";
             case "Q":
                 throw new HostException(
-                    "-Q, which needs ssh, is not supported: 'pcs quorum device add' does all steps through the node agents");
+                    "-Q, which needs ssh, is not supported: 'mainstay quorum device add' does all steps through the node agents");
             default:
                 return Usage;
         }

@@ -94,6 +94,9 @@ internal sealed record MonitorOptions : ResourceTextOptions
     /// <summary>Only bans whose id begins so.</summary>
     public string BanPrefix { get; init; } = "";
 
+    /// <summary>Whether the text calls the manager Mainstay. The tools of Pacemaker keep the name that their scripts know.</summary>
+    public bool UsesOwnName { get; init; }
+
     /// <summary>Whether a section is wanted.</summary>
     public bool Shows(StatusSections section) => (Sections & section) != 0;
 }

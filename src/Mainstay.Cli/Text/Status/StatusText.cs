@@ -69,7 +69,8 @@ internal sealed class StatusText
     {
         var lines = new List<string>();
         var stack = _snapshot.State.Options.Text("cluster-infrastructure", "unknown");
-        Add(StatusSections.Stack, $"Stack: {stack}{(_snapshot.IsLive ? " (Pacemaker is running)" : "")}");
+        var product = _options.UsesOwnName ? "Mainstay" : "Pacemaker";
+        Add(StatusSections.Stack, $"Stack: {stack}{(_snapshot.IsLive ? $" ({product} is running)" : "")}");
         if (_snapshot.State.Dc is null)
         {
             lines.Add("Current DC: NONE"); // whatever is asked for

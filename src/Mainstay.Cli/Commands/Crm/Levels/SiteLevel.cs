@@ -15,7 +15,7 @@ internal static class SiteLevel
             "Grant, revoke or show a ticket in this cluster"
             + "\nNothing checks the other sites. If two sites have the ticket, both run its resources, which can "
             + "corrupt their data. Revoking a ticket stops its resources or fences their nodes, as the loss-policy "
-            + "says. Where booth manages the ticket, use 'pcs booth ticket' instead. "
+            + "says. Where booth manages the ticket, use 'mainstay booth ticket' instead. "
             + "To grant or revoke a ticket, you must confirm these risks with 'crm --force'.",
             CrmEffect.ActsOnCluster, Example: "ticket grant site-a", Ticket, 2, 2),
     ];

@@ -11,7 +11,8 @@ internal static class AclCommands
     public static int Config(PcsSession session, IReadOnlyList<string> args)
     {
         var enabled = ClusterProperties.Value(session.Cib, "enable-acl") is "true" or "1" or "yes" or "on";
-        var text = new StringBuilder($"ACLs are {(enabled ? "enabled" : "disabled, run 'pcs acl enable' to enable")}\n\n");
+        var disabled = $"disabled, run '{session.Context.InvokedName} acl enable' to enable";
+        var text = new StringBuilder($"ACLs are {(enabled ? "enabled" : disabled)}\n\n");
         foreach (var (kind, heading) in new[] { ("acl_target", "User"), ("acl_group", "Group") })
         {
             foreach (var target in AclEdits.Elements(session, kind))

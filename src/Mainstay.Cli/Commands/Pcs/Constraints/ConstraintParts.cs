@@ -49,7 +49,7 @@ internal static class ConstraintParts
     {
         if (s_booleans.Contains(value, StringComparer.OrdinalIgnoreCase)) return value;
         throw NotAllowed(
-            option, value, Message.Of("expect-true-or-false", "a pacemaker boolean value: 'true' or 'false'"));
+            option, value, Message.Of("expect-true-or-false", "a boolean value: 'true' or 'false'"));
     }
 
     /// <summary>Adds a new constraint and writes the CIB. For a refused duplicate, it shows the other.</summary>

@@ -23,7 +23,7 @@ internal static class NodeAgentCommands
     public static void AppendStatus(PcsSession session)
     {
         if (!session.IsLive || session.Peers.Known.All().Count == 0 || session.Paths.ReadConf() is null) return;
-        session.Out.Write("\nPCSD Status:\n");
+        session.Print(["", session.Heading("PCSD Status:", "Node Agents:")]);
         Status(session, []);
     }
 

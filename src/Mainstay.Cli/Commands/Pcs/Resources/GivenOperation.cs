@@ -82,7 +82,7 @@ internal sealed record GivenOperation(string Name, Dictionary<string, string> Op
                     if (CibBoolean.Parse(value) is null)
                     {
                         throw InvalidValue(name, value, Message.Of(
-                            "expected-pacemaker-boolean", "a pacemaker boolean value: 'true' or 'false'"));
+                            "expected-pacemaker-boolean", "a boolean value: 'true' or 'false'"));
                     }
 
                     options[name] = value.ToLowerInvariant();

@@ -73,7 +73,7 @@ internal static class RemoteNodes
         var command = name.Length > 0 ? "add-guest" : "delete-guest";
         session.Emit(Report.Warning(
             "use-guest-command",
-            $"this command is not sufficient for a guest node, use 'pcs cluster node {command:command}'"));
+            $"this command is not sufficient for a guest node, use 'mainstay cluster node {command:command}'"));
     }
 
     private static bool ChangesHosts(PcsSession session) => session.IsLive && !session.Options.Has("dry-run");

@@ -91,7 +91,7 @@ internal static class ResourceCreate
         {
             session.Overridable(Report.Error(
                 "create-is-not-for-remote",
-                "this command is not sufficient for creating a remote connection, use 'pcs cluster node "
+                "this command is not sufficient for creating a remote connection, use 'mainstay cluster node "
                 + "add-remote'"));
         }
 
@@ -99,7 +99,7 @@ internal static class ResourceCreate
         {
             session.Overridable(Report.Error(
                 "create-is-not-for-guest",
-                "this command is not sufficient for creating a guest node, use 'pcs cluster node add-guest'"));
+                "this command is not sufficient for creating a guest node, use 'mainstay cluster node add-guest'"));
         }
     }
 

@@ -27,7 +27,7 @@ internal static class ConfigCommands
         var quorum = conf is null ? "" : QuorumCommands.Text(conf);
         return session.Print(
         [
-            .. Heading(cib, conf),
+            .. Heading(session, cib, conf),
             .. Section("Resources:", ResourceConfig.Lines(session, isFence: false)),
             .. Section("Stonith Devices:", ResourceConfig.Lines(session, isFence: true)),
             .. Section("Fencing Levels:", FencingLevels.Lines(cib)),
@@ -65,18 +65,18 @@ internal static class ConfigCommands
         }
     }
 
-    private static IEnumerable<string> Heading(XDocument cib, CorosyncConf? conf)
+    private static IEnumerable<string> Heading(PcsSession session, XDocument cib, CorosyncConf? conf)
     {
         var name = conf?.Require("totem")["cluster_name"] ?? ClusterProperties.Value(cib, "cluster-name");
         yield return $"Cluster Name: {name}";
         if (conf is not null)
         {
-            yield return "Corosync Nodes:";
+            yield return session.Heading("Corosync Nodes:", "Ring Nodes:");
             yield return " " + string.Join(' ', conf.Require("nodelist").Sections.Select(node => node["name"]));
         }
 
         var nodes = string.Join(' ', CibTree.Nodes(cib).Select(node => node.Text("uname"))).TrimEnd();
-        yield return "Pacemaker Nodes:";
+        yield return session.Heading("Pacemaker Nodes:", "Cluster Nodes:");
         if (nodes.Length > 0) yield return " " + nodes;
     }
 

@@ -12,10 +12,11 @@ internal static class NodeStatusCommand
     /// <summary><c>status nodes [both | config]</c>.</summary>
     public static int Run(PcsSession session, IReadOnlyList<string> args)
     {
+        var ringHeading = session.Heading("Corosync Nodes:", "Ring Nodes:");
         if (args is ["config"])
         {
             var nodes = ClusterConfig.Read(session).Require("nodelist").Sections.Select(n => n["name"] ?? n["ring0_addr"]);
-            session.Out.Write($"Corosync Nodes:\n {string.Join(' ', nodes)}\n");
+            session.Out.Write($"{ringHeading}\n {string.Join(' ', nodes)}\n");
             return 0;
         }
 
@@ -28,14 +29,15 @@ internal static class NodeStatusCommand
         {
             var present = QuorumReport.Ask(session.Peers, session.Paths.Name)?.Votes ?? [];
             var isOnline = conf.NodeNames.Order(StringComparer.Ordinal).ToLookup(present.ContainsKey, name => " " + name);
-            session.Print(["Corosync Nodes:", " Online:" + string.Concat(isOnline[true]), " Offline:" + string.Concat(isOnline[false])]);
+            session.Print([ringHeading, " Online:" + string.Concat(isOnline[true]), " Offline:" + string.Concat(isOnline[false])]);
             if (args[0] == "corosync") return 0;
         }
 
         var snapshot = SnapshotSource.Read(session.Context, session.Options.CibFile, session.Context.Now);
+        var isMember = snapshot.State.Nodes.ToLookup(node => node.Kind == NodeKind.Cluster);
         var text = new StringBuilder();
-        Block(text, "Pacemaker Nodes:", [.. snapshot.State.Nodes.Where(n => n.Kind == NodeKind.Cluster)]);
-        Block(text, "Pacemaker Remote Nodes:", [.. snapshot.State.Nodes.Where(n => n.Kind != NodeKind.Cluster)]);
+        Block(text, session.Heading("Pacemaker Nodes:", "Cluster Nodes:"), [.. isMember[true]]);
+        Block(text, session.Heading("Pacemaker Remote Nodes:", "Remote Nodes:"), [.. isMember[false]]);
         session.Out.Write(text.ToString());
         return 0;
     }

@@ -46,7 +46,7 @@ internal static class StatusCommand
         }
 
         var head = new StringBuilder($"Cluster name: {ClusterName(session, snapshot)}\n");
-        var warnings = Warnings(snapshot).ToList();
+        var warnings = Warnings(snapshot, session.Context.InvokedName).ToList();
         if (warnings.Count > 0)
         {
             head.Append("\nWARNINGS:\n");
@@ -78,7 +78,7 @@ internal static class StatusCommand
     {
         var now = session.Context.Now;
         var snapshot = Read(session, now);
-        var options = new MonitorOptions { Sections = StatusSections.Summary | StatusSections.Nodes };
+        var options = new MonitorOptions { Sections = StatusSections.Summary | StatusSections.Nodes, UsesOwnName = !session.IsPcs };
         var text = StatusText.Print(snapshot, options, now);
         session.Out.Write("Cluster Status:\n" + string.Concat(text.TrimEnd('\n').Split('\n').Select(l => l.Length > 0 ? $" {l}\n" : "\n")));
         NodeAgentCommands.AppendStatus(session);
@@ -129,6 +129,7 @@ internal static class StatusCommand
                     : StatusSections.None),
             ShowInactive = !session.Options.Has("hide-inactive"),
             ShowDetail = full,
+            UsesOwnName = !session.IsPcs,
         };
     }
 
@@ -154,7 +155,7 @@ internal static class StatusCommand
             && timeout is not null && (timeout.StartsWith('-') || Mainstay.Cib.Interval.Parse(timeout) > 0);
     }
 
-    private static IEnumerable<string> Warnings(ClusterSnapshot snapshot)
+    private static IEnumerable<string> Warnings(ClusterSnapshot snapshot, string program)
     {
         var resources = CibTree.Resources(snapshot.Cib).ToList();
         var fencing = ClusterProperties.Value(snapshot.Cib, "stonith-enabled") ?? ClusterProperties.Value(snapshot.Cib, "fencing-enabled");
@@ -185,14 +186,14 @@ internal static class StatusCommand
         if (moved.Count > 0)
         {
             yield return $"Following resources have been moved and their move constraints are still in place: {OptionNames.Quoted(moved)}";
-            yield return "Run 'pcs constraint location' or 'pcs resource clear <resource id>' to view or remove the constraints, "
-                + "respectively";
+            yield return $"Run '{program} constraint location' or '{program} resource clear <resource id>' to view or remove the "
+                + "constraints, respectively";
         }
     }
 
     private static void Tables(PcsSession session, ClusterSnapshot snapshot, MonitorOptions options, DateTimeOffset now)
     {
-        foreach (var warning in Warnings(snapshot).Concat(ManagerProblemText.All(snapshot)))
+        foreach (var warning in Warnings(snapshot, session.Context.InvokedName).Concat(ManagerProblemText.All(snapshot)))
         {
             ListingWriter.WriteLine(session.Context, warning, Tone.Warning);
         }
