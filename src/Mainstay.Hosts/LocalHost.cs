@@ -182,7 +182,8 @@ public sealed class LocalHost(HostPaths paths)
 
     private bool UsesDevice => Qdevice.IsInstalled && paths.ReadConf()?.Device?["model"] == "net";
 
-    private bool HasRingConfiguration()
+    /// <summary>Whether this host is set up as a member of a cluster.</summary>
+    public bool HasRingConfiguration()
     {
         try
         {

@@ -89,6 +89,8 @@ public static class ClusterHealth
             var isDenied = causes.Any(cause => cause.Message?.Code == "manager-socket-denied");
             if (isDenied) return HealthRules.OfFailedCheck(failure.Reason);
             var host = new LocalHost(HostPaths.Of(context.Environment));
+            var lacksCluster = causes.Any(cause => cause.Message?.Code == "host-without-cluster");
+            if (lacksCluster) return HealthRules.OfHostWithoutCluster(host.Paths.Name);
             return host.IsRemoteHost
                 ? HealthRules.OfDetachedRemoteNode(host.Paths.Name, failure.Reason, isDaemonDown: !host.Remote.IsAnswering)
                 : HealthRules.OfStoppedNode(host.Paths.Name, failure.Reason);

@@ -64,7 +64,7 @@ public sealed class CibLiveSource(OperationContext context, string? user) : CibS
     /// <inheritdoc/>
     public override CibLoad LoadExcerpt(string? resource) => Await(_client.GetCibExcerptAsync(resource, context.Cancellation));
 
-    private static CibLoad Await(Task<string> answer)
+    private CibLoad Await(Task<string> answer)
     {
         try
         {
@@ -73,7 +73,7 @@ public sealed class CibLiveSource(OperationContext context, string? user) : CibS
         }
         catch (ManagerException error)
         {
-            var cause = LocalManager.ReasonOf(error);
+            var cause = LocalManager.ReasonOf(context, error);
             var reason = ExitCode(error) == NativeExit.Disconnected
                 ? Message.Of("cib-load-disconnected", $"Could not connect to the CIB: {cause:reason}")
                 : Message.Of("cib-load-refused", $"CIB API call failed: {cause:reason}");

@@ -24,7 +24,7 @@ public static class LocalManager
         catch (ManagerException e)
         {
             var problems = e.Error.Problems.Select(problem => new Report(ReportSeverity.Error, Describe(problem)));
-            throw new CommandFailure([new Report(ReportSeverity.Error, ReasonOf(e)), .. problems], e.Error.Code);
+            throw new CommandFailure([new Report(ReportSeverity.Error, ReasonOf(context, e)), .. problems], e.Error.Code);
         }
         catch (ArgumentException e) when (e.ParamName is { } name)
         {
@@ -50,6 +50,25 @@ public static class LocalManager
     /// <summary>Why a request has failed. A manager of an earlier release sends only the text.</summary>
     public static Message ReasonOf(ManagerException failure) =>
         failure.Error.Detail ?? Message.Of("manager-refused", $"{failure.Message:reason}");
+
+    /// <summary>Why a request has failed. A host without a cluster gets other advice than to start it.</summary>
+    public static Message ReasonOf(OperationContext context, ManagerException failure)
+    {
+        var reason = ReasonOf(failure);
+        var isAbsent = reason.Arguments.Any(argument => argument.Message?.Code == "manager-socket-absent");
+        if (!isAbsent || context.InvokedName != "mainstay" || !LacksCluster(context)) return reason;
+        var advice = Message.Of(
+            "host-without-cluster", "this host is not in a cluster; 'mainstay cluster create NAME NODE...' creates one");
+        return Message.Of(
+            "manager-unreachable", $"Cannot connect to the cluster manager at {SocketPath(context):path}: {advice:reason}.");
+    }
+
+    // A manager with a socket of its own may have its ring's configuration elsewhere too.
+    private static bool LacksCluster(OperationContext context)
+    {
+        var paths = HostPaths.Of(context.Environment);
+        return SocketPath(context) == paths.ManagerSocket && !new LocalHost(paths).HasRingConfiguration();
+    }
 
     /// <summary>A problem with its place. The message keeps the code of the problem.</summary>
     public static Message Describe(ManagerProblem problem)

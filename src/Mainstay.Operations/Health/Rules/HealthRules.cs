@@ -79,6 +79,24 @@ public static class HealthRules
         };
     }
 
+    /// <summary>The report of a host on which no cluster is set up.</summary>
+    public static HealthReport OfHostWithoutCluster(string host)
+    {
+        var summary = Message.Of("health-no-cluster", $"{host:node} is not in a cluster.");
+        var reinstalled = Message.Of(
+            "health-no-cluster-rejoin", $"If it is a reinstalled node, run 'mainstay cluster node rejoin {host:node}' on another node.");
+        var finding = new HealthFinding(ApiCodes.ClusterDown, Critical, HealthArea.Cluster, summary)
+        {
+            Node = host,
+            Evidence = [reinstalled],
+            Command = "mainstay cluster create NAME NODE...",
+        };
+        return new HealthReport(Critical, [finding], Fencing: [], InspectedAt: null)
+        {
+            Emergency = EmergencyRule.OfStoppedNode(finding, WayOutKind.Command),
+        };
+    }
+
     /// <summary>The report of a remote or guest node that cannot reach the cluster.</summary>
     /// <param name="node">This host.</param>
     /// <param name="reason">Why the cluster does not answer.</param>
