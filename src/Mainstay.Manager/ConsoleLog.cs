@@ -31,7 +31,8 @@ internal static class ConsoleLog
         var output = new FileInfo("/proc/self/fd/1").LinkTarget;
         if (IsJournal(Environment.GetEnvironmentVariable(JournalVariable), output))
         {
-            builder.AddSystemdConsole();
+            builder.AddConsole(options => options.FormatterName = JournalFormatter.FormatterName);
+            builder.Services.AddSingleton<ConsoleFormatter>(new JournalFormatter());
             return;
         }
 

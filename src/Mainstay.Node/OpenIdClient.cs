@@ -249,7 +249,7 @@ internal sealed class OpenIdClient(OpenIdProvider provider, TimeProvider clock, 
         catch (Exception error) when (error is HttpRequestException or HostException or OperationCanceledException)
         {
             cancellation.ThrowIfCancellationRequested();
-            throw Unanswered(error.GetBaseException().Message);
+            throw Unanswered(ErrorText.Of(error.GetBaseException()));
         }
 
         ApiException Unanswered(string reason) => Failure(Message.Of(

@@ -1,6 +1,7 @@
 using Mainstay.Agents;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Logging.Console;
 using Microsoft.Extensions.Options;
 
@@ -17,6 +18,17 @@ public sealed class ConsoleLogTests
         var options = services.GetRequiredService<IOptions<ConsoleLoggerOptions>>().Value;
 
         Assert.Equal(ConsoleLoggerQueueFullMode.DropWrite, options.QueueFullMode);
+    }
+
+    [Fact]
+    public void A_line_for_the_journal_has_only_its_priority_and_its_message()
+    {
+        using var text = new StringWriter();
+        var entry = new LogEntry<string>(LogLevel.Warning, "mainstay-manager", 3007, "two\nlines", null, (state, _) => state);
+
+        new JournalFormatter().Write(entry, null, text);
+
+        Assert.Equal("<4>two lines\n", text.ToString());
     }
 
     [Theory]

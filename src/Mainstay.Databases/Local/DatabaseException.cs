@@ -19,7 +19,7 @@ internal sealed class DatabaseException(Message reason) : Exception(reason.Text)
 
     /// <summary>The reason in an exception. Every viewer can read it, so it has no password.</summary>
     public static Message ReasonOf(Exception error, string? password) =>
-        (error as DatabaseException)?.Reason ?? Reports.Message.Verbatim(Mask(error.Message, password));
+        (error as DatabaseException)?.Reason ?? Reports.Message.Verbatim(Mask(ErrorText.Of(error), password));
 
     public static string Mask(string text, string? password) => EmbeddedSecrets.HideInSentence(
         string.IsNullOrEmpty(password) ? text : text.Replace(password, SecretMask.Mask, StringComparison.Ordinal));

@@ -33,6 +33,8 @@ internal static class OperationResultText
         2 => Message.Of("op-result-timed-out", "timed out"),
         3 => Message.Of("op-result-not-supported", "not supported"),
         7 => Message.Of("op-result-not-installed", "not installed"),
+        4 => Message.Of("op-result-error", "error"),
+        5 or 6 or (>= 8 and <= 11) => Message.Of("op-result-not-executed", $"error ({ResultText.ExecutionMessage(record.Status):reason})"),
         _ => Message.Of("op-result-execution-error", $"error (execution status {record.Status:status})"),
     };
 

@@ -44,7 +44,7 @@ internal sealed class RingSession(
         catch (
             Exception exception) when (exception is OperationCanceledException or RingException or IOException or ObjectDisposedException)
         {
-            logger.RingUnreachable(exception.Message);
+            logger.RingUnreachable(ErrorText.Of(exception));
         }
     }
 
@@ -111,7 +111,7 @@ internal sealed class RingSession(
         catch (
             Exception exception) when (exception is OperationCanceledException or IOException or ObjectDisposedException)
         {
-            if (!ending.IsCancellationRequested) logger.RingUnreachable(exception.Message);
+            if (!ending.IsCancellationRequested) logger.RingUnreachable(ErrorText.Of(exception));
         }
     }
 

@@ -42,17 +42,18 @@ internal sealed class PreviewWarnings(List<ApiReport> reports)
     {
         foreach (var doubt in forecast.Doubts) Doubt(doubt);
         if (forecast.RemainingActions is not [var action, ..]) return;
+        var name = ActionWords.Of(action.Key);
         if (forecast.IsStuck)
         {
             Doubt(Message.Of(
                 "preview-stuck",
-                $"{action.Key:action} on {action.NodeName:node} would wait for an action that the cluster cannot carry out"));
+                $"{name:action} on {action.NodeName:node} would wait for an action that the cluster cannot carry out"));
             return;
         }
 
         Doubt(Message.Of(
             "preview-unsettled",
-            $"the cluster would plan {action.Key:action} on {action.NodeName:node} in an endless loop"));
+            $"the cluster would plan {name:action} on {action.NodeName:node} in an endless loop"));
     }
 
     /// <summary>Reports a node that may have to run a new resource, and could not.</summary>

@@ -122,18 +122,18 @@ public sealed partial class ReasonText
     private Message? OrderFact(Reason reason, Message resource) => reason.Kind switch
     {
         ReasonKind.OrderRequires => Message.Of(
-            "why-order-requires", $"{reason.Operation:action}{At(reason):where} requires it: {Order(reason):order}"),
+            "why-order-requires", $"{ActionWords.Of(reason.Operation):action}{At(reason):where} requires it: {Order(reason):order}"),
         ReasonKind.OrderBlocks when reason.Attribute == "interleave" => Message.Of(
             "why-no-interleaved-instance",
             $"there is no instance of {resource:resource} on the same node (interleave{In(reason):source})"),
         ReasonKind.OrderBlocks => Message.Of(
             "why-order-blocks",
-            $"{reason.Operation:action}{At(reason):where} has to come first and cannot be done: {Order(reason):order}"),
+            $"{ActionWords.Of(reason.Operation):action}{At(reason):where} has to come first and cannot be done: {Order(reason):order}"),
         ReasonKind.ColocationBlocks => Message.Of(
             "why-colocation-blocks",
             $"{resource:resource}, with which it has to be ({Colocation(reason):constraint}), cannot start"),
         ReasonKind.MembersAct when reason.Operation is { } action =>
-            Message.Of("why-action-is-part", $"{action:action}{At(reason):where} is part of it"),
+            Message.Of("why-action-is-part", $"{ActionWords.Of(action):action}{At(reason):where} is part of it"),
         ReasonKind.MembersAct =>
             Message.Of("why-member-is-part", $"{resource:resource}{At(reason):where} is part of it"),
         ReasonKind.OneOrMore => Message.Of(

@@ -30,7 +30,7 @@ public sealed record RingFacts(PresentVotes? Votes, IReadOnlyList<BrokenLink>? B
         }
         catch (Exception error) when (error is RingException or IOException or OperationCanceledException)
         {
-            return new RingFacts(votes, BrokenLinks: null, Message.Verbatim(error.Message));
+            return new RingFacts(votes, BrokenLinks: null, Message.Verbatim(ErrorText.Of(error)));
         }
     }
 

@@ -41,7 +41,7 @@ public sealed class TraceCollector
         }
         catch (Exception error) when (error is HttpRequestException or OperationCanceledException or JsonException)
         {
-            throw NotTaken(error.Message);
+            throw NotTaken(ErrorText.Of(error));
         }
     }
 

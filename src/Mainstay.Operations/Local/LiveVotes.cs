@@ -24,7 +24,7 @@ public static class LiveVotes
             when (error is RingException or IOException or UnauthorizedAccessException or OperationCanceledException)
         {
             var problem = Message.Of(
-                "loss-votes-unknown", $"the ring daemon cannot be asked for the votes: {error.Message:reason}");
+                "loss-votes-unknown", $"the ring daemon cannot be asked for the votes: {ErrorText.Of(error):reason}");
             return new LiveFacts { VotesProblem = problem };
         }
     }

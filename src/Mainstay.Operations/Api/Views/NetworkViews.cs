@@ -38,7 +38,7 @@ internal static class NetworkViews
         {
             throw new ApiException(ApiCodes.ClusterDown, Message.Of(
                 "api-ring-unreachable",
-                $"the ring daemon of {session.Paths.Name:node} does not answer: {error.Message:cause}"));
+                $"the ring daemon of {session.Paths.Name:node} does not answer: {ErrorText.Of(error):cause}"));
         }
     }
 

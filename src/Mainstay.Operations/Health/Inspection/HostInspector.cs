@@ -54,7 +54,7 @@ public static class HostInspector
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or OperationCanceledException)
         {
-            throw Failure(Message.Verbatim(error.Message));
+            throw Failure(Message.Verbatim(ErrorText.Of(error)));
         }
     }
 

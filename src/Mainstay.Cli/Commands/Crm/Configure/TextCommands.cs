@@ -204,7 +204,7 @@ internal static class TextCommands
         }
         catch (Exception error) when (error is HttpRequestException or OperationCanceledException)
         {
-            throw CommandFailure.Of("download-failed", $"could not open {file:address}: {error.Message:reason}");
+            throw CommandFailure.Of("download-failed", $"could not open {file:address}: {ErrorText.Of(error):reason}");
         }
     }
 }
