@@ -156,7 +156,7 @@ public sealed class AgentClient : IDisposable
                     $"Unable to connect to {place:endpoint}, refused: run 'systemctl enable --now mainstay-node' or "
                     + $"'mainstay host invite' there (without Mainstay: 'systemctl enable --now pcsd')"),
                 HostLayer.Port),
-            TimeoutException =>
+            TimeoutException or OperationCanceledException =>
                 new(Message.Of(
                     "host-connection-timed-out",
                     $"Unable to connect to {place:endpoint}, no answer: the host is off, or a "
