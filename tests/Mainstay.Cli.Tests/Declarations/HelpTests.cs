@@ -1,3 +1,4 @@
+using Mainstay.Cli.Commands.Pcs;
 using Mainstay.Cli.Commands.Programs;
 
 namespace Mainstay.Cli.Tests.Declarations;
@@ -88,6 +89,14 @@ public sealed class HelpTests
         Assert.StartsWith($"Usage: {program} [options] GROUP", text);
         Assert.All(Declared.All.Where(command => command is not NativeCommand), command => Assert.Contains($"\n  {command.Pattern[0][0]} ", text));
     }
+
+    [Fact]
+    public void Help_explains_every_command_of_the_first_help() => Declared.AssertNone(
+        from entry in TaskHelp.Tasks.SelectMany(task => task.Commands)
+        let words = entry.Line.Split(' ').TakeWhile(word => char.IsLower(word[0])).Select(word => word.Split('|')[0]).ToList()
+        let text = Declared.Run("mainstay", ["help", .. words]).Text
+        where !text.StartsWith($"Usage: mainstay {string.Join(' ', words)}", StringComparison.Ordinal)
+        select entry.Line);
 
     [Fact]
     public void Options_are_completed_for_the_command()

@@ -20,7 +20,7 @@ internal sealed class PcsOptions
         "no-cluster-uuid", "no-default-ops", "no-expire-check", "no-keys-sync", "no-stop", "no-strict", "no-watchdog-validation", "nodesc",
         "off", "overwrite", "promoted", "quiet", "safe", "show-secrets", "simulate", "skip-offline", "start", "strict", "version", "watch",
         "without-watchdog", "yes",
-        "fence", "preview", "reboot", "return",
+        "fence", "reboot", "return",
         "accept-data-loss", "accept-unsafe-tables", "discard", "no-auto-rebuild",
         "drill", "no-ssh", "preview",
     ];

@@ -13,7 +13,7 @@ internal static class TaskHelp
             ("cluster create NAME NODE...", "Make a cluster of these hosts"),
             ("fencing setup", "Let the cluster switch off a failed host"),
             ("protect UNIT... --address IP", "Make a systemd service fail over"),
-            ("unprotect NAME", "Give the service back to systemd"),
+            ("unprotect SERVICE", "Give the service back to systemd"),
         ]),
         ("Watch",
         [
