@@ -207,8 +207,8 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request, 
             case InterimConfigurationStep interim:
                 draft.Write(before, PlannedFuture.WithStatusOf(before, future.Settle(interim.Cib)));
                 break;
-            case BeginRoutineStep work:
-                draft.Write(before, new RoutineForecast(future, before).Play(work.Routine));
+            case StagedStep work:
+                draft.Write(before, work.Play(future, before));
                 break;
             case UnpredictedStep { KnownPart: { } part }:
                 Play(part, draft, future);

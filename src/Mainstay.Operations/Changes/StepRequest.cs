@@ -2,7 +2,6 @@ using System.Xml.Linq;
 using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Databases;
 using Mainstay.Operations.Local;
-using Mainstay.Operations.Records;
 using Mainstay.Operations.Resources;
 
 namespace Mainstay.Operations.Changes;
@@ -67,8 +66,12 @@ public sealed record EditStep(Action<DraftCib> Edit) : StepRequest;
 /// <summary>Use another configuration until the cluster has followed it, and then return to the present one.</summary>
 public sealed record InterimConfigurationStep(XDocument Cib) : StepRequest;
 
-/// <summary>Do rolling work or a drill.</summary>
-public sealed record BeginRoutineStep(RoutineRecord Routine) : StepRequest;
+/// <summary>Do work in several stages, between which the cluster comes to rest.</summary>
+public abstract record StagedStep : StepRequest
+{
+    /// <summary>Plays the stages through, and returns the CIB after the last one.</summary>
+    internal abstract XDocument Play(PlannedFuture future, XDocument present);
+}
 
 /// <summary>Do work of which the scheduler can play through only a part, or nothing.</summary>
 public sealed record UnpredictedStep(StepRequest? KnownPart = null) : StepRequest;

@@ -10,6 +10,7 @@ using Mainstay.Cli.Tools.Declarations;
 using Mainstay.Operations.Changes;
 using Mainstay.Operations.Records;
 using Mainstay.Operations.Routines;
+using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Api;
 
@@ -31,6 +32,7 @@ public sealed class PreviewOptionTests : IDisposable
     [Theory]
     [InlineData("mainstay")]
     [InlineData("pcs")]
+    [Suite(Suite.Long)]
     public void No_command_changes_the_manager_a_host_or_a_file(string program)
     {
         using var hosts = new AskedHosts();
@@ -60,7 +62,9 @@ public sealed class PreviewOptionTests : IDisposable
         Assert.InRange(shown, 120, int.MaxValue);
         Assert.Equal(files, FilesOf(hosts));
         Assert.All(manager.Requests, request => Assert.Matches("^GET |\"dryRun\":true", request));
-        Assert.All(hosts.Calls(@"(?<=^/remote/)\w+").Distinct(), call => Assert.Matches("^(mainstay_)?(get_|check_)", call));
+
+        // A release without an earlier claim is how a routine asks whether a host is free.
+        Assert.All(hosts.Calls(@"(?<=^/remote/)\w+").Distinct(), call => Assert.Matches("^(mainstay_)?(get_|check_|release$)", call));
     }
 
     [Theory]

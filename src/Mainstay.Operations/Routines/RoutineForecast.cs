@@ -1,8 +1,14 @@
 using System.Xml.Linq;
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Records;
-using Mainstay.Operations.Routines;
 
-namespace Mainstay.Operations.Changes;
+namespace Mainstay.Operations.Routines;
+
+/// <summary>Do rolling work or a drill.</summary>
+public sealed record BeginRoutineStep(RoutineRecord Routine) : StagedStep
+{
+    internal override XDocument Play(PlannedFuture future, XDocument present) => new RoutineForecast(future, present).Play(Routine);
+}
 
 /// <summary>Plays rolling work or a drill through, with the edits that its steps make.</summary>
 internal sealed class RoutineForecast(PlannedFuture future, XDocument present)
