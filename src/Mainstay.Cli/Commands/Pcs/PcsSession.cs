@@ -299,8 +299,11 @@ internal sealed class PcsSession : ICibDraft, IDisposable
     /// </summary>
     public bool ShowsTables => ListingWriter.IsWanted(Context) && !Options.Has("output-format");
 
-    /// <summary>Chooses a heading. Programs find a section by its released heading, so only a terminal gets Mainstay's own.</summary>
-    public string Heading(string released, string own) => IsPcs || !Context.Terminal.IsInteractive ? released : own;
+    /// <summary>Programs read a listing by its released words, so only a terminal gets Mainstay's own.</summary>
+    public bool UsesOwnWords => !IsPcs && Context.Terminal.IsInteractive;
+
+    /// <summary>Chooses a heading by <see cref="UsesOwnWords"/>.</summary>
+    public string Heading(string released, string own) => UsesOwnWords ? own : released;
 
     /// <summary>Shows listings.</summary>
     /// <returns>The exit code.</returns>

@@ -78,7 +78,7 @@ internal static class StatusCommand
     {
         var now = session.Context.Now;
         var snapshot = Read(session, now);
-        var options = new MonitorOptions { Sections = StatusSections.Summary | StatusSections.Nodes, UsesOwnName = !session.IsPcs };
+        var options = new MonitorOptions { Sections = StatusSections.Summary | StatusSections.Nodes, UsesOwnName = session.UsesOwnWords };
         var text = StatusText.Print(snapshot, options, now);
         session.Out.Write("Cluster Status:\n" + string.Concat(text.TrimEnd('\n').Split('\n').Select(l => l.Length > 0 ? $" {l}\n" : "\n")));
         NodeAgentCommands.AppendStatus(session);
@@ -129,7 +129,7 @@ internal static class StatusCommand
                     : StatusSections.None),
             ShowInactive = !session.Options.Has("hide-inactive"),
             ShowDetail = full,
-            UsesOwnName = !session.IsPcs,
+            UsesOwnName = session.UsesOwnWords,
         };
     }
 
