@@ -16,7 +16,7 @@ public sealed class LayerTests
         ["Predictions"],
         ["Health", "Failover", "Diagnosis", "Explain"],
         ["Sessions", "Views", "Objects", "Changes", "History"],
-        ["Routines", "Backups", "Takeover"],
+        ["Routines", "Backups", "Takeover", "Guided", "Protection"],
         ["Api"],
     ];
 

@@ -9,7 +9,7 @@ public interface ISetupDialogue
     /// <summary>Asks for a value. Returns null for an empty answer, and if nobody can be asked.</summary>
     string? Ask(Message question, bool isSecret = false);
 
-    /// <summary>Shows a plan, and returns whether to carry it out. The result is false for a preview, which also shows the verdict.</summary>
+    /// <summary>Shows a plan, and returns whether to carry it out. A preview also shows the verdict, and returns false.</summary>
     /// <exception cref="CommandFailure">The administrator has not agreed.</exception>
     bool Approve(IReadOnlyList<Message> plan, Message verdict);
 }
