@@ -13,16 +13,20 @@ public readonly partial struct FileStatus
     private const int OwnerOffset = 20;
     private const int GroupOffset = 24;
     private const int ModeOffset = 28;
+    private const int InodeOffset = 32;
     private const int SizeOffset = 40;
     private const int MajorOffset = 128;
     private const int MinorOffset = 132;
+    private const int DeviceOffset = 136;
     private const int CurrentDirectory = -100;
+    private const int NoFollow = 0x100;
     private const int EmptyPath = 0x1000;
-    private const uint WantedFields = 0x21f;
+    private const uint WantedFields = 0x31f;
 
     private const int KindMask = 0xf000;
     private const int Pipe = 0x1000;
     private const int Character = 0x2000;
+    private const int Folder = 0x4000;
     private const int Regular = 0x8000;
 
     private readonly int _kind;
@@ -48,6 +52,12 @@ public readonly partial struct FileStatus
     /// <summary>The number of a character device as sysfs writes it ("10:130"), or null.</summary>
     public string? CharacterDevice { get; private init; }
 
+    /// <summary>The value that all names of one file have in common.</summary>
+    public (ulong Device, ulong Inode) Identity { get; private init; }
+
+    /// <summary>Whether it is a folder.</summary>
+    public bool IsFolder => _kind == Folder;
+
     /// <summary>Whether it is a pipe.</summary>
     public bool IsPipe => _kind == Pipe;
 
@@ -62,7 +72,7 @@ public readonly partial struct FileStatus
     {
         Pipe => "a named pipe",
         Character => "a character device",
-        0x4000 => "a directory",
+        Folder => "a directory",
         0x6000 => "a block device",
         Regular => "a regular file",
         0xc000 => "a socket",
@@ -75,6 +85,10 @@ public readonly partial struct FileStatus
 
     /// <summary>Reads the status of a path. Returns null if the file is missing or inaccessible.</summary>
     public static FileStatus? Find(string path) => Read(CurrentDirectory, path, 0);
+
+    /// <summary>Reads the status of a symbolic link itself.</summary>
+    /// <exception cref="IOException">The link is missing or inaccessible. The message says which.</exception>
+    public static FileStatus OfLink(string path) => Read(CurrentDirectory, path, NoFollow) ?? throw LastError();
 
     /// <summary>Reads the status of an open file.</summary>
     /// <exception cref="IOException">The system call failed. The message gives the reason.</exception>
@@ -98,6 +112,7 @@ public readonly partial struct FileStatus
             CharacterDevice = kind == Character ? $"{major}:{minor}" : null,
             Owner = MemoryMarshal.Read<uint>(status[OwnerOffset..]),
             Group = MemoryMarshal.Read<uint>(status[GroupOffset..]),
+            Identity = (MemoryMarshal.Read<ulong>(status[DeviceOffset..]), MemoryMarshal.Read<ulong>(status[InodeOffset..])),
             LinkCount = MemoryMarshal.Read<uint>(status[LinkCountOffset..]),
         };
     }

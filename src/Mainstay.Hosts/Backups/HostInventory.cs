@@ -11,7 +11,6 @@ internal sealed class HostInventory(LocalHost host, TimeProvider clock)
     // An image has to fit into one call after it is encoded.
     private const int SizeMax = 16 << 20;
     private const int CountMax = 2000;
-    private const int PermissionBits = 0b111_111_111;
 
     private static readonly string[] s_settings =
         ["mainstay", "mainstay-agents", "pacemaker", "pcsd", "sbd", "corosync", "corosync-qdevice"];
@@ -33,9 +32,9 @@ internal sealed class HostInventory(LocalHost host, TimeProvider clock)
     {
         var conf = _paths.ReadConf()
             ?? throw new HostException(Message.Of("host-in-no-cluster", "it is not a member of any cluster"));
-        var found = List(programs.Select(path => Path.GetFullPath(path)).Where(CanBeProgram));
+        var found = FileListing.Of(programs.Select(path => Path.GetFullPath(path)).Where(CanBeProgram));
         var packaged = PackageOwners.Of([.. found.Select(file => file.Path).Where(File.Exists)]);
-        var files = List([.. ClusterFiles(conf), .. included])
+        var files = FileListing.Of([.. ClusterFiles(conf), .. included])
             .Concat(found.Where(file => !packaged.ContainsKey(file.Path)))
             .Where(file => file.Path != _paths.CorosyncConf)
             .DistinctBy(file => file.Path, StringComparer.Ordinal)
@@ -47,7 +46,7 @@ internal sealed class HostInventory(LocalHost host, TimeProvider clock)
         {
             Node = _paths.Name,
             StateDir = _paths.StateDir,
-            RingConfiguration = WithContent(List([_paths.CorosyncConf])[0]),
+            RingConfiguration = WithContent(FileListing.Of([_paths.CorosyncConf])[0]),
             Files = files.ConvertAll(WithContent),
             Packaged = packaged,
             Enabled = EnabledUnits(),
@@ -59,25 +58,6 @@ internal sealed class HostInventory(LocalHost host, TimeProvider clock)
     {
         if (file.IsFolder) return file;
         return file with { Content = File.ReadAllBytes(file.Path) };
-    }
-
-    // .NET tells neither the owner of a file nor whether it is a pipe, which would block the reader.
-    private static List<SavedFile> List(IEnumerable<string> roots)
-    {
-        var present = roots.Where(Path.Exists).Select(root => Path.GetFullPath(root)).ToList();
-        if (present.Count == 0) return [];
-        var listing = HostProgram.Run("find", ["-L", .. present, "-type", "f,d", "-printf", @"%p\0%m\0%u\0%g\0"])
-            .OrFail("listing the files");
-        var files = new List<SavedFile>();
-        foreach (var fields in listing.Split('\0', StringSplitOptions.RemoveEmptyEntries).Chunk(4))
-        {
-            var mode = (UnixFileMode)(Convert.ToInt32(fields[1], fromBase: 8) & PermissionBits);
-            var modified = new DateTimeOffset(File.GetLastWriteTimeUtc(fields[0])).ToUnixTimeSeconds();
-            var isFolder = Directory.Exists(fields[0]);
-            files.Add(new SavedFile(fields[0], mode, User: fields[2], Group: fields[3], modified, isFolder, []));
-        }
-
-        return files;
     }
 
     private static void CheckSize(List<SavedFile> files)

@@ -11,9 +11,9 @@ internal static class SymbolicLinks
             .Where(path => new FileInfo(path).LinkTarget is not null)
             .ToList();
         if (links.Count == 0) return;
-        string[] search = ["-maxdepth", "0", "!", "-uid", "0", "!", "-user", Environment.UserName, "-print", "-quit"];
-        var foreign = HostProgram.Run("find", [.. links, .. search]).OrFail("listing the links").Trim();
-        if (foreign.Length == 0) return;
+        var ownId = new SystemUserDirectory().FindUser(Environment.UserName)?.Id;
+        var foreign = links.Find(link => FileStatus.OfLink(link).Owner is not 0 and var owner && owner != ownId);
+        if (foreign is null) return;
         throw new HostException(Message.Of(
             "host-image-foreign-link",
             $"the symbolic link {foreign:file} does not belong to root: remove it, or run 'chown -h root' on it"));

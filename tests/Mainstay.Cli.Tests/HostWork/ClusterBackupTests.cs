@@ -5,6 +5,7 @@ using Mainstay.Agents;
 using Mainstay.Api;
 using Mainstay.Cli.Tools;
 using Mainstay.Hosts;
+using Mainstay.Hosts.Backups;
 using Mainstay.Hosts.Trust;
 using Mainstay.Operations.Backups;
 using Mainstay.Testing;
@@ -333,6 +334,39 @@ public sealed class ClusterBackupTests : IDisposable
         var warning = Assert.Single(_reports, report => report.Code == "backup-lacks-file");
         Assert.Equal(ReportSeverity.Warning, warning.Severity);
         Assert.Contains(script, warning.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Suite(Suite.Long)]
+    public void A_folder_is_saved_with_hidden_files_and_linked_files_but_without_pipes_and_dangling_links()
+    {
+        var folder = _paths.InEtc("booth");
+        HostFile.Write($"{folder}/sites/.hidden", "text");
+        File.CreateSymbolicLink($"{folder}/linked", $"{folder}/sites");
+        File.CreateSymbolicLink($"{folder}/dangling", $"{folder}/missing");
+        HostProgram.Require("mkfifo", $"{folder}/pipe");
+
+        var saved = CreateImage().Files.Where(file => file.Path.StartsWith(folder, StringComparison.Ordinal)).ToList();
+
+        Assert.Equal(["", "/linked", "/linked/.hidden", "/sites", "/sites/.hidden"], saved.Select(file => file.Path[folder.Length..]));
+        Assert.All(saved, file => Assert.Equal(Environment.UserName, file.User));
+    }
+
+    [Fact]
+    public void A_link_to_its_own_folder_is_named()
+    {
+        var folder = Directory.CreateDirectory(_paths.InEtc("booth")).FullName;
+        File.CreateSymbolicLink($"{folder}/again", folder);
+
+        Assert.NotEmpty(Errors(Passphrase, "create", "--force"));
+
+        Assert.Contains($"{folder}/again leads back", string.Join('\n', _reports.Select(report => report.Text)), StringComparison.Ordinal);
+    }
+
+    private HostImage CreateImage()
+    {
+        Create();
+        return BackupFile.Read(Archive).Open(Passphrase).Hosts[0];
     }
 
     private string PathOf(string name) => Path.Combine(_folder.Path, name);
