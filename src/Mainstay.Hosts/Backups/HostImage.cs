@@ -21,6 +21,9 @@ public sealed record HostImage
     /// <summary>All other files. A folder comes before its content.</summary>
     public required IReadOnlyList<SavedFile> Files { get; init; }
 
+    /// <summary>The paths that no other node may get. It is null in an image of an older release.</summary>
+    public IReadOnlyList<string>? IdentityFiles { get; init; }
+
     /// <summary>The needed files that come from packages, each with the name of its package.</summary>
     public required IReadOnlyDictionary<string, string> Packaged { get; init; }
 
@@ -56,8 +59,11 @@ public sealed record HostImage
     public byte[]? ContentOf(string path) => Files.FirstOrDefault(file => file.Path == path)?.Content;
 
     /// <summary>The same files for another node of the cluster.</summary>
-    public HostImage For(string node) =>
-        this with { Node = node, Files = [.. Files.Select(file => WithSbdSlotOf(node, file))] };
+    public HostImage For(string node)
+    {
+        var shared = Files.ExceptBy(IdentityFiles ?? [], file => file.Path, StringComparer.Ordinal);
+        return this with { Node = node, Files = [.. shared.Select(file => WithSbdSlotOf(node, file))] };
+    }
 
     // Two nodes with the same slot on sbd's disk would take each other's fencing orders.
     private static SavedFile WithSbdSlotOf(string node, SavedFile file)

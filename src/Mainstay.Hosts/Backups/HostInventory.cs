@@ -12,9 +12,6 @@ internal sealed class HostInventory(LocalHost host, TimeProvider clock)
     private const int SizeMax = 16 << 20;
     private const int CountMax = 2000;
 
-    private static readonly string[] s_settings =
-        ["mainstay", "mainstay-agents", "pacemaker", "pcsd", "sbd", "corosync", "corosync-qdevice"];
-
     private readonly HostPaths _paths = host.Paths;
 
     /// <summary>The daemons whose start at boot is saved.</summary>
@@ -34,7 +31,8 @@ internal sealed class HostInventory(LocalHost host, TimeProvider clock)
             ?? throw new HostException(Message.Of("host-in-no-cluster", "it is not a member of any cluster"));
         var found = FileListing.Of(programs.Select(path => Path.GetFullPath(path)).Where(CanBeProgram));
         var packaged = PackageOwners.Of([.. found.Select(file => file.Path).Where(File.Exists)]);
-        var files = FileListing.Of([.. ClusterFiles(conf), .. included])
+        var settings = new DaemonSettings(host);
+        var files = FileListing.Of([.. ClusterFiles(conf), .. settings.UsualFiles, .. FurtherFiles(settings), .. included])
             .Concat(found.Where(file => !packaged.ContainsKey(file.Path)))
             .Where(file => file.Path != _paths.CorosyncConf)
             .DistinctBy(file => file.Path, StringComparer.Ordinal)
@@ -48,6 +46,7 @@ internal sealed class HostInventory(LocalHost host, TimeProvider clock)
             StateDir = _paths.StateDir,
             RingConfiguration = WithContent(FileListing.Of([_paths.CorosyncConf])[0]),
             Files = files.ConvertAll(WithContent),
+            IdentityFiles = settings.IdentityFiles,
             Packaged = packaged,
             Enabled = EnabledUnits(),
             Access = new AccessBook(_paths, clock).Export(),
@@ -93,13 +92,17 @@ internal sealed class HostInventory(LocalHost host, TimeProvider clock)
         _paths.MetricsToken,
         _paths.InEtc("booth"),
         _paths.InEtc("crm/crm.conf"),
-        .. s_settings.Select(name => _paths.InEtc("default/" + name)),
-        .. s_settings.Select(name => _paths.InEtc("sysconfig/" + name)),
-        .. Daemons(host).Select(daemon => _paths.InEtc($"systemd/system/{daemon.Name}.service.d")),
-        _paths.InEtc("systemd/system/resource-agents-deps.target.d"),
+        _paths.InEtc("dlm"),
         _paths.InEtc("systemd/system/mainstay-drill.service"),
         _paths.InEtc("systemd/system/" + DrillTimer),
     ];
+
+    // A packaged file, such as the system's list of authorities, must not be restored over a newer one.
+    private IEnumerable<string> FurtherFiles(DaemonSettings settings)
+    {
+        var named = settings.NamedFiles.Except(settings.UsualFiles, StringComparer.Ordinal).Where(CanBeProgram).ToList();
+        return named.Except(PackageOwners.Of(named).Keys, StringComparer.Ordinal);
+    }
 
     private List<string> EnabledUnits()
     {

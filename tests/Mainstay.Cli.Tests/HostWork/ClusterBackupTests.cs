@@ -363,6 +363,31 @@ public sealed class ClusterBackupTests : IDisposable
         Assert.Contains($"{folder}/again leads back", string.Join('\n', _reports.Select(report => report.Text)), StringComparison.Ordinal);
     }
 
+    [Fact]
+    [Suite(Suite.Long)]
+    public void Pacemakers_drop_ins_and_the_files_of_its_variables_are_saved_but_no_other_node_gets_the_private_key()
+    {
+        string[] shared =
+        [
+            _paths.InEtc("systemd/system/pacemaker.service.d/order.conf"), _paths.InEtc("systemd/system/corosync.service.d/delay.conf"),
+            _paths.InEtc("dlm/dlm.conf"), PathOf("remote key"), PathOf("ca.pem"), PathOf("crl.pem"),
+        ];
+        string[] own = [PathOf("cert.pem"), PathOf("key.pem")];
+        foreach (var file in shared.Concat(own)) HostFile.Write(file, "text");
+        HostFile.Write(_paths.InEtc("sysconfig/pacemaker"), $"""
+            PCMK_authkey_location="{PathOf("remote key")}"
+            PCMK_ca_file={PathOf("ca.pem")}
+            PCMK_crl_file={PathOf("crl.pem")}
+            PCMK_cert_file={PathOf("cert.pem")}
+            PCMK_key_file={PathOf("key.pem")}
+            """);
+
+        var image = CreateImage();
+
+        Assert.All(shared.Concat(own), file => Assert.NotNull(image.ContentOf(file)));
+        Assert.Equal(shared, shared.Concat(own).Where(file => image.For("other").ContentOf(file) is not null));
+    }
+
     private HostImage CreateImage()
     {
         Create();
