@@ -41,6 +41,9 @@ internal sealed class LiveRoutineHosts(OperationContext context, HostSession ses
                 "routine-agent-disabled",
                 "the node agent would not start after the reboot: run 'systemctl enable mainstay-node' there"));
         }
+
+        // A host that cannot run a job must show that before it is drained and stopped. The option --wait would need D-Bus.
+        Shell(node, $"{Launcher("/")} -p Type=oneshot true").OrFail("a trial job of systemd-run");
     }
 
     // A routine has no claim to give up, so this call changes nothing. Agents of all releases refuse it under another's claim.
@@ -82,7 +85,7 @@ internal sealed class LiveRoutineHosts(OperationContext context, HostSession ses
         if systemctl --quiet is-active {UnitOf(job)} || grep -qsx 0 exit; then exit 0; fi
         rm -f exit output
         echo '(cd /; sh {FolderOf(job)}/command) >output 2>&1; echo $? >exit; sync exit' >wrapper
-        systemd-run --quiet --collect --unit={UnitOf(job)} --same-dir --uid=root -p KillMode=process sh wrapper
+        {Launcher(FolderOf(job))} --unit={UnitOf(job)} sh wrapper
         """).OrFail($"starting {FolderOf(job)}/command");
 
     public (int? ExitCode, string Output) ReadJob(string node, Guid job)
@@ -94,6 +97,9 @@ internal sealed class LiveRoutineHosts(OperationContext context, HostSession ses
 
     /// <summary>Runs a short shell command on a host.</summary>
     public HostProgram Shell(string node, string command) => session.Peers.Ask(node, OwnCalls.Run.With(command));
+
+    private static string Launcher(string folder) =>
+        $"systemd-run --quiet --collect --uid=root -p WorkingDirectory={folder} -p KillMode=process";
 
     private static string UnitOf(Guid job) => RunningRoutineGuard.UnitOf(job);
 
