@@ -152,15 +152,28 @@ internal sealed class UnitProbe(ServiceCheck probe, string unit)
                 if (path.StartsWith('/') && probe.Tools.Resolver.Resolve(path).Provider is not null) continue;
                 var isPlainPath = value.StartsWith('/') && !key.EndsWith("Glob", StringComparison.Ordinal);
                 if (isPlainPath && !files.CheckExists(value, need)) continue;
-                CheckCondition($"{key}={value}");
+                CheckCondition(key, value);
             }
         }
     }
 
-    // The running service can itself end a condition, and systemd 239 cannot test one. Both also show on the working node.
-    private void CheckCondition(string condition)
+    /// <summary>Returns null if this host cannot tell. systemd tests conditions on request only since version 243.</summary>
+    private bool? Holds(string key, string value)
     {
-        var isMet = probe.Tools.Run("systemd-analyze", "condition", condition).Code == 0;
+        if (Analyze($"{key}={value}")) return true;
+        if (Analyze("ConditionPathExists=/")) return false;
+        if (key is not ("ConditionPathExists" or "AssertPathExists")) return null;
+        var exists = FileStatus.Find(value.TrimStart('!')) is not null;
+        return exists != value.StartsWith('!');
+
+        bool Analyze(string condition) => probe.Tools.Run("systemd-analyze", "condition", condition).Code == 0;
+    }
+
+    // The running service can itself end a condition. That also shows on the working node.
+    private void CheckCondition(string key, string value)
+    {
+        var condition = $"{key}={value}";
+        if (Holds(key, value) is not { } isMet) return;
         var problem = Message.Of("ready-condition-fails", $"{condition:condition} of {unit:unit} is not met");
         var mayChange = probe.Question.FollowsUnknownProvider && condition.Contains("=/", StringComparison.Ordinal);
         Note(condition, mayChange ? Need.Optional : Need.Expected, isMet ? null : problem);
