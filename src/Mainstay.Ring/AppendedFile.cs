@@ -30,6 +30,10 @@ internal sealed partial class AppendedFile : IDisposable
         _file = new SafeFileHandle(descriptor, ownsHandle: true);
     }
 
+    /// <summary>Whether a path still leads to this file.</summary>
+    /// <exception cref="IOException">The open file cannot be examined.</exception>
+    public bool IsAt(string path) => FileStatus.Find(path)?.Identity == FileStatus.Of(_file).Identity;
+
     /// <summary>Appends a line, in one piece.</summary>
     /// <exception cref="IOException">The line was not written completely. The message gives the reason.</exception>
     public void WriteLine(string line)

@@ -22,7 +22,6 @@ internal sealed class RingLog : IDisposable
     private volatile LoggingSettings _settings = LoggingSettings.Default;
     private Socket? _syslog;
     private AppendedFile? _file;
-    private string? _fileName;
     private string? _fileProblem;
     private long _dropped;
     private volatile bool _reopens;
@@ -145,13 +144,13 @@ internal sealed class RingLog : IDisposable
         if (line.Priority > Limit(settings, settings.FilePriority)) return;
         try
         {
-            if (_file is null || _fileName != path || _reopens)
+            // SELinux can keep logrotate from telling the daemon that it has moved the file.
+            if (_file is null || _reopens || !_file.IsAt(path))
             {
                 _reopens = false;
                 _file?.Dispose();
                 _file = null;
                 _file = new AppendedFile(path);
-                _fileName = path;
             }
 
             _file.WriteLine(Format(line, settings));

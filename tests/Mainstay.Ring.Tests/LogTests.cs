@@ -30,15 +30,19 @@ public sealed class LogTests : IDisposable
         Assert.Equal(["fourth", "a line of another program", "fifth"], File.ReadAllLines(LogFile).Select(l => l.Split(": ")[^1]));
     }
 
-    [Fact]
-    public void A_log_that_was_moved_away_is_made_anew_where_that_is_asked_for()
+    [Theory]
+    [InlineData(true, false)]
+    [InlineData(false, false)]
+    [InlineData(false, true)]
+    public void A_log_that_was_moved_away_is_made_anew(bool isAskedFor, bool isReplaced)
     {
         using (var log = Open())
         {
             log.Notice("before");
             Until(() => File.Exists(LogFile) && File.ReadAllText(LogFile).Contains("before", StringComparison.Ordinal));
             File.Move(LogFile, LogFile + ".1");
-            log.Reopen();
+            if (isReplaced) File.WriteAllText(LogFile, string.Empty);
+            if (isAskedFor) log.Reopen();
             log.Notice("after");
         }
 
