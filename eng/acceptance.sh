@@ -208,6 +208,7 @@ run_part() {
     harmless-device) build_package && build_earlier_package 8adc3c2 && harmless ;;
     harmless-watchdogs) build_package && build_earlier_package 8adc3c2 && harmless --watchdogs --in-place ;;
     outages) build_package && MAINSTAY_LABS=1 host_script 'outage-*.long' ;;
+    platforms) build_package && host_script 'platform-*.long' ;;
     backup) build_package && host_script backup.long ;;
     takeover) build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/takeover-faults.sh" "$MAINSTAY_PACKAGE" ;;
     takeover-dead-node) build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/$1.sh" "$MAINSTAY_PACKAGE" ;;

@@ -61,6 +61,9 @@ share() {
     stand_in resource-agents-paf 2.3.0 'Requires: pacemaker >= 1.1.13, corosync >= 2.0.0'
     stand_in SAPHanaSR-angi 1.2 'Requires: pacemaker > 2.1.2, crmsh >= 4.4.2+20250526, crmsh-scripts >= 4.4.0'
     stand_in crmsh 4.6.0 'Provides: crmsh-scripts = 4.6.0'
+    empty_file pacemaker-remote/etc/sysconfig/pacemaker
+    printf '[Service]\nExecStart=/bin/sleep infinity\nExecStop=/bin/touch /run/remote-stopped\n' |
+        install -D -m 644 /dev/stdin $work/pacemaker-remote/usr/lib/systemd/system/pacemaker_remote.service
     stand_in pacemaker-remote 2.1.5 'Requires: pacemaker-cli = 2.1.5-1'
 
     copy_debian_files corosync corosync

@@ -25,6 +25,8 @@ Requires:       resource-agents
 Requires:       systemd >= 239
 Requires:       tar
 Requires(post): systemd >= 239
+Recommends:     diffutils
+Recommends:     findutils
 Recommends:     logrotate
 Recommends:     iputils
 Recommends:     (iproute or iproute2)
@@ -62,7 +64,7 @@ cp -al "%{tree}/." "%{buildroot}"
 %pre
 # rpm installs this package before it removes the ones that it replaces. Their daemons must stop under their own units.
 if [ "$1" = 1 ] && [ -d /run/systemd/system ]; then
-    for unit in pacemaker corosync-qdevice corosync pcsd; do
+    for unit in pacemaker_remote pacemaker corosync-qdevice corosync pcsd; do
         if systemctl --quiet is-active $unit.service; then systemctl stop $unit.service || :; fi
     done
 fi
@@ -76,14 +78,17 @@ if [ "$1" = 0 ]; then /usr/lib/mainstay/deactivate; fi
 %postun
 if [ -d /run/systemd/system ]; then systemctl daemon-reload || :; fi
 
-%triggerprein -- corosync, corosync-qdevice, pacemaker, pacemaker-cli, pcs, crmsh
+%triggerprein -- corosync, corosync-qdevice, pacemaker, pacemaker-cli, pacemaker-remote, pcs, crmsh
 # Agents need Mainstay's tools to stop their services, and the package that is coming overwrites those tools.
-if [ -x /usr/lib/mainstay/mainstay ]; then /usr/lib/mainstay/mainstay cluster stop --force; fi
+if [ -x /usr/lib/mainstay/mainstay ]; then /usr/lib/mainstay/mainstay cluster stop --force || exit; fi
+if [ -d /run/systemd/system ] && systemctl --quiet is-active mainstay-remote.service; then
+    systemctl stop mainstay-remote.service
+fi
 
-%triggerun -- corosync, corosync-qdevice, pacemaker, pacemaker-cli, pcs, crmsh
+%triggerun -- corosync, corosync-qdevice, pacemaker, pacemaker-cli, pacemaker-remote, pcs, crmsh
 if [ "$1" != 0 ]; then /usr/lib/mainstay/keep-settings save; fi
 
-%triggerpostun -- corosync, corosync-qdevice, pacemaker, pacemaker-cli, pcs, crmsh
+%triggerpostun -- corosync, corosync-qdevice, pacemaker, pacemaker-cli, pacemaker-remote, pcs, crmsh
 /usr/lib/mainstay/keep-settings restore
 
 %files -f %{file_list}
