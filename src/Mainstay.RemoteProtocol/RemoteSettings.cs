@@ -27,8 +27,8 @@ public sealed record RemoteSettings
     /// <summary>The certificates, if they are used instead of the key.</summary>
     public CertificateFiles? Certificates { get; init; }
 
-    /// <summary>The priority string of GnuTLS, without the key exchanges.</summary>
-    public string Priorities { get; init; } = "NORMAL";
+    /// <summary>The priority string of GnuTLS, without the key exchanges. Null selects the host's default.</summary>
+    public string? Priorities { get; init; }
 
     /// <summary>The port as <c>PCMK_remote_port</c> gives it; null if that is not set.</summary>
     public string? Port { get; init; }
@@ -45,7 +45,7 @@ public sealed record RemoteSettings
         {
             KeyFile = Value("PCMK_authkey_location") ?? DefaultKeyFile,
             Certificates = certificates,
-            Priorities = Value("PCMK_tls_priorities") ?? "NORMAL",
+            Priorities = Value("PCMK_tls_priorities"),
             Port = Value("PCMK_remote_port"),
         };
     }

@@ -33,6 +33,12 @@ internal static unsafe partial class GnuTls
     [LibraryImport(Library, EntryPoint = "gnutls_priority_set_direct", StringMarshalling = StringMarshalling.Utf8)]
     public static partial int SetPriorities(nint session, string priorities, nint errorPosition);
 
+    [LibraryImport(Library, EntryPoint = "gnutls_set_default_priority")]
+    public static partial int SetDefaultPriorities(nint session);
+
+    [LibraryImport(Library, EntryPoint = "gnutls_set_default_priority_append", StringMarshalling = StringMarshalling.Utf8)]
+    public static partial int ExtendDefaultPriorities(nint session, string additions, nint errorPosition, uint flags);
+
     [LibraryImport(Library, EntryPoint = "gnutls_credentials_set")]
     public static partial int SetCredentials(nint session, int type, nint credentials);
 

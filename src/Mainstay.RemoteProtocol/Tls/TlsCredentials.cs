@@ -9,6 +9,9 @@ internal sealed unsafe class TlsCredentials : IDisposable
 {
     private const string Identity = "lrmd";
 
+    // The key exchanges with forward secrecy come first. Pacemaker's daemon uses plain PSK if its policy forbids them.
+    private const string KeyExchanges = "+ECDHE-PSK:+DHE-PSK:+PSK";
+
     private Action<nint>? _free;
     private nint _handle;
 
@@ -20,10 +23,7 @@ internal sealed unsafe class TlsCredentials : IDisposable
     public void Apply(
         nint session, RemoteSettings settings, bool isServer, delegate* unmanaged<nint, byte*, GnuTls.Datum*, int> keySource)
     {
-        // The key exchanges with forward secrecy come first. Pacemaker's daemon uses plain PSK if its policy forbids
-        // them.
-        var priorities = settings.Priorities + (settings.Certificates is null ? ":+ECDHE-PSK:+DHE-PSK:+PSK" : "");
-        Check(GnuTls.SetPriorities(session, priorities, errorPosition: 0), $"PCMK_tls_priorities '{settings.Priorities}' cannot be used");
+        SetPriorities(session, settings);
         if (settings.Certificates is { } files)
         {
             LoadCertificates(files);
@@ -55,6 +55,23 @@ internal sealed unsafe class TlsCredentials : IDisposable
         if (_handle != 0) _free?.Invoke(_handle);
         _handle = 0;
         Array.Clear(Key);
+    }
+
+    // The library's default is the host's crypto policy. On EL 8, the string NORMAL would bypass that policy.
+    private static void SetPriorities(nint session, RemoteSettings settings)
+    {
+        var usesKey = settings.Certificates is null;
+        if (settings.Priorities is { } chosen)
+        {
+            var priorities = usesKey ? $"{chosen}:{KeyExchanges}" : chosen;
+            Check(GnuTls.SetPriorities(session, priorities, errorPosition: 0), $"PCMK_tls_priorities '{chosen}' cannot be used");
+            return;
+        }
+
+        var result = usesKey
+            ? GnuTls.ExtendDefaultPriorities(session, KeyExchanges, errorPosition: 0, flags: 0)
+            : GnuTls.SetDefaultPriorities(session);
+        Check(result, "the host's crypto policy cannot be used (correct it, or set PCMK_tls_priorities)");
     }
 
     private static void Check(int result, string problem)
