@@ -236,6 +236,22 @@ public sealed class ConfigurationRuleTests
     public void Addresses_that_are_not_listed_are_blocked_unless_told_otherwise(string line, bool isBlocked) =>
         Assert.Equal(isBlocked, Load($"totem {{\n version: 2\n{line}}}\n{Nodes(Two)}", out _).Totem.BlockUnlistedIps);
 
+    [Theory]
+    [InlineData("63", 63)]
+    [InlineData("0x2e", 46)]
+    [InlineData("ef", 46)]
+    [InlineData("CS6", 48)]
+    [InlineData("af41", 34)]
+    [InlineData("64", null)]
+    [InlineData("af44", null)]
+    public void A_class_of_packets_is_taken_or_causes_a_warning(string text, int? dscp)
+    {
+        var configuration = Load($"totem {{\n version: 2\n ip_dscp: {text}\n}}\n{Nodes(Two)}", out var problems);
+
+        Assert.Equal(dscp ?? 0, configuration.Totem.Dscp);
+        Assert.Equal(dscp is null, problems.Any(problem => problem.Message.Contains("ip_dscp", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public void Numbers_that_are_too_large_for_knet_are_the_largest_and_a_priority_of_0_is_1()
     {

@@ -8,7 +8,7 @@ internal sealed partial class ConfigurationBuilder
     private static readonly string[] s_fixedKeys =
     [
         "totem.cluster_name", "totem.transport", "totem.netmtu", "totem.threads", "totem.ip_version", "totem.clear_node_high_bit",
-        "quorum.provider",
+        "totem.ip_dscp", "quorum.provider",
     ];
 
     // Restores the running values of fixed keys. This runs first, so that derived settings use those values.

@@ -9,6 +9,7 @@ internal sealed partial class ConfigurationBuilder
     private const uint HoldMin = 14;
     private const uint NetMtuMin = 256;
     private const uint NetMtuMax = 65536;
+    private const int DscpMax = 63;
 
     private TotemSection ReadTotem(RingTransport transport, int nodeCount)
     {
@@ -44,6 +45,7 @@ internal sealed partial class ConfigurationBuilder
             MissCount = NonZero("miss_count_const", 5),
             CancelTokenHoldOnRetransmit = Text("totem.cancel_token_hold_on_retransmit", "no") == "yes",
             BlockUnlistedIps = Text("totem.block_unlisted_ips", "yes") != "no",
+            Dscp = ReadDscp(),
             NetMtu = ReadNetMtu(transport),
             Port = (int)Number("totem.interface.0.mcastport", 5405),
         };
@@ -61,6 +63,25 @@ internal sealed partial class ConfigurationBuilder
         if (used != given) Warn($"netmtu {given} is not a valid packet size; {used} is used", "totem.netmtu");
         return used;
     }
+
+    /// <summary>Earlier releases have ignored the key, so a wrong value must not keep a node from starting.</summary>
+    private int ReadDscp()
+    {
+        var text = Text("totem.ip_dscp", "0");
+        if (ParseDscp(text.ToLowerInvariant()) is { } dscp and <= DscpMax) return dscp;
+        Warn($"ip_dscp '{text}' is ignored; give a number from 0 to {DscpMax}, cs0 to cs7, af11 to af43, or ef", "totem.ip_dscp");
+        return 0;
+    }
+
+    // RFC 2474, RFC 2597 and RFC 3246 define the names.
+    private static int? ParseDscp(string text) => text switch
+    {
+        "ef" => 46,
+        ['c', 's', >= '0' and <= '7' and var rank] => 8 * (rank - '0'),
+        ['a', 'f', >= '1' and <= '4' and var rank, >= '1' and <= '3' and var drop] => (8 * (rank - '0')) + (2 * (drop - '0')),
+        ['0', 'x', .. var digits] when byte.TryParse(digits, NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var hex) => hex,
+        _ => byte.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : null,
+    };
 
     private void CheckTotem(TotemSection settings)
     {

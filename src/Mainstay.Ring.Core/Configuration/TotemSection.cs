@@ -89,6 +89,9 @@ public sealed record TotemSection
     /// <summary><c>block_unlisted_ips</c>.</summary>
     public required bool BlockUnlistedIps { get; init; }
 
+    /// <summary><c>ip_dscp</c>: the class of the packets in the network, or 0 for none.</summary>
+    public int Dscp { get; init; }
+
     /// <summary><c>netmtu</c>, bytes: 1500 for udp and udpu, 65536 for knet.</summary>
     public required uint NetMtu { get; init; }
 

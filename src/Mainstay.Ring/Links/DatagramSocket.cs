@@ -46,6 +46,23 @@ internal sealed unsafe class DatagramSocket : IDisposable
 
     public bool IsIpv6 { get; }
 
+    /// <summary>The class that the network gives to the packets. With 0, the socket keeps its usual mark.</summary>
+    public int Dscp
+    {
+        get;
+        init
+        {
+            field = value;
+            if (value == 0) return;
+
+            // The two lowest bits of the field belong to ECN.
+            Set(IsIpv6 ? Native.Ipv6Level : Native.Ipv4Level, IsIpv6 ? Native.Ipv6TrafficClass : Native.Ipv4TypeOfService, value << 2);
+
+            // Linux derives the priority in its own queues from the field, and would put some classes behind ordinary traffic.
+            Set(Native.SocketLevel, Native.SocketPriority, Native.PriorityInteractive);
+        }
+    }
+
     /// <summary>Datagrams to be sent together.</summary>
     public SendQueue Queue { get; }
 

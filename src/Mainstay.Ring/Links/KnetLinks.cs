@@ -284,7 +284,7 @@ internal sealed class KnetLinks : IRingLink
                 var socket = Array.Find(_sockets, s => s.Link == link.Link);
                 if (socket is null)
                 {
-                    socket = LinkSocket.Open(link.Link, link.Address, section.Ports[link.Link]);
+                    socket = LinkSocket.Open(link.Link, link.Address, section.Ports[link.Link], configuration.Totem.Dscp);
                     opened.Add(socket);
                 }
 

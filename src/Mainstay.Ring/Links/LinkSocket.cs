@@ -28,8 +28,8 @@ internal sealed unsafe class LinkSocket : IDisposable
 
     /// <summary>Opens a link's socket.</summary>
     /// <exception cref="SocketException">The port is taken, or the address family is not available.</exception>
-    public static LinkSocket Open(int link, IPAddress local, int port) =>
-        new(new DatagramSocket(local, port, BufferSize, Prepare), local, link);
+    public static LinkSocket Open(int link, IPAddress local, int port, int dscp) =>
+        new(new DatagramSocket(local, port, BufferSize, Prepare) { Dscp = dscp }, local, link);
 
     /// <summary>Datagrams to be sent together.</summary>
     public SendQueue Queue => _socket.Queue;

@@ -69,8 +69,9 @@ internal sealed class MulticastLink : IRingLink
             // Binding to the group's address excludes other traffic to the same port.
             opened.Add(new DatagramSocket(multicast.Group, port, BufferSize, PrepareReceiver));
             if (!multicast.IsBroadcast) Join(opened[0].Socket, multicast.Group, local);
-            opened.Add(new DatagramSocket(local, port, BufferSize));
-            opened.Add(new DatagramSocket(local, port - 1, BufferSize, s => PrepareSender(s.Socket, multicast, local)));
+            var dscp = configuration.Totem.Dscp;
+            opened.Add(new DatagramSocket(local, port, BufferSize) { Dscp = dscp });
+            opened.Add(new DatagramSocket(local, port - 1, BufferSize, s => PrepareSender(s.Socket, multicast, local)) { Dscp = dscp });
             return new MulticastLink(configuration, multicast, (opened[0], opened[1], opened[2]), log);
         }
         catch

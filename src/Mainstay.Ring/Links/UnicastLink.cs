@@ -49,7 +49,7 @@ internal sealed class UnicastLink : IRingLink
     /// <exception cref="SocketException">The address is not of this host, or the port is taken.</exception>
     public static UnicastLink Open(RingConfiguration configuration, RingLog log)
     {
-        var main = new DatagramSocket(configuration.LocalNode.ResolvedAddress, configuration.Totem.Port, BufferSize);
+        var main = OpenSocket(configuration, configuration.Totem.Port);
         try
         {
             return new UnicastLink(main, configuration, log);
@@ -175,6 +175,9 @@ internal sealed class UnicastLink : IRingLink
         _main.Dispose();
     }
 
+    private static DatagramSocket OpenSocket(RingConfiguration configuration, int port) =>
+        new(configuration.LocalNode.ResolvedAddress, port, BufferSize) { Dscp = configuration.Totem.Dscp };
+
     private void SendNow(int index, ReadOnlySpan<byte> datagram)
     {
         if (_main.Send(datagram, _peers.TokenTargets[index]) == 0) _sentSingly++;
@@ -203,7 +206,7 @@ internal sealed class UnicastLink : IRingLink
             {
                 for (var i = 0; i < Sockets.Length; i++)
                 {
-                    if (i != Self) Sockets[i] = new DatagramSocket(configuration.LocalNode.ResolvedAddress, 0, BufferSize);
+                    if (i != Self) Sockets[i] = OpenSocket(configuration, port: 0);
                 }
             }
             catch
