@@ -28,10 +28,13 @@ public sealed partial class ManagerCore
             _ownAttributes[attribute.Name] = new NodeAttribute(attribute.Value, attribute.IsPrivate, attribute.IsUtilization);
         }
 
-        var text = attributes is [{ Name: StartState.Attribute } wish]
-            ? Message.Of(
-                "event-start-state", $"This node joins with standby={wish.Value:value}, as PCMK_node_start_state says")
-            : Message.Of("event-attributes-inherited", "The attributes of this node's last manager are taken over");
+        var text = attributes switch
+        {
+            [{ Name: StartState.Attribute } wish] => Message.Of(
+                "event-start-state", $"This node joins with standby={wish.Value:value}, as PCMK_node_start_state says"),
+            [{ Name: Scheduler.ClusterNode.MissingSbdAttribute }] => Message.Of("event-sbd-missing", "This node joins without its sbd"),
+            _ => Message.Of("event-attributes-inherited", "The attributes of this node's last manager are taken over"),
+        };
         outbox.Add(new Trace(TraceTopic.Attribute, text, _identity.NodeName));
     }
 

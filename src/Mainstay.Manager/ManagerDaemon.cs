@@ -152,6 +152,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
 
         // An upgrade does not count as a start of the node, so a hand-over overrides the start state.
         if ((HandOver.Take(Arguments.RunDirectory, DateTime.UtcNow) ?? startState) is { } inherited) Loop.Post(inherited);
+        if (_sbd?.NoticeAtJoin is { } notice) Loop.Post(notice);
         using var trimmer = new IdleTrimmer(TimeProvider.System);
         var servicesNote = ServicesNote.Begin(Arguments.RunDirectory);
         var alerting = Task.Run(_alerts.RunAsync);

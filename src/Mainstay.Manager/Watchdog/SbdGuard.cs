@@ -2,17 +2,21 @@ using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Cib;
 using Mainstay.Manager.Core;
+using Mainstay.Scheduler;
 using Microsoft.Extensions.Logging;
 
 namespace Mainstay.Manager.Watchdog;
 
 /// <summary>
 /// Refuses starts and promotions while sbd should run but does not. No process would read a poison pill, so fencing
-/// this node would succeed while its services keep running. Running resources are left alone.
+/// this node would succeed while its services keep running. A node attribute tells the scheduler, so that no plan stops a
+/// running resource for a start that would be refused.
 /// </summary>
 internal sealed class SbdGuard
 {
     public const string Reason = "sbd is enabled but not running: see 'journalctl -u sbd', then restart the cluster on this node";
+
+    private const string Attribute = ClusterNode.MissingSbdAttribute;
 
     private static readonly TimeSpan s_period = TimeSpan.FromSeconds(2);
 
@@ -41,13 +45,17 @@ internal sealed class SbdGuard
         else if (_absence == SbdAbsence.WithDisks) logger.Degraded("sbd", Reason);
     }
 
+    /// <summary>The attribute with which the node joins, so that the first plan knows it; null if none is needed.</summary>
+    public InheritedInput? NoticeAtJoin =>
+        _hasMissedStart ? new([new AttributeView(Attribute, Node: "", "true", IsPrivate: false, IsUtilization: false)]) : null;
+
     /// <summary>The failure to report in the place of an action; null if the action may run. This reads no file.</summary>
     public ActionOutcome? Refuse(RunAction action, XElement? configuration)
     {
         if (action.Name is not ("start" or "promote") || action.Class == "stonith") return null;
         lock (_gate)
         {
-            if (_absence == SbdAbsence.None || !(_hasMissedStart || FencesThroughSbd(configuration))) return null;
+            if (!IsRefusing(configuration)) return null;
             _refused.Add(action.ResourceId);
         }
 
@@ -84,9 +92,18 @@ internal sealed class SbdGuard
     public async Task RunAsync(ManagerLoop loop, string node, CancellationToken stopping)
     {
         using var timer = new PeriodicTimer(s_period);
+
+        // An earlier manager may have left the attribute.
+        var mayHaveNotice = true;
         while (await timer.WaitForNextTickAsync(stopping).ConfigureAwait(false))
         {
-            foreach (var resource in Look())
+            var freed = Look();
+            if (mayHaveNotice || _absence != SbdAbsence.None)
+            {
+                mayHaveNotice = await loop.QueryAsync(views => UpdateNotice(views, loop, node)).WaitAsync(stopping).ConfigureAwait(false);
+            }
+
+            foreach (var resource in freed)
             {
                 loop.Post(new RequestInput(new CleanUp(0, resource, node, Operation: null, IntervalMs: null, IsRefresh: false)));
             }
@@ -95,6 +112,21 @@ internal sealed class SbdGuard
 
     private static bool FencesThroughSbd(XElement? configuration) =>
         EffectiveResource.Primitives(configuration).Any(primitive => primitive.Type is "fence_sbd" or "external/sbd");
+
+    private bool IsRefusing(XElement? configuration) =>
+        _absence != SbdAbsence.None && (_hasMissedStart || FencesThroughSbd(configuration));
+
+    /// <returns>Whether the node may have the attribute.</returns>
+    private bool UpdateNotice(IManagerViews views, ManagerLoop loop, string node)
+    {
+        if (views.Mode != ReplicaMode.Member) return true;
+        var isWanted = IsRefusing(views.GetConfiguration()?.Root);
+        var isSet = views.GetAttributes().Any(attribute => attribute.Name == Attribute && attribute.Node == node);
+        if (isWanted == isSet) return isSet;
+        var change = new AttributeChange { Name = Attribute, Node = node, Value = isWanted ? "true" : null };
+        loop.Post(new RequestInput(new SetAttribute(0, change, DampeningMs: null)));
+        return true;
+    }
 
     private SbdAbsence TryLook()
     {

@@ -349,6 +349,9 @@ internal sealed partial class Assigner
         if (instance.AssignedLocation() is not { } node) return false;
         if (!instance.IsManaged) return instance.State(true) == Role.Promoted;
         if (instance.Priority < 0) return false;
+
+        // The recovery from a refused promotion would stop the instance.
+        if (node.RefusesStarts && instance.State(true) != Role.Promoted) return false;
         bool isUsable = node.IsGuest ? node.Connection?.Launcher?.AssignedNode is not null : node.IsAvailable;
         return isUsable && clone.Table.Contains(node) && clone.Table.Count(node) < clone.Clone!.PromotedNodeMax;
     }

@@ -2,19 +2,19 @@ namespace Mainstay.Scheduler;
 
 /// <content>
 /// Keeps new work off quarantined nodes. It changes no score, so it cannot leave a resource without a node, and it
-/// takes nothing away from such a node.
+/// takes nothing away from such a node. A node that refuses starts is avoided in the same way.
 /// </content>
 internal sealed partial class Assigner
 {
     /// <summary>The best other node if the chosen one is quarantined and does not run the resource yet.</summary>
     private ClusterNode AvoidQuarantine(ClusterResource resource, ClusterNode chosen, ClusterNode? current)
     {
-        if (chosen.QuarantinedUntil is null || chosen == current || chosen == resource.MigrationTarget) return chosen;
+        if (!chosen.IsLastResort || chosen == current || chosen == resource.MigrationTarget) return chosen;
         var followers = FollowersOf(resource);
         if (followers.Resources.Exists(follower => follower.Active.Contains(chosen))) return chosen;
         var table = resource.Table;
         var others = NodeOrder.Sorted(state, table, current)
-            .FindAll(node => NodeOrder.IsUsable(table, node) && (node.QuarantinedUntil is null || node == current))
+            .FindAll(node => NodeOrder.IsUsable(table, node) && (!node.IsLastResort || node == current))
             .FindAll(node => node == current || !WouldDisplace(followers, node));
         if (others.Count == 0) return chosen;
         var mayStay = current is not null && others.Contains(current) && table.Score(current) == table.Score(others[0]);

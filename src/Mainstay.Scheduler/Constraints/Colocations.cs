@@ -192,6 +192,9 @@ internal static class Colocations
         resource ??= constraint.Primary;
         var dependent = constraint.Dependent;
         if (dependent is { IsRemoteConnection: true, IsInBundle: true } && !resource.IsFailed && resource.Active.Count == 1) return false;
+
+        // The primary would stop, and then start nowhere else.
+        if (resource.Active is [{ HasOnlyRefusingPeers: true }]) return false;
         return constraint.HasInfluence || !resource.IsActiveAnywhere;
     }
 }

@@ -5,6 +5,9 @@ namespace Mainstay.Scheduler;
 /// <summary>A node as the scheduler sees it: identity, state and attributes (spec/scheduler-history.md sections 3 to 5).</summary>
 public sealed class ClusterNode
 {
+    /// <summary>The attribute by which a manager says that it refuses starts and promotions, because its sbd does not run.</summary>
+    public const string MissingSbdAttribute = "#sbd-missing";
+
     private bool? _hasFailures;
     private Dictionary<string, SortedHistory>? _historiesById;
 
@@ -59,6 +62,15 @@ public sealed class ClusterNode
 
     /// <summary>When the node's quarantine ends, in seconds since 1970; null if it is not quarantined.</summary>
     public long? QuarantinedUntil { get; internal set; }
+
+    /// <summary>Whether the node has the <see cref="MissingSbdAttribute"/>.</summary>
+    internal bool RefusesStarts { get; set; }
+
+    /// <summary>Whether there are other available nodes, and all of them refuse starts.</summary>
+    internal bool HasOnlyRefusingPeers { get; set; }
+
+    /// <summary>Whether the node gets only the resources that no other node can take.</summary>
+    internal bool IsLastResort => QuarantinedUntil is not null || RefusesStarts;
 
     /// <summary>True if the node is the cluster's DC.</summary>
     public bool IsDc { get; internal set; }

@@ -25,6 +25,7 @@ internal sealed class StatusPass(ClusterState state, ConfigReader config, Action
         _history.StopFailedContainers();
         FinishRemoteNodes();
         ReadHealth();
+        ReadRefusals();
         CountInstances();
     }
 
@@ -142,6 +143,17 @@ internal sealed class StatusPass(ClusterState state, ConfigReader config, Action
         {
             if (node.ShuttingDown && node.Connection is { } connection) connection.NextRole = Role.Stopped;
             if (!node.HistoryUnpacked) NodeStates.DetermineRemote(node);
+        }
+    }
+
+    private void ReadRefusals()
+    {
+        foreach (var node in state.NodeList) node.RefusesStarts = node.Attributes.ContainsKey(ClusterNode.MissingSbdAttribute);
+        if (!state.NodeList.Exists(static node => node.RefusesStarts)) return;
+        var available = state.NodeList.FindAll(static node => node.IsAvailable && !node.IsBundleNode);
+        foreach (var node in available)
+        {
+            node.HasOnlyRefusingPeers = available.Count > 1 && available.TrueForAll(other => other == node || other.RefusesStarts);
         }
     }
 
