@@ -25,7 +25,7 @@ labs=/srv/lab-acceptance-$$
 parts=(
     live agents predictions health routines upgrade backup takeover takeover-dead-node takeover-remote takeover-dnf takeover-zypper
     remote-forms failover-goal failover-soak booth tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
-    harmless-device harmless-watchdogs outages power-cut sbd-arbiter readiness
+    harmless-device harmless-watchdogs outages platforms power-cut sbd-arbiter readiness
     guided-ipmi guided-watchdogs guided-pair guided-sbd
     vm-watchdog vm-watchdog-drivers vm-memory vm-sbd vm-gfs2 vm-scsi vm-drbd vm-nfs vm-wizards vm-situations
     vm-database-postgresql vm-database-mariadb vm-database-mysql

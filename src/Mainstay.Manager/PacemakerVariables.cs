@@ -17,6 +17,10 @@ internal static class PacemakerVariables
         ("PCMK_fail_fast", "a manager that fails is restarted, and its node fenced if it does not come back"),
         ("PCMK_panic_action", "remove it"),
         ("PCMK_logfile", "see journalctl -u mainstay-manager"),
+        ("PCMK_logfacility", "see journalctl -u mainstay-manager; for agents, set HA_LOGFACILITY"),
+        ("PCMK_logpriority", "filter with journalctl --priority"),
+        ("PCMK_dh_min_bits", "set PCMK_tls_priorities or the host's crypto policy"),
+        ("PCMK_dh_max_bits", "set PCMK_tls_priorities or the host's crypto policy"),
     ];
 
     /// <summary>
