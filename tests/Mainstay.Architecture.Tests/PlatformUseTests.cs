@@ -9,6 +9,10 @@ public sealed class PlatformUseTests
     public void Programs_are_started_by_ProcessRunner() =>
         Assert.Equal(["ProcessRunner"], FilesWith(@"\bProcess\.Start\b|\bStartInfo\b|(Run|Require)\(""timeout"""));
 
+    /// <summary>The check of the host's programs reads only the arguments that a constructor gets.</summary>
+    [Fact]
+    public void A_program_gets_all_its_arguments_at_once() => Assert.Empty(FilesWith(@"\bArgumentList\b"));
+
     /// <summary>The other three files set a file aside under another name.</summary>
     [Fact]
     public void Files_are_replaced_by_DurableFile() =>

@@ -12,6 +12,7 @@ internal static class ProductCode
         "System", "System.Collections.Generic", "System.IO", "System.Linq", "System.Threading", "System.Threading.Tasks",
         "Mainstay.Hosts", "Mainstay.Operations", "Mainstay.Cli.Tools", "Mainstay.Reports", "Mainstay.CommandLine", "Mainstay.Platform",
         "Mainstay.Operations.Input", "Mainstay.Configuration", "Mainstay.Configuration.Checks", "Mainstay.Configuration.Edits",
+        "Mainstay.Databases.Core", "Mainstay.Databases.Core.Hosting", "Mainstay.Databases.Core.Keeping", "Mainstay.Databases.Local",
     ];
 
     public static CSharpCompilation Compilation { get; } = CSharpCompilation.Create(

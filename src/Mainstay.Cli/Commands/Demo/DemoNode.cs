@@ -71,12 +71,6 @@ internal sealed class DemoNode(DemoLayout layout, DemoNodePlace place, string pr
     private void Start(string program)
     {
         // The shell only redirects: a pipe to the demo would kill the daemons when the demo ends (--keep).
-        var start = new ProcessStartInfo("/bin/sh")
-        {
-            UseShellExecute = false,
-            RedirectStandardInput = true,
-            WorkingDirectory = Place.Folder,
-        };
         string[] arguments =
         [
             "-c", DetachedCommand, "sh",
@@ -84,11 +78,12 @@ internal sealed class DemoNode(DemoLayout layout, DemoNodePlace place, string pr
             Path.Combine(programs, program),
             "--state-dir", Place.StateDirectory,
         ];
-        foreach (var argument in arguments)
+        var start = new ProcessStartInfo("/bin/sh", arguments)
         {
-            start.ArgumentList.Add(argument);
-        }
-
+            UseShellExecute = false,
+            RedirectStandardInput = true,
+            WorkingDirectory = Place.Folder,
+        };
         foreach (var (name, value) in layout.PathsOf(Place).Variables) start.Environment[name] = value;
         (start.Environment["PCSD_BIND_ADDR"], start.Environment["PCSD_PORT"]) = (Place.Address, $"{layout.AgentPort}");
         start.Environment["MAINSTAY_DEMO_NODE"] = Place.Folder;
