@@ -105,6 +105,12 @@ host_script() {
         --filter-class '*.HostScriptTests' --filter-method '*What_an_administrator_types_has_its_effect' --fail-skips on
 }
 
+# EL 8 has findutils 4.6.0 and coreutils 8.30.
+fetch_old_programs() {
+    micromamba create --yes --quiet --prefix "$root/artifacts/old-programs" --channel conda-forge --no-deps \
+        findutils=4.6.0 coreutils=8.31
+}
+
 forms() { dotnet build "$root/tests/Mainstay.Browser.Tests" -v quiet && host_script "$1.long"; }
 
 takeover_with_remote_node() {
@@ -208,7 +214,7 @@ run_part() {
     harmless-device) build_package && build_earlier_package 8adc3c2 && harmless ;;
     harmless-watchdogs) build_package && build_earlier_package 8adc3c2 && harmless --watchdogs --in-place ;;
     outages) build_package && MAINSTAY_LABS=1 host_script 'outage-*.long' ;;
-    platforms) build_package && host_script 'platform-*.long' ;;
+    platforms) build_package && fetch_old_programs && host_script 'platform-*.long' ;;
     backup) build_package && host_script backup.long ;;
     takeover) build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/takeover-faults.sh" "$MAINSTAY_PACKAGE" ;;
     takeover-dead-node) build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/$1.sh" "$MAINSTAY_PACKAGE" ;;
