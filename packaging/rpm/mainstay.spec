@@ -80,9 +80,9 @@ if [ -d /run/systemd/system ]; then systemctl daemon-reload || :; fi
 
 %triggerprein -- corosync, corosync-qdevice, pacemaker, pacemaker-cli, pacemaker-remote, pcs, crmsh
 # Agents need Mainstay's tools to stop their services, and the package that is coming overwrites those tools.
-if [ -x /usr/lib/mainstay/mainstay ]; then /usr/lib/mainstay/mainstay cluster stop --force || exit; fi
-if [ -d /run/systemd/system ] && systemctl --quiet is-active mainstay-remote.service; then
-    systemctl stop mainstay-remote.service
+if [ -x /usr/lib/mainstay/mainstay ]; then
+    [ ! -d /run/systemd/system ] || systemctl --quiet disable --now mainstay-remote.service
+    /usr/lib/mainstay/mainstay cluster stop --force
 fi
 
 %triggerun -- corosync, corosync-qdevice, pacemaker, pacemaker-cli, pacemaker-remote, pcs, crmsh
