@@ -75,7 +75,7 @@ public enum SurplusKind
     /// <summary>Asynchronous replication has lost them. The node keeps its old data beside a new copy.</summary>
     AcceptedLoss,
 
-    /// <summary>The server may have gone on replicating through the election. The node keeps its old data beside a new copy.</summary>
+    /// <summary>Replication that nobody has observed can explain them. The node keeps its old data beside a new copy.</summary>
     Unobserved,
 
     /// <summary>Nothing is known, so an administrator has to decide.</summary>

@@ -17,6 +17,12 @@ public sealed class DatabaseSimulationTests
     }
 
     [Theory]
+    [InlineData(2227141066667283UL)]
+    [InlineData(2227141066670912UL)]
+    public void A_standby_that_has_missed_an_election_heals_by_itself(ulong seed) =>
+        Assert.Null(new DatabaseSimulation(seed).Run().Violation);
+
+    [Theory]
     [MemberData(nameof(Mutations))]
     [Suite(Suite.Long)]
     public void The_checks_notice_each_broken_rule(DatabaseMutation mutation) =>

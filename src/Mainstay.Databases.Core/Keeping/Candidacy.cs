@@ -125,8 +125,10 @@ internal sealed class Candidacy
         if (record.SuspectOf(node) is { } earlier)
         {
             var fork = earlier.Fork ?? own;
-            var wasRestored = ballot.CoversPrimary(own) && !own.Contains(fork);
-            return wasRestored ? new SuspectCopy(node, SurplusKind.Unknown) { Fork = own } : earlier with { Fork = fork };
+            if (own.Contains(fork)) return earlier with { Fork = fork };
+
+            // Either the primary was restored, or this failover drops the end of the log that the primary had at the fork.
+            return new SuspectCopy(node, ballot.CoversPrimary(own) ? SurplusKind.Unknown : SurplusKind.Unobserved) { Fork = own };
         }
 
         if (ballot.Covers(own, node)) return null;
@@ -145,8 +147,8 @@ internal sealed class Candidacy
         if (record.Base.Count == 0) return null;
         return peer switch
         {
-            { IsDown: true } or { Report.Phase: KeeperPhase.Stopped or KeeperPhase.Starting } => SurplusKind.Unknown,
-            { Report: null or { Phase: KeeperPhase.Failing } } => SurplusKind.Unobserved,
+            { IsDown: true } or { Report.Phase: KeeperPhase.Stopped } => SurplusKind.Unknown,
+            { Report: null or { Phase: KeeperPhase.Starting or KeeperPhase.Failing } } => SurplusKind.Unobserved,
             _ => null,
         };
     }
