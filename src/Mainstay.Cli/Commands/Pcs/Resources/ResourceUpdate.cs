@@ -15,9 +15,11 @@ internal static class ResourceUpdate
         }
 
         var resource = ResourceSort.Find(session, args[0]);
-        var groups = PcsArguments.Groups(args.Skip(1), "op", "meta");
+        var words = new RepeatedCreateWords(resource, args.Skip(1), session.Options.Has("future"));
+        if (words.CloneMeta.Count > 0) EditMeta(session, resource.Parent!, words.CloneMeta);
+        var groups = PcsArguments.Groups(words.Rest, "op", "meta");
         var attributes = PcsArguments.Pairs(groups[0].Words);
-        var meta = PcsArguments.Pairs(PcsArguments.Single(groups, "meta") ?? []);
+        var meta = PcsArguments.Pairs(groups.Where(group => group.Keyword == "meta").SelectMany(group => group.Words));
         var operations = groups.Where(g => g.Keyword == "op").SelectMany(g => GivenOperation.Parse(g.Words, skipsBareNames: true)).ToList();
         if (resource.Name == "primitive")
         {
@@ -102,11 +104,16 @@ internal static class ResourceUpdate
 
     private static int SetMeta(PcsSession session, XElement resource, Dictionary<string, string> meta)
     {
+        EditMeta(session, resource, meta);
+        session.Push();
+        return 0;
+    }
+
+    private static void EditMeta(PcsSession session, XElement resource, Dictionary<string, string> meta)
+    {
         CloneEdits.UpgradeMaster(session, resource);
         RemoteNodes.CheckMetaChange(session, resource, meta);
         ResourceEdits.SetMeta(session, resource, meta);
-        session.Push();
-        return 0;
     }
 
     private static void UpdatePrimitive(
