@@ -13,14 +13,15 @@ internal sealed class IncidentsTool(Toolbox toolbox) : ITool
     public int Run(ToolContext context, IReadOnlyList<string> args) =>
         s_arguments.Run(context, args, given => Print(context, given));
 
-    private static string? Moment(ToolContext context, string? text) =>
-        text is null ? null : MomentText.Print(MomentText.Parse(text, context.Now));
+    private static string? Printed(DateTimeOffset? moment) => moment is { } given ? MomentText.Print(given) : null;
 
     private int Print(ToolContext context, GivenOptions given)
     {
         var collector = given["otlp"] is { } address ? new TraceCollector(address) : null;
         using var cluster = IHistorySource.Open(context, toolbox);
-        var list = cluster.Incidents(Moment(context, given["from"]), Moment(context, given["to"]));
+        DateTimeOffset? from = given["from"] is { } beginning ? MomentText.Parse(beginning, context.Now) : null;
+        DateTimeOffset? to = given["to"] is { } end ? MomentText.ParseEnd(end, from, context.Now) : null;
+        var list = cluster.Incidents(Printed(from), Printed(to));
         if (HistoryArguments.WantsJson(given)) context.Out.WriteLine(ContractJson.Write(list));
         else context.Out.Write(IncidentText.Of(list));
         ReportText.Print(context, list.Reports);

@@ -118,7 +118,7 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
 
     private LogSearch SearchOfLogs() => new(this["search"] ?? "", TimeOf("from"), TimeOf("to"), this["severity"]);
 
-    private long? TimeOf(string argument) => this[argument] is { } moment ? RecordedPast.TimeOf(moment) : null;
+    private long? TimeOf(string argument) => this[argument] is { } moment ? RecordedPast.TimeOf(session, moment) : null;
 
     private void Answer<T>(T value) => sink.SendResult(value);
 

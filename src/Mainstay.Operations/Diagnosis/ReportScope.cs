@@ -13,6 +13,9 @@ public sealed record ReportScope(DateTimeOffset From, DateTimeOffset To)
 
     /// <summary>Reads a period as a user types it. The default is the last twelve hours.</summary>
     /// <exception cref="CommandFailure">One of the texts is not a point in time.</exception>
-    public static ReportScope OfPeriod(string? from, string? to, DateTimeOffset now) =>
-        new(MomentText.Parse(from ?? "12H", now), MomentText.Parse(to ?? "0M", now.AddSeconds(1)));
+    public static ReportScope OfPeriod(string? from, string? to, DateTimeOffset now)
+    {
+        var beginning = MomentText.Parse(from ?? "12H", now);
+        return new ReportScope(beginning, MomentText.ParseEnd(to ?? "0M", beginning, now.AddSeconds(1)));
+    }
 }

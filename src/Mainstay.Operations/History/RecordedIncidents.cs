@@ -13,7 +13,7 @@ public static class RecordedIncidents
     public static IncidentList Read(ApiSession session, string? from, string? to)
     {
         session.DemandNoAcls(Message.Of("incidents-subject", "the list of incidents"));
-        var (begin, end) = Period(from, to, usualBegin: 0);
+        var (begin, end) = Period(session, from, to, usualBegin: 0);
         var (book, coverage) = Open(session);
         var incidents = book.Incidents.Where(incident => incident.Detected >= begin && incident.Detected <= end);
         var gaps = book.Gaps.Where(gap => gap.To >= begin).Select(gap => Describe(gap, coverage.Node));
@@ -31,17 +31,17 @@ public static class RecordedIncidents
     public static PlacementHistory ReadPlacements(ApiSession session, string? from, string? to)
     {
         session.DemandNoAcls(Message.Of("history-subject", "the past"));
-        var (begin, end) = Period(from, to, usualBegin: session.Now - TimeSpan.MillisecondsPerDay);
+        var (begin, end) = Period(session, from, to, usualBegin: session.Now - TimeSpan.MillisecondsPerDay);
         var (book, coverage) = Open(session);
         end = Math.Min(end, session.Now);
         begin = Math.Min(end, Math.Max(begin, coverage.Since));
         return book.Placements(begin, end);
     }
 
-    private static (long Begin, long End) Period(string? from, string? to, long usualBegin)
+    private static (long Begin, long End) Period(ApiSession session, string? from, string? to, long usualBegin)
     {
-        var begin = from is null ? usualBegin : RecordedPast.TimeOf(from);
-        var end = to is null ? long.MaxValue : RecordedPast.TimeOf(to);
+        var begin = from is null ? usualBegin : RecordedPast.TimeOf(session, from);
+        var end = to is null ? long.MaxValue : RecordedPast.TimeOf(session, to);
         if (end >= begin) return (begin, end);
         throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
             "incidents-span-reversed", "'to' lies before 'from': swap the two times"));

@@ -33,7 +33,7 @@ public sealed class RecordedPast(ApiSession session)
         session.DemandNoAcls(s_subject);
         var found = moment.StartsWith(BeforeFencing, StringComparison.Ordinal)
             ? Before(moment[BeforeFencing.Length..])
-            : Until(TimeOf(moment));
+            : Until(TimeOf(session, moment));
         if (found is not null) return found;
         var problem = Message.Of(
             "history-not-recorded",
@@ -48,8 +48,8 @@ public sealed class RecordedPast(ApiSession session)
     public HistoryView Events(string? from, string? to)
     {
         session.DemandNoAcls(s_subject);
-        var end = to is null ? long.MaxValue : TimeOf(to);
-        var begin = from is null ? Math.Min(end, session.Now) - TimeSpan.MillisecondsPerDay : TimeOf(from);
+        var end = to is null ? long.MaxValue : TimeOf(session, to);
+        var begin = from is null ? Math.Min(end, session.Now) - TimeSpan.MillisecondsPerDay : TimeOf(session, from);
         var events = new Queue<EventView>();
         var isCut = false;
         foreach (var (time, trace) in (Recording?.Since(begin) ?? []).SelectMany(segment => ReadEvents(segment, end)))
@@ -65,10 +65,10 @@ public sealed class RecordedPast(ApiSession session)
     }
 
     /// <summary>A moment of a request, in milliseconds since 1970.</summary>
-    internal static long TimeOf(string moment)
+    internal static long TimeOf(ApiSession session, string moment)
     {
         if (long.TryParse(moment, NumberStyles.None, CultureInfo.InvariantCulture, out var time)) return time;
-        if (DateTimeOffset.TryParse(moment, CultureInfo.InvariantCulture, out var date))
+        if (MomentText.TryParse(moment, session.Context.Now) is { } date)
         {
             return date.ToUnixTimeMilliseconds();
         }

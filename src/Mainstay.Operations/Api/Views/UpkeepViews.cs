@@ -42,8 +42,8 @@ internal static class UpkeepViews
     {
         session.DemandNoAcls(Message.Of("report-subject", "making a report"));
         var scope = ReportScope.OfPeriod(from: null, to: null, session.Context.Now);
-        if (from is not null) scope = scope with { From = MomentOf(from) };
-        if (to is not null) scope = scope with { To = MomentOf(to) };
+        if (from is not null) scope = scope with { From = MomentOf(session, from) };
+        if (to is not null) scope = scope with { To = MomentOf(session, to) };
         var name = $"report-{session.Context.Now:yyyyMMdd-HHmmss}{ClusterReport.GzipEnding}";
         return Make(session, name, new HostOptions(), (context, hosts) =>
         {
@@ -68,9 +68,9 @@ internal static class UpkeepViews
         });
     }
 
-    private static DateTimeOffset MomentOf(string moment)
+    private static DateTimeOffset MomentOf(ApiSession session, string moment)
     {
-        var time = Math.Min(RecordedPast.TimeOf(moment), DateTimeOffset.MaxValue.AddDays(-1).ToUnixTimeMilliseconds());
+        var time = Math.Min(RecordedPast.TimeOf(session, moment), DateTimeOffset.MaxValue.AddDays(-1).ToUnixTimeMilliseconds());
         return DateTimeOffset.FromUnixTimeMilliseconds(time).ToLocalTime();
     }
 

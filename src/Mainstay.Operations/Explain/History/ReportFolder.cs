@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Xml.Linq;
+using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Local;
 
 namespace Mainstay.Operations.Explain.History;
@@ -66,8 +67,9 @@ public sealed class ReportFolder(string path)
     /// <param name="nodes">The wanted nodes. An empty list selects all nodes.</param>
     /// <param name="from">The earliest time, or null.</param>
     /// <param name="to">The latest time, or null.</param>
+    /// <param name="now">The present, for lines without a year.</param>
     /// <exception cref="CommandFailure">The report lacks one of the nodes.</exception>
-    public IEnumerable<string> Log(IReadOnlyList<string> nodes, DateTimeOffset? from, DateTimeOffset? to)
+    public IEnumerable<string> Log(IReadOnlyList<string> nodes, DateTimeOffset? from, DateTimeOffset? to, DateTimeOffset now)
     {
         var known = Nodes();
         if (nodes.Except(known, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
@@ -81,14 +83,18 @@ public sealed class ReportFolder(string path)
             .Where(folder => nodes.Count == 0 || nodes.Contains(Path.GetFileName(folder), StringComparer.Ordinal))
             .SelectMany(folder => Directory.GetFiles(folder, "*.log").Order(StringComparer.Ordinal))
             .SelectMany(File.ReadLines)
-            .Select(line => (Time: TimeOfLogLine(line), Text: line))
+            .Select(line => (Time: TimeOfLogLine(line, now), Text: line))
             .Where(line => !(line.Time < from || line.Time > to))
             .OrderBy(line => line.Time)
             .Select(line => line.Text);
     }
 
-    private static DateTimeOffset? TimeOfLogLine(string line) =>
-        DateTimeOffset.TryParse(line.Split(' ')[0], CultureInfo.InvariantCulture, out var time) ? time : null;
+    private static DateTimeOffset? TimeOfLogLine(string line, DateTimeOffset now)
+    {
+        var entry = LogCall.Parse(line, node: "", daemon: "", now).FirstOrDefault();
+        if (entry?.Time is { } milliseconds) return DateTimeOffset.FromUnixTimeMilliseconds(milliseconds);
+        return DateTimeOffset.TryParse(line.Split(' ')[0], CultureInfo.InvariantCulture, out var time) ? time : null;
+    }
 
     private static ReportRevision RevisionOf(string file)
     {

@@ -128,9 +128,10 @@ internal sealed class HistoryLevel(CrmShell shell) : IDisposable
 
     private void Limit(string[] args)
     {
-        var moments = Array.ConvertAll(args, text => MomentText.Parse(text, shell.Context.Now));
-        _from = moments.Length > 0 ? moments[0] : null;
-        _to = moments.Length > 1 ? moments[1] : null;
+        var now = shell.Context.Now;
+        DateTimeOffset? from = args.Length > 0 ? MomentText.Parse(args[0], now) : null;
+        _to = args.Length > 1 ? MomentText.ParseEnd(args[1], from, now) : null;
+        _from = from;
         if (_source == Live) Dispose();
     }
 
@@ -231,7 +232,7 @@ internal sealed class HistoryLevel(CrmShell shell) : IDisposable
         Print(following.Prepend(events[first]));
     }
 
-    private void ShowLog(string[] nodes) => Print(OpenReport().Log(nodes, _from, _to));
+    private void ShowLog(string[] nodes) => Print(OpenReport().Log(nodes, _from, _to, shell.Context.Now));
 
     private void ListRevisions() => Print(
         OpenReport().Revisions().Select(revision => $"{revision.Number}  {Timestamp(revision.Time.ToLocalTime())}"));

@@ -35,10 +35,11 @@ internal sealed record ReplayOptions(ReplayRequest Request)
     {
         var given = OptionReader.Read(s_known, args, new ExplainDialect());
         problem = given.Mistake?.Message ?? OperandProblem(given.Rest);
+        var from = ParseTime(given["from"], beginning: null, clock, ref problem);
         var request = new ReplayRequest(given.Rest.FirstOrDefault(""))
         {
-            From = ParseTime(given["from"], clock, ref problem),
-            To = ParseTime(given["to"], clock, ref problem),
+            From = from,
+            To = ParseTime(given["to"], from, clock, ref problem),
             Nodes = [.. given.All("node").SelectMany(names => names.Split(','))],
             Why = given["why"],
             IsVerbose = given.Has("verbose"),
@@ -60,7 +61,7 @@ internal sealed record ReplayOptions(ReplayRequest Request)
         _ => null,
     };
 
-    private static DateTimeOffset? ParseTime(string? text, DateTimeOffset clock, ref Message? problem)
+    private static DateTimeOffset? ParseTime(string? text, DateTimeOffset? beginning, DateTimeOffset clock, ref Message? problem)
     {
         if (text is null) return null;
         var now = new CibDateTime(clock.ToUnixTimeSeconds(), (int)clock.Offset.TotalSeconds);
@@ -72,6 +73,7 @@ internal sealed record ReplayOptions(ReplayRequest Request)
             return DateTimeOffset.FromUnixTimeSeconds(Math.Clamp(time.EpochSeconds, earliest, latest));
         }
 
+        if (MomentText.TryParse(text, clock) is not null) return MomentText.ParseEnd(text, beginning, clock);
         problem = Message.Of(
             "replay-time-invalid",
             $"'{text:value}' is not a valid time: give hh:mm:ss (today), YYYY-MM-DD hh:mm:ss or another ISO 8601 form");
