@@ -121,6 +121,9 @@ public sealed record FenceRequest
     /// <summary>Milliseconds added before the first device; -1 switches all delays off.</summary>
     public long DelayMs { get; init; }
 
+    /// <summary>Whether the target may be a host that is no node. A device without a host list may then accept a mistyped name.</summary>
+    public bool AllowsOutsider { get; init; }
+
     /// <summary>Program that asks.</summary>
     public string Client { get; init; } = "mainstay";
 }

@@ -15,6 +15,9 @@ internal static class CoreLimits
     /// <summary>Fencing entries kept after trimming.</summary>
     public const int FencingHistoryTrimmed = 250;
 
+    /// <summary>Attributes of all hosts that are no nodes.</summary>
+    public const int OutsiderAttributesMax = 1000;
+
     /// <summary>Configuration changes waiting for the disk.</summary>
     public const int ConfigurationQueueMax = 1000;
 

@@ -156,7 +156,7 @@ public sealed partial class ManagerCore
         var isKnown = isRemote == true
             || state.FindNode(request.Target) is not null
             || _directory.Values.Any(node => node.Name.Equals(request.Target, StringComparison.OrdinalIgnoreCase));
-        if (!isKnown)
+        if (!isKnown && request.AllowsOutsider != true)
         {
             outbox.Add(new Respond(request.Id, NodeRefusals.UnknownForFencing(request.Target)));
             return;

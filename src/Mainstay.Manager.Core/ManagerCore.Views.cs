@@ -202,7 +202,7 @@ public sealed partial class ManagerCore
     /// <inheritdoc/>
     public IReadOnlyList<AttributeView> GetAttributes()
     {
-        var views = new List<AttributeView>();
+        var views = new List<AttributeView>(_state?.OutsiderAttributes ?? []);
         foreach (var node in _state?.Data.Nodes.Values ?? Enumerable.Empty<NodeRecord>())
         {
             views.AddRange(node.Attributes.Select(pair => new AttributeView(

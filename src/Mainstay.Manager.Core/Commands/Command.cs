@@ -77,7 +77,7 @@ internal sealed record HelloCommand : Command
     /// The protocol that managers of this version understand. The first release has 0, and the constants below name the others.
     /// While an upgrade goes from node to node, members of several kinds work together.
     /// </summary>
-    public const int CurrentProtocol = Release4Protocol;
+    public const int CurrentProtocol = OutsiderProtocol;
 
     /// <summary>The first protocol with roll calls.</summary>
     public const int RollCallProtocol = 1;
@@ -103,6 +103,9 @@ internal sealed record HelloCommand : Command
     /// The protocol of release 0.4.0. A command that older members would apply differently is sent only when all members speak it.
     /// </summary>
     public const int Release4Protocol = 5;
+
+    /// <summary>The first protocol that has <see cref="StateSnapshot.OutsiderAttributes"/>.</summary>
+    public const int OutsiderProtocol = 6;
 
     /// <summary>The protocol that the sender understands.</summary>
     public int Protocol { get; init; }

@@ -24,6 +24,9 @@ internal sealed class StateSnapshot
     /// <summary>Attributes whose changes wait for further ones, by name.</summary>
     public OrdinalMap<Dampening> Dampenings { get; set; } = [];
 
+    /// <summary>The attributes of hosts that are no nodes. It is null while a member of release 0.4.0 or earlier takes part.</summary>
+    public List<AttributeView>? OutsiderAttributes { get; set; }
+
     public List<uint> MemberOrder { get; set; } = [];
 
     /// <summary>The number of membership changes so far. It ties a quorum report to a membership.</summary>

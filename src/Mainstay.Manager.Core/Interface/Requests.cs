@@ -56,7 +56,11 @@ public sealed record CleanUp(
 
 /// <summary>Fence a node.</summary>
 public sealed record FenceNode(
-    long Id, string Target, string Action, int TimeoutMs, int ToleranceMs, int DelayMs, string Client) : Request(Id);
+    long Id, string Target, string Action, int TimeoutMs, int ToleranceMs, int DelayMs, string Client) : Request(Id)
+{
+    /// <summary>True if the target may be a host that is no node. It is null otherwise, as in earlier recordings.</summary>
+    public bool? AllowsOutsider { get; init; }
+}
 
 /// <summary>An administrator confirms that a node is down.</summary>
 public sealed record ConfirmFenced(long Id, string Target, bool Force, string Client) : Request(Id);

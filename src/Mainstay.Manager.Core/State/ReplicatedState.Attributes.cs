@@ -43,9 +43,7 @@ internal sealed partial class ReplicatedState
             : [.. Data.Nodes.Values.Where(node => IsMeant(node, change))];
         if (nodes.Count == 0 && !change.AllNodes)
         {
-            var unknown = Message.Of(
-                "attribute-node-unknown", $"There is no node named '{change.Node:id}' in the cluster's state.");
-            Answer(command.Request, new Refused(AnswerCodes.NoSuch, unknown), effects);
+            Answer(command.Request, ChangeOutsider(command), effects);
             return;
         }
 

@@ -66,6 +66,7 @@ internal sealed partial class ReplicatedState
         }
 
         if (hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol)) ForgetSupersededNodes();
+        SettleOutsiderAttributes(hellos);
         foreach (var command in round.Since) Repeat(command, newcomers, effects);
         newcomers.ForEach(DoubtMigrationsTo);
         if (newcomers.Count > 0 && hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol))

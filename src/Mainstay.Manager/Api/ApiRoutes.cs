@@ -288,7 +288,10 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
         var delay = (int)Math.Clamp(request.DelayMs, -1, int.MaxValue);
         var ended = await AskAsync<FencingEnded>(
             context,
-            id => new FenceNode(id, node, request.Action, timeout, Clamp(request.ToleranceMs), delay, request.Client),
+            id => new FenceNode(id, node, request.Action, timeout, Clamp(request.ToleranceMs), delay, request.Client)
+            {
+                AllowsOutsider = request.AllowsOutsider ? true : null,
+            },
             TimeSpan.FromMilliseconds(Clamp(timeout * 10L)) + RequestLimit).ConfigureAwait(false);
         if (ended.Entry.State != "success")
         {

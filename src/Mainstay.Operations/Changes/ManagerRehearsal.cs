@@ -1,4 +1,5 @@
 using Mainstay.Manager.Core;
+using Mainstay.Operations.Fencing;
 using Mainstay.Operations.Local;
 
 namespace Mainstay.Operations.Changes;
@@ -18,7 +19,8 @@ public static class ManagerRehearsal
     /// <exception cref="CommandFailure">The manager does not run, or would refuse.</exception>
     public static void Check(OperationContext context, FenceNodeStep fencing)
     {
-        if (!KnownNodes(context).Contains(fencing.Node)) throw FailureOf(NodeRefusals.UnknownForFencing(fencing.Node));
+        if (KnownNodes(context).Contains(fencing.Node) || NodeFencing.MayFenceOutsider(context, fencing.Node)) return;
+        throw FailureOf(NodeRefusals.UnknownForFencing(fencing.Node));
     }
 
     /// <summary>Checks the confirmation that a node is off.</summary>

@@ -63,14 +63,29 @@ public sealed class FenceDeviceQueries(OperationContext context, int timeoutMs =
         if (device.StaticTargets.Count > 0) return device.IsStaticTarget(host);
         var isAsked = device.ConfiguredCheck is null or FenceTargetCheck.DynamicList;
         if (!isAsked || device.Agent.StartsWith("fence_", StringComparison.Ordinal)) return true;
-        var result = Run(device, "list");
-        var targets = result.IsSuccess ? FenceDevice.ParseTargets(result.Output) : [];
-        return targets.Contains(host, StringComparer.OrdinalIgnoreCase);
+        return AgentLists(device, host);
+    }
+
+    /// <summary>
+    /// Whether a device names a host, or its <c>pcmk_host_check</c> asks for no name. The BMC of one node answers for any name, so
+    /// without this test a mistyped name could reset that node.
+    /// </summary>
+    internal bool IsMeantFor(FenceDevice device, string host)
+    {
+        if (device.ConfiguredCheck is FenceTargetCheck.None or FenceTargetCheck.Status || device.IsStaticTarget(host)) return true;
+        var usesList = device.ConfiguredCheck == FenceTargetCheck.DynamicList || device.StaticTargets.Count == 0;
+        return usesList && AgentLists(device, host);
     }
 
     /// <summary>The reason that the agent gives for a failure, or else its exit status.</summary>
     public static string Reason(FenceResult result) =>
         result.Reason.Length > 0 ? result.Reason : $"exit status {result.ExitStatus}";
+
+    private bool AgentLists(FenceDevice device, string host)
+    {
+        var result = Run(device, "list");
+        return result.IsSuccess && FenceDevice.ParseTargets(result.Output).Contains(host, StringComparer.OrdinalIgnoreCase);
+    }
 
     private FenceResult Run(FenceDevice device, string action)
     {

@@ -19,7 +19,7 @@ public static class NodeFencing
     {
         try
         {
-            LocalManager.Ask(context, (client, token) => client.FenceAsync(node, request, token));
+            FenceNodeOrOutsider(context, node, request);
         }
         catch (CommandFailure failure) when (failure.ExitCode != NativeExit.Disconnected)
         {
@@ -45,6 +45,37 @@ public static class NodeFencing
         var author = context.StandIn<ChangeAuthor>()?.Client ?? clientName;
         var request = new ConfirmFencedRequest { Force = true, Client = author };
         LocalManager.Ask(context, (client, token) => client.ConfirmFencedAsync(node, request, token));
+    }
+
+    /// <summary>Whether the caller may fence a host that the manager does not know.</summary>
+    internal static bool MayFenceOutsider(OperationContext context, string host)
+    {
+        // A hypervisor lists all its guests, and the API gives its users power only over the cluster.
+        if (context.StandIn<ChangeAuthor>() is not null) return false;
+        if (NodeSection.Names(CibSource.Of(context).Read()).Contains(host, StringComparer.OrdinalIgnoreCase)) return true;
+        var devices = new FenceDeviceQueries(context);
+        return devices.Enabled().Any(device => devices.IsMeantFor(device, host));
+    }
+
+    // The fencing of a node must not wait for the devices' lists, so they are read only after a refusal.
+    private static void FenceNodeOrOutsider(OperationContext context, string host, FenceRequest request)
+    {
+        try
+        {
+            LocalManager.Ask(context, (client, token) => client.FenceAsync(host, request, token));
+        }
+        catch (CommandFailure failure) when (failure.Reports is [{ Code: "fence-target-unknown" } refusal])
+        {
+            if (!MayFenceOutsider(context, host))
+            {
+                var advice = Message.Of(
+                    "fence-outsider-advice",
+                    "To fence a host that is not in corosync.conf, add it to a device's pcmk_host_list and run the command on a node.");
+                throw new CommandFailure(refusal with { Message = refusal.Message.WithAdvice(advice) }, failure.ExitCode);
+            }
+
+            LocalManager.Ask(context, (client, token) => client.FenceAsync(host, request with { AllowsOutsider = true }, token));
+        }
     }
 
     private static ConfiguredRemoteNode? FindGuest(OperationContext context, string name)
