@@ -118,8 +118,8 @@ public sealed class LocalHost(HostPaths paths)
             NssDatabase.OfClient(paths).Folder, paths.CorosyncConf, paths.Promises, LeftServices.FileIn(paths.RunDir),
         ];
 
-        // The options that automation has prepared for this cluster; a file with a signature is a Pacemaker's.
-        const string Prepared = "/var/lib/pacemaker/cib/cib.xml";
+        // This is the manager's copy, or has options that automation has prepared. A file with a signature is a Pacemaker's.
+        const string Prepared = PacemakerCibCopy.UsualPath;
         if (paths.AreUsual && !keepsCopy && !File.Exists(Prepared + ".sig")) HostFile.Delete(Prepared);
         foreach (var path in gone) HostFile.Delete(path);
     }
@@ -128,6 +128,9 @@ public sealed class LocalHost(HostPaths paths)
     public void SetAside()
     {
         var kept = Path.Combine(paths.StateDir, $"earlier-{DateTimeOffset.Now:yyyyMMdd-HHmmss.fff}");
+        var copy = new PacemakerCibCopy(PacemakerCibCopy.UsualPath, Path.Combine(paths.CibDir, "cib.xml"));
+        var hasCopy = paths.AreUsual && HostFile.Guarded("read", PacemakerCibCopy.UsualPath, () => copy.IsCurrent);
+        if (hasCopy) HostFile.Delete(PacemakerCibCopy.UsualPath);
         HostFile.Move(paths.CibDir, kept);
         HostFile.Delete(paths.Promises);
         foreach (var file in new[] { paths.CorosyncConf, paths.RingKey }.Where(File.Exists))

@@ -21,6 +21,29 @@ public sealed class ConfigurationStoreTests
 
     private static ConfigurationStore Open(TemporaryFolder folder) => new(folder.Path, NullLogger.Instance);
 
+    [Theory]
+    [InlineData]
+    [InlineData("cib.xml")]
+    [InlineData("cib.xml", "cib.xml.sig")]
+    public void The_copy_at_Pacemakers_path_follows_changes_and_keeps_what_was_there(params string[] found)
+    {
+        using var state = new TemporaryFolder();
+        var folder = Directory.CreateDirectory(Path.Combine(state.Path, "pacemaker")).FullName;
+        foreach (var name in found) File.WriteAllText(Path.Combine(folder, name), name);
+        var copy = Path.Combine(folder, "cib.xml");
+        var store = new ConfigurationStore(state.Path, NullLogger.Instance) { PacemakerPath = copy };
+        for (var epoch = 1; epoch <= 2; epoch++)
+        {
+            store.Write(Revision(epoch));
+            store.Export();
+        }
+
+        Assert.Contains(" epoch=\"2\"", File.ReadAllText(copy));
+        Assert.Equal(FileWriteOptions.OwnerOnly, FileStatus.Of(copy).Mode);
+        Assert.False(File.Exists(copy + ".sig"));
+        Assert.Equal(found, Directory.GetFiles(folder, "*before-mainstay*").Select(File.ReadAllText).Order());
+    }
+
     [Fact]
     public void What_was_written_is_read_back_after_a_restart()
     {

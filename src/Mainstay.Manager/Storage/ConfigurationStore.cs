@@ -30,6 +30,7 @@ internal sealed class ConfigurationStore
     {
         _directory = Path.Combine(stateDirectory, "cib");
         _logger = logger;
+        PacemakerPath = stateDirectory == ManagerArguments.DefaultStateDirectory ? PacemakerCibCopy.UsualPath : null;
         Forks = new ForkBook(_directory, logger);
         DurableFile.CreateDirectory(_directory);
         File.SetUnixFileMode(_directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
@@ -37,8 +38,13 @@ internal sealed class ConfigurationStore
 
     public ForkBook Forks { get; }
 
+    /// <summary>Where <see cref="Export"/> puts a <see cref="PacemakerCibCopy"/>; null for nowhere.</summary>
+    public string? PacemakerPath { get; init; }
+
     /// <summary>Whether a file that was found damaged at this or an earlier start is still there.</summary>
     public bool HasDamagedFiles => Array.Exists(_damaged, File.Exists);
+
+    private string ExportPath => Path.Combine(_directory, "cib.xml");
 
     private string CommittedPath => Path.Combine(_directory, "committed");
 
@@ -159,9 +165,11 @@ internal sealed class ConfigurationStore
         if (_latest?.Xml is not { } xml || string.Equals(xml, _exported, StringComparison.Ordinal)) return;
         if (CibDocument.ParsePrinted(xml).Document is not { } document) return;
         document.Status?.Remove();
+        var content = Encoding.UTF8.GetBytes(document.ToXml());
+        CopyToPacemakerPath(content);
         try
         {
-            DurableFile.Write(Path.Combine(_directory, "cib.xml"), Encoding.UTF8.GetBytes(document.ToXml()));
+            DurableFile.Write(ExportPath, content);
             DurableFile.Write(Path.Combine(_directory, "cib.xml.sig"), Encoding.ASCII.GetBytes(CibDigest.Version1(document.Root)));
             _exported = xml;
         }
@@ -209,6 +217,19 @@ internal sealed class ConfigurationStore
     {
         var version = CibVersion.OfPrinted(revision.Xml);
         return new RevisionPlace(number, string.Create(CultureInfo.InvariantCulture, $"{version.AdminEpoch}.{version.Epoch}"));
+    }
+
+    private void CopyToPacemakerPath(byte[] content)
+    {
+        if (PacemakerPath is null) return;
+        try
+        {
+            new PacemakerCibCopy(PacemakerPath, ExportPath).Write(content);
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            _logger.Degraded("storage", $"The configuration is stored, but its copy {PacemakerPath} is outdated: {exception.Message}");
+        }
     }
 
     private Ancestry? AncestryOf(RevisionFile revision)

@@ -7,7 +7,7 @@ namespace Mainstay.Manager.Storage;
 /// </summary>
 internal static class FirstConfiguration
 {
-    private const string PacemakerCibPath = "/var/lib/pacemaker/cib/cib.xml";
+    private const string PacemakerCibPath = PacemakerCibCopy.UsualPath;
 
     /// <summary>The file to import, or null.</summary>
     public static string? Find(ManagerArguments arguments)
