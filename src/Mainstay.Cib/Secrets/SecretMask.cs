@@ -116,6 +116,12 @@ public sealed partial class SecretMask
         foreach (var secret in EmbeddedSecrets.Find(value)) Note(secret.Text);
     }
 
+    /// <summary>Notes a value that the user has declared secret.</summary>
+    public void LearnValue(string value)
+    {
+        if (CibBoolean.Parse(value) is null) Note(value);
+    }
+
     /// <summary>Notes the path of a recipient's URL. A plain word such as <c>alert</c> is left in texts.</summary>
     public void LearnRecipient(string recipient)
     {

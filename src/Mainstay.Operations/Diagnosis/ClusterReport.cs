@@ -7,7 +7,7 @@ using ArchiveFile = System.Collections.Generic.KeyValuePair<string, byte[]>;
 namespace Mainstay.Operations.Diagnosis;
 
 /// <summary>
-/// Collects the archive of <c>mainstay report</c>. Every node packs its own part, so secrets never leave the node.
+/// Collects the archive of <c>mainstay report</c>. Every node packs its own part, and masks its secrets.
 /// </summary>
 public sealed class ClusterReport(HostSession session)
 {
@@ -56,7 +56,17 @@ public sealed class ClusterReport(HostSession session)
     }
 
     /// <summary>The bytes of the archive.</summary>
-    public byte[] Pack(ReportScope scope, bool isBzip2)
+    public byte[] Pack(ReportScope scope, bool isBzip2) =>
+        ReportArchive.Pack(Collect(scope).Select(file => new ArchiveFile("report/" + file.Key, file.Value)), isBzip2);
+
+    /// <summary>Writes the files into a folder instead of an archive.</summary>
+    public void WriteFolder(string folder, ReportScope scope)
+    {
+        foreach (var (name, content) in Collect(scope)) HostFile.Write(Path.Combine(folder, name), content);
+    }
+
+    /// <summary>The files of the report, with a folder for each host.</summary>
+    public List<ArchiveFile> Collect(ReportScope scope)
     {
         var hosts = scope.Hosts.Count > 0 ? scope.Hosts : session.Peers.Members;
         var files = new List<ArchiveFile>();
@@ -69,11 +79,13 @@ public sealed class ClusterReport(HostSession session)
 
             foreach (var (name, content) in answer.Value ?? [TextFile("error.txt", answer.Problem!.Text)])
             {
-                files.Add(new ArchiveFile($"report/{answer.Name}/{name}", content));
+                files.Add(new ArchiveFile($"{answer.Name}/{name}", content));
             }
+
+            if (answer.Value is not null && scope.Extras.LogFiles.Count > 0) files.AddRange(FetchLogFiles(answer.Name, scope));
         }
 
-        return ReportArchive.Pack(files, isBzip2);
+        return scope.Extras.ApplyTo(files);
     }
 
     /// <summary>Packs the part of this host, which its node agent sends to the host that collects the report.</summary>
@@ -94,6 +106,30 @@ public sealed class ClusterReport(HostSession session)
         var packed = session.Peers.AskIfKnown(host, OwnCalls.ReportPart.With(request));
         if (packed is null) return FetchPartOfPcsd(host);
         return ReportArchive.Unpack(packed, host);
+    }
+
+    private IEnumerable<ArchiveFile> FetchLogFiles(string host, ReportScope scope)
+    {
+        var mask = new LocalReportPart(session, scope).LearnSecrets();
+        foreach (var path in scope.Extras.LogFiles)
+        {
+            if (TryReadLog(host, path) is not { } text) continue;
+            var name = path.EndsWith(".log", StringComparison.Ordinal) ? path : path + ".log";
+            yield return TextFile($"{host}/logs{name}", scope.KeepsSecrets ? text : mask.Apply(text));
+        }
+    }
+
+    private string? TryReadLog(string host, string path)
+    {
+        try
+        {
+            return Encoding.UTF8.GetString(session.Peers.Ask(host, OwnCalls.ReadFile.With(path)));
+        }
+        catch (HostException failure)
+        {
+            session.Emit(Report.Warning("report-lacks-host", $"not in the report: {failure.ToReport().Message:problem}"));
+            return null;
+        }
     }
 
     private List<ArchiveFile> FetchPartOfPcsd(string host)

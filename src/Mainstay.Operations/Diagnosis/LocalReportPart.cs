@@ -45,6 +45,14 @@ internal sealed class LocalReportPart(HostSession session, ReportScope scope)
         return files;
     }
 
+    /// <summary>Returns a mask that knows the secrets of the period's configurations.</summary>
+    public SecretMask LearnSecrets()
+    {
+        AddRevisions();
+        AddConfiguration();
+        return _mask;
+    }
+
     private static IEnumerable<ArchiveFile> ReadSegments(List<FileInfo> segments)
     {
         long size = 0;
@@ -87,13 +95,19 @@ internal sealed class LocalReportPart(HostSession session, ReportScope scope)
 
     private void AddConfiguration()
     {
-        if (_host.Tool("cibadmin", "--query") is { Code: 0, Output: var cib })
+        if (ReadCib() is { } cib)
         {
             var shown = scope.KeepsSecrets ? cib : CibXml.Print(_mask.Apply(CibXml.Parse(cib, "the CIB")));
             _texts.Add(("cib.xml", shown));
         }
 
         if (_host.Paths.ReadConf() is { } conf) _texts.Add(("corosync.conf", ClusterReport.PrintWithoutKey(conf)));
+    }
+
+    private string? ReadCib()
+    {
+        if (_host.Tool("cibadmin", "--query") is { Code: 0, Output: var live }) return live;
+        return StoredCib.Read(_host.Paths) is { } stored ? Cib.CibDocument.Parse(stored, "cib.xml").Document?.ToXml() : null;
     }
 
     private void AddStatus()

@@ -11,6 +11,9 @@ public sealed record ReportScope(DateTimeOffset From, DateTimeOffset To)
     /// <summary>Whether the archive keeps passwords, and with them the recordings that can be replayed.</summary>
     public bool KeepsSecrets { get; init; }
 
+    /// <summary>Further logs, secrets and searches.</summary>
+    public ReportExtras Extras { get; init; } = new(LogFiles: [], SecretNames: null, SoughtLines: null);
+
     /// <summary>Reads a period as a user types it. The default is the last twelve hours.</summary>
     /// <exception cref="CommandFailure">One of the texts is not a point in time.</exception>
     public static ReportScope OfPeriod(string? from, string? to, DateTimeOffset now)

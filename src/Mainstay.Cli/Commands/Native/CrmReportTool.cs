@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using Mainstay.Cli.Text;
 using Mainstay.Cli.Text.Native;
 using Mainstay.Hosts;
@@ -29,7 +30,15 @@ internal sealed class CrmReportTool : ClusterTool
         new('S', "single-node", null, "Only this node"),
         new('d', "as-directory", null, "Write a directory instead of an archive"),
         new('\0', "dest", "DEST", "The name of the result (default: pcmk-DATE in the home directory)"),
+        new('\0', "as-text", null, "Print the configuration, the status and the logs instead of writing an archive"),
+        new('l', "logfile", "FILE", "Also collect this log from each node; may be repeated"),
+        new('p', "mask", "PATTERN", "Also hide the values whose names match this regular expression; may be repeated"),
+        new('L', "analyze", "PATTERN", "List the log lines that match this regular expression in analysis.txt; may be repeated"),
         new('v', "version"),
+        new('\0', "features", AliasOf: "version"),
+        new('h', "", AliasOf: "help"),
+        new('T', "cts", "TEST"),
+        new('\0', "cts-log", "FILE"),
 
         // These say how to find the stack and its logs, which Mainstay knows.
         new('M', ""),
@@ -46,6 +55,12 @@ internal sealed class CrmReportTool : ClusterTool
     /// <inheritdoc/>
     protected override int Execute(ToolContext context, GivenOptions options, NativeOutput output)
     {
+        if (options.Has("cts"))
+        {
+            return output.Usage(Report.Error(
+                "native-report-cts", "Mainstay does not read the logs of Pacemaker's test lab: give a period with --from and --to"));
+        }
+
         if (!options.Has("from"))
         {
             return output.Usage(
@@ -59,6 +74,7 @@ internal sealed class CrmReportTool : ClusterTool
                 Report.Error("native-report-word-unexpected", $"unexpected '{extra:word}'; put quotes around a time"));
         }
 
+        if (options.Has("as-text")) return Collect(context, options, (report, scope) => Print(context.Out, report.Collect(scope)));
         var name = options["dest"] ?? options.Rest.FirstOrDefault() ?? DefaultName(context);
         var isFolder = options.Has("as-directory");
         var result = Path.GetFullPath(isFolder ? name : name + Extension);
@@ -68,7 +84,9 @@ internal sealed class CrmReportTool : ClusterTool
                 "native-report-exists", $"{result:file} exists already: remove it, or give another name");
         }
 
-        var code = isFolder ? CollectIntoFolder(context, options, result) : Collect(context, options, result);
+        var code = isFolder
+            ? Collect(context, options, (report, scope) => WriteFolder(report, scope, result))
+            : Collect(context, options, (report, scope) => report.Write(result, scope));
         if (code != NativeExit.Ok) return code;
         output.Line($"Collected results are available in {result}");
         output.Line("Keys and values whose names suggest a secret are left out. Read the logs before you share them.");
@@ -79,7 +97,7 @@ internal sealed class CrmReportTool : ClusterTool
         context.Environment("HOME") ?? ".",
         string.Create(CultureInfo.InvariantCulture, $"pcmk-{context.Now:ddd-dd-MMM-yyyy}"));
 
-    private static int Collect(ToolContext context, GivenOptions options, string archive)
+    private static int Collect(ToolContext context, GivenOptions options, Action<ClusterReport, ReportScope> deliver)
     {
         try
         {
@@ -88,8 +106,9 @@ internal sealed class CrmReportTool : ClusterTool
             var scope = ReportScope.OfPeriod(options["from"], options["to"], context.Now) with
             {
                 Hosts = options.Has("single-node") ? [hosts.Paths.Name] : named,
+                Extras = ReportExtras.Of(options.All("logfile"), options.All("mask"), options.All("analyze")),
             };
-            new ClusterReport(hosts).Write(archive, scope);
+            deliver(new ClusterReport(hosts), scope);
             return NativeExit.Ok;
         }
         catch (CommandFailure failure)
@@ -104,25 +123,24 @@ internal sealed class CrmReportTool : ClusterTool
         }
     }
 
-    private static int CollectIntoFolder(ToolContext context, GivenOptions options, string folder)
+    private static void WriteFolder(ClusterReport report, ReportScope scope, string folder)
     {
-        using var scratch = new ScratchFolder();
-        var archive = Path.Combine(scratch.Path, "report.tar.gz");
-        var code = Collect(context, options, archive);
-        if (code != NativeExit.Ok) return code;
         try
         {
-            foreach (var (path, content) in ReportArchive.Unpack(File.ReadAllBytes(archive), archive))
-            {
-                // The folder takes the place of the archive's top directory.
-                HostFile.Write(Path.Combine(folder, path.Split('/', 2)[^1]), content);
-            }
+            report.WriteFolder(folder, scope);
         }
         catch (HostException error)
         {
             throw CommandFailure.Of("system-error", $"{error.Message:reason}", exitCode: NativeExit.CannotCreate);
         }
+    }
 
-        return NativeExit.Ok;
+    // sos keeps only the end of a long output, so the logs come first.
+    private static void Print(TextWriter output, List<KeyValuePair<string, byte[]>> files)
+    {
+        var shown = files
+            .Where(file => file.Key.Split('/') is not [_, ReportArchive.Revisions or ReportArchive.Steps, ..])
+            .OrderByDescending(file => file.Key.EndsWith(".log", StringComparison.Ordinal));
+        foreach (var (name, content) in shown) output.Write($"==> {name} <==\n{Encoding.UTF8.GetString(content)}\n");
     }
 }

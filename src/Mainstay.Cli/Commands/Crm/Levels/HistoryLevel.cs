@@ -143,25 +143,11 @@ internal sealed class HistoryLevel(CrmShell shell) : IDisposable
                 _excluded.Clear();
                 break;
             case [var pattern]:
-                _excluded.Add(ParsePattern(pattern));
+                _excluded.Add(TypedPattern.Parse(pattern));
                 break;
             default:
                 foreach (var excluded in _excluded) shell.Context.Out.WriteLine(excluded);
                 break;
-        }
-    }
-
-    private static Regex ParsePattern(string pattern)
-    {
-        try
-        {
-            return new Regex(pattern, RegexOptions.NonBacktracking);
-        }
-        catch (Exception error) when (error is ArgumentException or NotSupportedException)
-        {
-            throw CommandFailure.Of(
-                "pattern-invalid",
-                $"'{pattern:pattern}' is not a regular expression that can be used: {error.Message:reason}");
         }
     }
 
