@@ -27,7 +27,8 @@ build_deb() {
     ln -s /usr/share/mainstay/apt-guard.conf "$root/etc/apt/apt.conf.d/50mainstay"
 
     install -D -m 755 -t "$root/DEBIAN" packaging/debian/{preinst,postinst,prerm,postrm}
-    printf '%s\n' /etc/default/mainstay /etc/logrotate.d/corosync /etc/needrestart/conf.d/mainstay.conf >"$root/DEBIAN/conffiles"
+    printf '%s\n' /etc/default/mainstay /etc/logrotate.d/corosync /etc/needrestart/conf.d/mainstay.conf \
+        /etc/sos/extras.d/mainstay >"$root/DEBIAN/conffiles"
     (cd "$root" && find usr lib -type f -print0 | sort -z | xargs -0 md5sum >DEBIAN/md5sums)
     sed -e "s/@VERSION@/$version/" -e "s/@ARCH@/$debian_arch/" -e "s/@LIBC@/$(glibc_version "$arch")/" \
         -e "s/@SIZE@/$(du -sk "$root" | cut -f1)/" packaging/debian/control >"$root/DEBIAN/control"

@@ -65,11 +65,18 @@ stage_documents() {
     gzip -9n <CHANGELOG.md >"$doc/NEWS.gz"
 }
 
+# These tools look for Pacemaker's package or process, and would leave the cluster out without a word.
+stage_for_other_tools() {
+    install -D -m 644 -t "$1/etc/sos/extras.d" packaging/sos/mainstay
+    install -D -m 755 -t "$1/usr/lib/check_mk_agent/plugins" packaging/checkmk/mainstay
+}
+
 stage() {
     local root=$stages/$1/common
     stage_programs "$1" "$root"
     stage_units "$root"
     stage_documents "$root"
+    stage_for_other_tools "$root"
     install -D -m 644 packaging/logrotate/corosync "$root/etc/logrotate.d/corosync"
     install -D -m 644 -t "$root/etc/needrestart/conf.d" packaging/needrestart/mainstay.conf
     mkdir -p "$root/etc/corosync" "$root/var/log/corosync"
