@@ -88,7 +88,12 @@ public sealed class ClusterSnapshot
     /// <summary>Whether a cluster option is in force and true.</summary>
     public bool IsTrue(string option) => Mainstay.Cib.CibBoolean.IsTrue(State.Options.Text(option, "false"));
 
-    /// <summary>The feature set that a member told; nodes that told none are older than 3.15.1.</summary>
-    public static string? FeatureSet(ClusterNode node) => node is { Online: true, ExpectedUp: true, Kind: NodeKind.Cluster }
-        ? node.Attributes.GetValueOrDefault("#feature-set") ?? "<3.15.1" : null;
+    /// <summary>The feature set of a member. Mainstay's nodes have that of the CIB, and Pacemaker's name theirs since 3.15.1.</summary>
+    public string? FeatureSet(ClusterNode node)
+    {
+        if (node is not { Online: true, ExpectedUp: true, Kind: NodeKind.Cluster }) return null;
+        if (node.Attributes.TryGetValue("#feature-set", out var named)) return named;
+        var isMainstay = IsLive || State.Options.Text("dc-version", "").EndsWith("-mainstay", StringComparison.Ordinal);
+        return isMainstay ? Cib.Root!.Text("crm_feature_set") ?? Mainstay.Cib.CibSchema.FeatureSet : "<3.15.1";
+    }
 }

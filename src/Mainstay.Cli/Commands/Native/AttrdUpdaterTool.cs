@@ -146,7 +146,7 @@ internal sealed class AttrdUpdaterTool : ClusterTool
         {
             output.Line($"name=\"{name}\" host=\"{host}\" value=\"{value}\"");
             output.Element(
-                new XElement("attribute", new XAttribute("name", name), new XAttribute("host", host), new XAttribute("value", value)));
+                new XElement("attribute", new XAttribute("name", name), new XAttribute("value", value), new XAttribute("host", host)));
         }
 
         return output.Finish(NativeExit.Ok);

@@ -126,7 +126,8 @@ internal sealed class CrmAdminTool : ClusterTool
         };
         var now = context.Now.UtcDateTime.ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
         output.Line(isQuiet ? state : $"Status of pacemakerd: '{text}' (last updated {now})");
-        output.Element(new XElement("pacemakerd", new XAttribute("state", state), new XAttribute("last_updated", now)));
+        output.Element(new XElement(
+            "pacemakerd", new XAttribute("sys_from", "pacemakerd"), new XAttribute("state", state), new XAttribute("last_updated", now)));
         return output.Finish(NativeExit.Ok);
     }
 }

@@ -49,7 +49,7 @@ internal static class FencingHistoryText
         }
 
         output.Line($"{events.Count} event{(events.Count == 1 ? "" : "s")} found");
-        output.List("fencing history", events.Select(Element));
+        output.List("fencing history", events.Select(FencingText.Element));
         return output.Finish(NativeExit.Ok);
     }
 
@@ -62,8 +62,8 @@ internal static class FencingHistoryText
             return output.Finish(NativeExit.Ok);
         }
 
-        var when = LocalTime.Text(newest.Completed);
-        output.Line($"Node {node} last fenced at: {when}");
+        output.Line($"Node {node} last fenced at: {LocalTime.Text(newest.Completed)}");
+        var when = FencingText.Time(newest.Completed);
         output.Element(new XElement("last-fenced", new XAttribute("target", node), new XAttribute("when", when)));
         return output.Finish(NativeExit.Ok);
     }
@@ -73,23 +73,4 @@ internal static class FencingHistoryText
 
     private static bool IsOf(FencingEvent entry, string node) =>
         node is "*" or "" || entry.Target.Equals(node, StringComparison.OrdinalIgnoreCase);
-
-    private static XElement Element(FencingEvent entry)
-    {
-        var element = new XElement("fence_event", new XAttribute("status", entry.State));
-        if (entry.State == "pending")
-        {
-            element.SetAttributeValue("extended-status", "pending");
-        }
-
-        element.SetAttributeValue("exit-reason", entry.ExitReason);
-        element.SetAttributeValue("delegate", entry.Delegate);
-        element.Add(
-            new XAttribute("action", entry.Action),
-            new XAttribute("target", entry.Target),
-            new XAttribute("client", entry.Client),
-            new XAttribute("origin", entry.Origin));
-        element.SetAttributeValue("completed", entry.State == "pending" ? null : FencingText.Time(entry.Completed));
-        return element;
-    }
 }

@@ -110,7 +110,7 @@ internal sealed class StatusListings
                 new Cell(NodeWords.Text(node), ToneOf(node)),
                 new Cell($"{active}", active == 0 ? Tone.Faint : Tone.Plain),
             ];
-            var features = node is { Online: true, Kind: NodeKind.Cluster } ? ClusterSnapshot.FeatureSet(node) : "";
+            var features = node is { Online: true, Kind: NodeKind.Cluster } ? _snapshot.FeatureSet(node) : "";
             listing.Add(_options.ShowDetail ? [.. cells, node.Id, features] : cells);
         }
 

@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using Mainstay.Client;
 
 namespace Mainstay.Cli.Text.Status;
@@ -14,6 +15,19 @@ internal static class FencingText
         var completed = entry.State == "pending" ? "" : $", completed='{Time(entry.Completed)}'";
         return $"{head}{by}client={entry.Client}, origin={entry.Origin}{completed}";
     }
+
+    /// <summary>One entry as XML. Programs match it as text, so the attributes have Pacemaker's order.</summary>
+    public static XElement Element(FencingEvent entry) => StatusXml.Make(
+        "fence_event",
+        ("action", entry.Action),
+        ("target", entry.Target),
+        ("client", entry.Client),
+        ("origin", entry.Origin),
+        ("status", entry.State),
+        ("extended-status", entry.State == "pending" ? "pending" : null),
+        ("exit-reason", entry.ExitReason),
+        ("delegate", entry.Delegate),
+        ("completed", entry.State == "pending" ? null : Time(entry.Completed)));
 
     /// <summary>A point of time as the history shows it.</summary>
     public static string Time(long seconds) =>

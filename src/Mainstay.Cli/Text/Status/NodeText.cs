@@ -53,7 +53,7 @@ internal sealed class NodeText
 
     private IEnumerable<string> Single(ClusterNode node)
     {
-        var features = _options.ShowDetail && ClusterSnapshot.FeatureSet(node) is { } set ? $", feature set {set}" : "";
+        var features = _options.ShowDetail && _snapshot.FeatureSet(node) is { } set ? $", feature set {set}" : "";
         yield return $"{NodeWords.Kind(node)} {Name(_snapshot, node, _options.ShowDetail)}: {NodeWords.Text(node)}{features}"
             + (_options.GroupByNode ? ":" : "");
         if (!_options.GroupByNode)

@@ -54,16 +54,7 @@ internal sealed class StatusSectionXml
     /// <summary>The fencing history.</summary>
     public XElement? Fencing() => _snapshot.Fencing.Count == 0
         ? null
-        : new XElement("fence_history", _snapshot.Fencing.Select(f => Make(
-            "fence_event",
-            ("status", f.State),
-            ("exit-reason", f.ExitReason),
-            ("delegate", f.Delegate),
-            ("action", f.Action),
-            ("target", f.Target),
-            ("client", f.Client),
-            ("origin", f.Origin),
-            ("completed", f.Completed > 0 ? FencingText.Time(f.Completed) : null))));
+        : new XElement("fence_history", _snapshot.Fencing.Select(FencingText.Element));
 
     /// <summary>Tickets.</summary>
     public XElement? Tickets()

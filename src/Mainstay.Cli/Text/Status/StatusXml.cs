@@ -125,7 +125,7 @@ internal sealed class StatusXml
             ("pending", node.Pending),
             ("unclean", node.Unclean),
             ("health", node.Health.ToString().ToLowerInvariant()),
-            ("feature_set", ClusterSnapshot.FeatureSet(node)),
+            ("feature_set", _snapshot.FeatureSet(node)),
             ("shutdown", node.ShuttingDown),
             ("expected_up", node.ExpectedUp),
             ("is_dc", node.IsDc),
