@@ -59,9 +59,14 @@ public sealed class ClusterReport(HostSession session)
     public byte[] Pack(ReportScope scope, bool isBzip2) =>
         ReportArchive.Pack(Collect(scope).Select(file => new ArchiveFile("report/" + file.Key, file.Value)), isBzip2);
 
-    /// <summary>Writes the files into a folder instead of an archive.</summary>
+    /// <summary>Writes the files into a new folder instead of an archive.</summary>
     public void WriteFolder(string folder, ReportScope scope)
     {
+        if (Path.Exists(folder))
+        {
+            throw CommandFailure.Of("native-report-exists", $"{folder:file} exists already: remove it, or give another name");
+        }
+
         foreach (var (name, content) in Collect(scope)) HostFile.Write(Path.Combine(folder, name), content);
     }
 

@@ -67,6 +67,8 @@ public sealed partial record ReportExtras(IReadOnlyList<string> LogFiles, Regex?
 
     private static ArchiveFile MaskText(ArchiveFile file, Regex names, SecretMask mask)
     {
+        // A recording is binary, and is only there if the user has asked for the secrets.
+        if (file.Key.EndsWith(".flight", StringComparison.Ordinal)) return file;
         var text = mask.Apply(Encoding.UTF8.GetString(file.Value));
         return ClusterReport.TextFile(file.Key, Assignment().Replace(text, Hide));
 

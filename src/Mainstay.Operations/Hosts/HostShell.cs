@@ -22,20 +22,17 @@ public sealed class HostShell(HostSession session)
         return answers.ConvertAll(FailByExitCode);
     }
 
-    /// <summary>Copies a file with its mode to the same path on the other hosts.</summary>
+    /// <summary>Copies a file, or a folder with its content, to the same path on the other hosts. The modes are kept.</summary>
     public List<PeerAnswer<string>> Copy(string path, IReadOnlyList<string> hosts)
     {
-        var file = new FileInfo(path);
-        if (!file.Exists || file.Length > FileSizeMax)
-        {
-            throw CommandFailure.Of(
-                "copied-file-too-large", $"'{path:file}' has to be a file of at most {FileSizeMax >> 20:limit} MiB");
-        }
-
-        var call = OwnCalls.WriteFile.With(new FileUpload(file.FullName, file.UnixFileMode, HostFile.Read(file.FullName)!)).Call;
+        List<FileSystemInfo> entries = Directory.Exists(path) ? [.. Tree(new DirectoryInfo(path))] : [CopiedFile(path)];
         var peers = session.Peers;
         var others = peers.OrMembers(hosts).Where(host => !peers.IsLocal(host));
-        return Peers.Each(others, host => peers.Call(host, call));
+        return Peers.Each(others, host =>
+        {
+            entries.ForEach(entry => Send(entry, host));
+            return host;
+        });
     }
 
     /// <summary>
@@ -64,6 +61,28 @@ public sealed class HostShell(HostSession session)
             // Old agents have no code for a missing file.
             return null;
         }
+    }
+
+    // A link to a folder could lead in a circle, so it is refused like everything else that is no file.
+    private static IEnumerable<FileSystemInfo> Tree(DirectoryInfo folder) => folder.GetFileSystemInfos()
+        .SelectMany(entry => entry is DirectoryInfo { LinkTarget: null } inner ? Tree(inner) : [CopiedFile(entry.FullName)])
+        .Prepend(folder);
+
+    private static FileInfo CopiedFile(string path) => FileStatus.Find(path) is { IsRegular: true, Size: <= FileSizeMax }
+        ? new FileInfo(path)
+        : throw CommandFailure.Of("copied-file-too-large", $"'{path:file}' has to be a file of at most {FileSizeMax >> 20:limit} MiB");
+
+    private void Send(FileSystemInfo entry, string host)
+    {
+        var path = entry.FullName;
+        if (entry is FileInfo)
+        {
+            session.Peers.Call(host, OwnCalls.WriteFile.With(new FileUpload(path, entry.UnixFileMode, HostFile.Read(path)!)).Call);
+            return;
+        }
+
+        var mode = Convert.ToString((int)entry.UnixFileMode, toBase: 8);
+        session.Peers.Ask(host, OwnCalls.Run.With($"mkdir -p -m {mode} {ShellScript.Quote(path)}")).OrFail("mkdir");
     }
 
     private static PeerAnswer<HostProgram> FailByExitCode(PeerAnswer<HostProgram> answer)

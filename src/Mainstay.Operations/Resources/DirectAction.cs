@@ -31,11 +31,11 @@ public sealed record DirectAction
     /// <summary>Whether the action may disturb an instance of a clone that the cluster runs on this host.</summary>
     public bool IsForced { get; init; }
 
-    /// <summary>The action that starts, stops, promotes, demotes or checks a resource; null for other verbs.</summary>
+    /// <summary>The action that starts, stops, promotes, demotes, reloads or checks a resource; null for other verbs.</summary>
     public static DirectAction? Find(string verb) => verb switch
     {
         "check" or "monitor" => new DirectAction("force-check", "monitor"),
-        "start" or "stop" or "promote" or "demote" => new DirectAction("force-" + verb, verb),
+        "start" or "stop" or "promote" or "demote" or "reload" => new DirectAction("force-" + verb, verb),
         _ => null,
     };
 }

@@ -36,13 +36,16 @@ public sealed record ResourceFailCounts(string Resource, string Node)
     }
 
     /// <summary>Reads the sum of the fail counts of all instances of the resource.</summary>
-    public string ReadTotal(OperationContext context)
+    public string ReadTotal(OperationContext context) => Sum(Read(context));
+
+    /// <summary>Reads the fail counts of all instances of the resource.</summary>
+    public List<FailCount> Read(OperationContext context)
     {
         var counts = FailCountTable.Read(CibEditor.Open(context).Document.Xml)
             .Where(count => count.Node.Equals(Node, StringComparison.OrdinalIgnoreCase))
             .Where(count => ResourceStatus.BaseId(count.Resource) == ResourceStatus.BaseId(Resource))
             .Where(count => Operation is null || (count.Operation == Operation && count.IntervalMs == IntervalMs));
-        return Sum([.. counts]);
+        return [.. counts];
     }
 
     /// <summary>Has the cluster forget the failures. In a file, the counts of all operations are deleted.</summary>

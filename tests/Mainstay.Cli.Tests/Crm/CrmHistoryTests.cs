@@ -57,6 +57,31 @@ public sealed class CrmHistoryTests : IDisposable
         Assert.Equal(["2026-03-01 11:00:00.000 n1  Plan 8"], History("transition 8"));
     }
 
+    [Fact]
+    public void A_session_outlasts_its_source_and_keeps_its_period_and_exclusions()
+    {
+        _crm.Do($"crm -H {_crm.PathOf("report")} history", "limit 2026-03-01T10:00:03Z\nexclude web\nsession save outage\n");
+        Directory.Delete(_crm.PathOf("report"), recursive: true);
+        Assert.Equal("outage\n", _crm.Do("crm history session list"));
+        Assert.Equal("2026-03-01 10:00:04.000 n1,n2  db_start_0 on n1: ok\n", _crm.Do("crm history", "session load outage\nevents\n"));
+        _crm.Do("crm history session delete outage");
+        Assert.Equal(1, _crm.Run("crm history session load outage"));
+    }
+
+    [Theory]
+    [InlineData("-1")]
+    [InlineData("pe-input-3.bz2")]
+    [InlineData("save 7")]
+    public void The_latest_transition_does_not_answer_another_question(string words) =>
+        Assert.Equal(1, _crm.Run($"crm -H {_crm.PathOf("report")} history transition {words}"));
+
+    [Fact]
+    public void Transitions_are_selected_by_ranges()
+    {
+        Assert.Single(History("transitions 5:7 v"));
+        Assert.Empty(History("transitions 5:6 8"));
+    }
+
     private static string Step(string node, int second, string text) =>
         $$"""{"time":"2026-03-01T10:00:0{{second}}Z","node":"{{node}}","input":"a message","outputs":["{{text}}"]}""";
 

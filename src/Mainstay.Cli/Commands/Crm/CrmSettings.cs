@@ -3,7 +3,7 @@ using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Commands.Crm;
 
-/// <summary>The preferences that have an effect, in crmsh's files: <c>/etc/crm/crm.conf</c>, then the user's own.</summary>
+/// <summary>The preferences, in crmsh's files: <c>/etc/crm/crm.conf</c>, then the user's own.</summary>
 internal sealed class CrmSettings(ToolContext context)
 {
     private static readonly string[] s_switch = ["yes", "no", "true", "false", "on", "off", "1", "0"];
@@ -20,7 +20,24 @@ internal sealed class CrmSettings(ToolContext context)
         ("core", "strict", "no", s_switch), ("core", "wait", "false", s_switch),
     ];
 
+    /// <summary>The other preferences of crmsh. Scripts set them, and only <c>report_tool_options</c> has an effect.</summary>
+    private static readonly (string Section, string Names)[] s_others =
+    [
+        ("core", "report_tool_options user debug ptest dotty dot lock_timeout OCF_1_1_SUPPORT"),
+        ("color", "error ok warn info help_keyword help_header help_topic help_block keyword identifier"),
+        ("color", "attr_name attr_value resource_reference id_reference score ticket"),
+        ("path", "sharedir cache crm_config crm_daemon_dir crm_daemon_user ocf_root crm_dtd_dir pe_state_dir"),
+        ("path", "heartbeat_dir hb_delnode nagios_plugins"),
+        ("report", "from_time compress speed_up collect_extra_logs remove_exist_dest single_node sanitize_rule"),
+    ];
+
     private readonly Dictionary<string, string> _values = new(StringComparer.Ordinal);
+
+    /// <summary>All preferences that can be set.</summary>
+    public static IEnumerable<(string Section, string Name, string Default, string[] Choices)> All => Known.Concat(
+        from other in s_others
+        from name in other.Names.Split(' ')
+        select (other.Section, name, "", Array.Empty<string>()));
 
     /// <summary>The user's file; null without a home.</summary>
     public string? File => context.Environment("CRM_CONFIG_FILE")
@@ -29,7 +46,14 @@ internal sealed class CrmSettings(ToolContext context)
     /// <summary>A value.</summary>
     public string this[string name] => _values.GetValueOrDefault(name) is { } value and not ['$', ..] ? value
         : (name is "editor" or "pager" ? context.Environment(name.ToUpperInvariant()) : null)
-            ?? Array.Find(Known, setting => setting.Name == name).Default;
+            ?? All.First(setting => setting.Name == name).Default;
+
+    /// <summary>Whether a word names a preference. The section may be left out, and a dash may stand for an underscore.</summary>
+    public static bool Names(string word, string section, string name)
+    {
+        var path = word.Replace('-', '_');
+        return path == name || path == $"{section}.{name}";
+    }
 
     /// <summary>The folder of crm below one of the user's; null without a home.</summary>
     public string? Folder(string variable, string usual) =>
@@ -52,14 +76,14 @@ internal sealed class CrmSettings(ToolContext context)
         {
             if (line is ['[', .. var name, ']']) section = name;
             else if (line.Split('=', 2, StringSplitOptions.TrimEntries) is [var key, var value]
-                && section is "core" or "color") _values[key] = value;
+                && section is "core" or "color" or "path" or "report") _values[key] = value;
         }
     }
 
     /// <summary>Writes a value into the user's file, whose other lines stay.</summary>
     public void Set(string path, string value)
     {
-        var (section, name, _, choices) = Array.Find(Known, setting => path == $"{setting.Section}.{setting.Name}");
+        var (section, name, _, choices) = All.FirstOrDefault(setting => Names(path, setting.Section, setting.Name));
         if (name is null)
         {
             throw CommandFailure.Of(

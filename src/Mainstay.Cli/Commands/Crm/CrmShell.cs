@@ -94,6 +94,19 @@ internal sealed class CrmShell(ToolContext context, GivenOptions options) : IDis
     /// <summary>Forgets the draft; the next use reads the configuration again.</summary>
     public void DropDraft() => _draft = null;
 
+    /// <summary>Fails on a file or a shadow copy.</summary>
+    public void RequireLive()
+    {
+        if (Source.IsLive) return;
+        throw CommandFailure.Of(
+            "crm-needs-live-cluster",
+            "this acts on the running cluster, and you are working on a file or a shadow copy");
+    }
+
+    /// <summary>Says why an answer is empty. It is no error, because crmsh ends with status 0 there.</summary>
+    public void WarnOfNoMatch(string name, IEnumerable<string> known) =>
+        Reporter.Remark(Report.Warning("crm-name-unmatched", $"nothing has the name '{name:name}'{Suggestion.For(name, known):hint}"));
+
     /// <summary>A question that <c>--force</c> answers with yes.</summary>
     public bool Confirm(Message question)
     {

@@ -73,8 +73,8 @@ internal static class ClusterLevel
             CrmEffect.ChangesHosts, Example: "run uptime", (shell, args) => FileCommands.Run(shell, args[0], args[1..]),
             1),
         new("copy", "FILE [NODE...]",
-            "Copy a file to the named nodes, or to all others"
-            + "\nThe command overwrites the file at the same path there.",
+            "Copy a file or a folder to the named nodes, or to all others"
+            + "\nThe command overwrites the files at the same paths there.",
             CrmEffect.ChangesHosts, Example: "copy /etc/exports",
             (shell, args) => FileCommands.Copy(shell, args[0], args[1..], new HostOptions()), 1),
         new("diff", "FILE [--checksum] [NODE...]", "Compare a file between the nodes",
@@ -122,39 +122,6 @@ internal static class ClusterLevel
         }
     }
 
-    /// <summary><c>report</c>, with crmsh's options.</summary>
-    public static CrmCommand ReportCommand =>
-        WithOptions("report", "[ARCHIVE]",
-            "Collect recordings, configurations, logs and status of all nodes into one archive",
-            CrmEffect.Reads, example: "report --from 2H outage",
-            [
-                new('f', "from", "TIME", "Begin at this time, or this long ago. The default is 12H"),
-                new('t', "to", "TIME", "End at this time. The default is now"),
-                new('n', "nodes", "NODE", "Collect only from these nodes"),
-                new('S', "single", Help: "Collect only from this node"),
-                new('Z', "overwrite", Help: "Replace the archive if it exists"),
-                new('\0', "show-secrets",
-                    Help: "Keep the passwords, and include the complete flight recordings"),
-                new('s', "sanitize"),
-                new('Q', "quick"),
-                new('v', "verbose"),
-            ], WriteReport);
-
-    private static void WriteReport(CrmShell shell, GivenOptions given) => shell.OnHosts("cluster report", hosts =>
-    {
-        var now = shell.Context.Now;
-        var nodes = given.All("nodes").SelectMany(names => names.Split(' ', StringSplitOptions.RemoveEmptyEntries));
-        var scope = ReportScope.OfPeriod(given["from"], given["to"], now) with
-        {
-            Hosts = given.Has("single") ? [shell.Paths.Name] : [.. nodes],
-            KeepsSecrets = given.Has("show-secrets"),
-        };
-        var name = given.Rest.FirstOrDefault($"crm_report-{now:ddd-dd-MMM-yyyy}");
-        var file = ClusterReport.FileName(name, ClusterReport.Bzip2Ending);
-        new ClusterReport(hosts).Write(file, scope, overwrites: given.Has("overwrite"));
-        hosts.Emit(ClusterReport.Written(file, scope));
-    });
-
     private static void Rename(CrmShell shell, string[] args) =>
         shell.OnHosts($"cluster rename {args[0]}", hosts => new RingMaintenance(hosts).Rename(args[0]));
 
@@ -166,7 +133,8 @@ internal static class ClusterLevel
         CrmShell.Require(findings.Problems.Count == 0);
     });
 
-    private static CrmCommand WithOptions(
+    /// <summary>Declares a command that takes options.</summary>
+    public static CrmCommand WithOptions(
         string name, string operands, string help, CrmEffect effect, string example,
         Option[] options, Action<CrmShell, GivenOptions> run)
     {

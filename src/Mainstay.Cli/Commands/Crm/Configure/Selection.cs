@@ -17,8 +17,8 @@ internal static class Selection
         {
             if (word is not ("and" or "or"))
             {
-                if (narrows && chosen is not null) chosen.IntersectWith(Matching(draft, word));
-                else (chosen ??= []).UnionWith(Matching(draft, word));
+                if (narrows && chosen is not null) chosen.IntersectWith(Matching(shell, word));
+                else (chosen ??= []).UnionWith(Matching(shell, word));
             }
 
             narrows = word == "and";
@@ -52,15 +52,31 @@ internal static class Selection
             + CibXml.Print(new XElement("cib", draft.Cib.Root!.Attributes(), new XElement("configuration", sections))) + "\n";
     }
 
+    private static List<XElement> Matching(CrmShell shell, string word)
+    {
+        var found = Matching(shell.Draft, word).ToList();
+        if (found.Count == 0 && word.Split(':', 2) is ["tag" or "related", var name] && shell.Draft.Find(name) is null)
+        {
+            shell.WarnOfNoMatch(name, shell.Draft.Objects.Select(CrmObject.Name));
+        }
+
+        return found;
+    }
+
     private static IEnumerable<XElement> Matching(Draft draft, string word) => word.Split(':', 2) switch
     {
         ["changed"] => draft.Changed(),
         ["type", var kind] => draft.Objects.Where(element => CrmObject.Word(element) == kind),
         ["tag", var tag] =>
             draft.Find(tag)?.Elements("obj_ref").Select(member => draft.Find(member.Id())).OfType<XElement>() ?? [],
-        ["related", var id] => draft.Find(id) is { } found ? draft.Objects.Where(element => element == found || Names(element, id)) : [],
+        ["related", var id] when draft.Find(id) is { } found => draft.Objects.Where(element => element == found || Names(element, id)),
+        ["related", { Length: > 0 } agent] => draft.Objects.Where(element => UsesAgent(element, agent)),
         _ => Named(draft, word),
     };
+
+    private static bool UsesAgent(XElement element, string partOfName) =>
+        element.Name == "primitive"
+        && ConfiguredAgent.AgentOf(element)?.ToString().Contains(partOfName, StringComparison.OrdinalIgnoreCase) == true;
 
     private static bool Names(XElement element, string id) => CrmObject.Section(element) == "constraints"
         ? ConstraintSyntax.References(element).Any(reference => reference.Value == id)

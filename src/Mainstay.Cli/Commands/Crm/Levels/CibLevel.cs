@@ -66,7 +66,7 @@ internal static class CibLevel
     }
 
     /// <summary>The name of a copy that exists: the given one, or else the one in use.</summary>
-    private static string ExistingName(CrmShell shell, string? given)
+    public static string ExistingName(CrmShell shell, string? given)
     {
         var name = given ?? ShadowCopies.Active(shell.Context)
             ?? throw CommandFailure.Of("crm-shadow-not-in-use", "no shadow CIB is in use: 'cib use NAME'");

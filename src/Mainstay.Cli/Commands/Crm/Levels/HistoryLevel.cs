@@ -15,7 +15,7 @@ namespace Mainstay.Cli.Commands.Crm.Levels;
 /// <summary>
 /// <c>crm history</c> answers questions from a report. For the running cluster, it collects a report at first use.
 /// </summary>
-internal sealed class HistoryLevel(CrmShell shell) : IDisposable
+internal sealed partial class HistoryLevel(CrmShell shell) : IDisposable
 {
     private const string Live = "live";
 
@@ -38,9 +38,12 @@ internal sealed class HistoryLevel(CrmShell shell) : IDisposable
 
     private static CrmCommand[] Commands() =>
     [
-        new("source", "ARCHIVE|live", "Choose the source of the history: a report archive, or the running cluster",
-            CrmEffect.ChangesSession, Example: "source report.tar.gz", (shell, args) => shell.History.Open(args[0]), 1,
-            1),
+        new("source", "[ARCHIVE|live]", "Choose the source of the history: a report archive, or the running cluster",
+            CrmEffect.ChangesSession, Example: "source report.tar.gz", (shell, args) => shell.History.Source(args), 0, 1),
+        new("session", "[save NAME|load NAME|delete NAME|pack [NAME]|update|list]",
+            "Keep the history with its period, to look at it later"
+            + "\nA session is a report in ~/.local/share/crm/sessions. 'pack' copies it into the current folder.",
+            CrmEffect.ChangesSession, Example: "session list", (shell, args) => shell.History.RunSession(args), 0, 2),
         new("refresh", "", "Fetch the history from the nodes again",
             CrmEffect.ChangesSession, Example: "refresh", (shell, _) => shell.History.Dispose(), 0, 1),
         new("limit", "[FROM [TO]]",
@@ -64,15 +67,15 @@ internal sealed class HistoryLevel(CrmShell shell) : IDisposable
             CrmEffect.Reads, Example: "node node1", (shell, args) => shell.History.ShowEventsOf(args), 1),
         new("log", "[NODE...]", "Show the logs of the daemons, sorted by time",
             CrmEffect.Reads, Example: "log node1", (shell, args) => shell.History.ShowLog(args)),
-        new("transitions", "",
+        new("transitions", "[NUMBER|FIRST:LAST]...",
             "List the transitions that had actions"
             + "\nA transition is one plan of the scheduler, with the actions that carry it out.",
             CrmEffect.Reads, Example: "transitions",
-            (shell, _) => shell.History.ListTransitions()) { Aliases = "peinputs" },
+            (shell, args) => shell.History.ListTransitions(args)) { Aliases = "peinputs" },
         new("transition", "[NUMBER]",
             "Show the events of one transition"
-            + "\nWithout NUMBER, the command shows the latest transition.",
-            CrmEffect.Reads, Example: "transition 12", (shell, args) => shell.History.ShowTransition(args), 0, 2),
+            + "\nWithout NUMBER, the command shows the latest transition. -1 is the one before it.",
+            CrmEffect.Reads, Example: "transition 12", (shell, args) => shell.History.ShowTransition(args)),
         new("latest", "", "Show the events of the latest transition",
             CrmEffect.Reads, Example: "latest", (shell, args) => shell.History.ShowTransition(args), 0, 0),
         new("revisions", "", "List the recorded revisions of the configuration",
@@ -117,6 +120,12 @@ internal sealed class HistoryLevel(CrmShell shell) : IDisposable
         var scope = new ReportScope(_from ?? period.From, _to ?? period.To);
         shell.OnHosts("report", hosts => new ClusterReport(hosts).Write(file, scope));
         return ReportArchive.Extract(file);
+    }
+
+    private void Source(string[] args)
+    {
+        if (args is [var source]) Open(source);
+        else shell.Context.Out.WriteLine(_source);
     }
 
     private void Open(string source)
@@ -185,29 +194,59 @@ internal sealed class HistoryLevel(CrmShell shell) : IDisposable
     {
         var anyName = string.Join('|', names.Select(PatternOfName));
         var pattern = new Regex($@"(^|[^\w-])({anyName})($|[^\w-]|_[a-z_]+_\d)", RegexOptions.NonBacktracking);
-        Print(ReadEvents().Where(happened => pattern.IsMatch(happened.Text)));
+        var events = ReadEvents().FindAll(happened => pattern.IsMatch(happened.Text));
+        Print(events);
+        if (events.Count > 0) return;
+        var known = OpenReport().KnownNames();
+        foreach (var name in names.Where(name => !IsPattern(name) && !known.Contains(name))) shell.WarnOfNoMatch(name, known);
     }
+
+    private static bool IsPattern(string name) => name.AsSpan().ContainsAny('*', '?');
 
     // A pattern stands for the objects that match it. As a pattern for words, 'd*' would also find "done".
     private string PatternOfName(string name)
     {
-        if (!name.AsSpan().ContainsAny('*', '?')) return Regex.Escape(name);
+        if (!IsPattern(name)) return Regex.Escape(name);
+
+        // crmsh takes regular expressions, of which '.*' is the common one.
+        var glob = name.Replace(".*", "*", StringComparison.Ordinal);
         var matches = OpenReport().KnownNames()
-            .Where(known => FileSystemName.MatchesSimpleExpression(name, known, ignoreCase: false));
+            .Where(known => FileSystemName.MatchesSimpleExpression(glob, known, ignoreCase: false));
         var pattern = string.Join('|', matches.Select(Regex.Escape));
         if (pattern.Length > 0) return pattern;
         throw CommandFailure.Of(
             "crm-history-pattern-unmatched", $"no resource or node of the report matches '{name:pattern}'");
     }
 
-    private void ListTransitions() => Print(ReadEvents().Where(happened => happened.Transition is not null));
+    private static long NumberOf(string word) => long.TryParse(word, CultureInfo.InvariantCulture, out var number)
+        ? number
+        : throw new UsageMistake(Message.Of("crm-argument-unexpected", $"Unexpected argument {word:argument}"));
+
+    // These words choose among the views of crmsh. Mainstay has one view.
+    private static bool IsViewWord(string word) =>
+        word is "log" or "nograph" or "scores" or "actions" or "utilization" || word.All(letter => letter == 'v');
+
+    private void ListTransitions(string[] args)
+    {
+        var ranges = args.Where(word => !IsViewWord(word)).Select(word => Array.ConvertAll(word.Split(':', 2), NumberOf)).ToList();
+        Print(ReadEvents().Where(happened => happened.Transition is { } number && IsWanted(NumberOf(number))));
+
+        bool IsWanted(long number) => ranges.Count == 0 || ranges.Exists(range => range[0] <= number && number <= range[^1]);
+    }
+
+    private static int FindTransition(List<HistoryEvent> events, long? number)
+    {
+        var newestFirst = events.Index().Where(entry => entry.Item.Transition is not null).Reverse();
+        var byNumber = newestFirst.Where(entry => NumberOf(entry.Item.Transition!) == number);
+        var byAge = newestFirst.Where((_, age) => -age == (number ?? 0));
+        return byNumber.Concat(byAge).Select(entry => entry.Index).FirstOrDefault(-1);
+    }
 
     private void ShowTransition(string[] args)
     {
+        var numbers = args.Where(word => !IsViewWord(word)).Select(NumberOf).ToList();
         var events = ReadEvents();
-        var number = args.FirstOrDefault(word => word.All(char.IsAsciiDigit));
-        var first = events.FindLastIndex(
-            happened => happened.Transition is { } transition && (number is null || transition == number));
+        var first = FindTransition(events, numbers.Count > 0 ? numbers[0] : null);
         if (first < 0)
         {
             throw CommandFailure.Of(

@@ -89,6 +89,7 @@ internal static class NodeLevel
     private static void Show(CrmShell shell, string[] args)
     {
         var cib = shell.Draft.Cib;
+        if (args is [var named] && NodeSection.Find(cib, named) is null) shell.WarnOfNoMatch(named, NodeSection.Names(cib));
         var states = cib.Root!.Elements("status").Elements("node_state");
         foreach (var node in NodeSection.Hosts(cib))
         {
@@ -224,10 +225,7 @@ internal static class NodeLevel
     private static void RequireLiveNode(CrmShell shell, string name)
     {
         _ = FindNodes(shell, [name]);
-        if (shell.Source.IsLive) return;
-        throw CommandFailure.Of(
-            "crm-needs-live-cluster",
-            "this acts on the running cluster, and you are working on a file or a shadow copy");
+        shell.RequireLive();
     }
 
     private static void Delete(CrmShell shell, string[] args)

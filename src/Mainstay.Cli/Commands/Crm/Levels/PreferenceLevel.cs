@@ -17,7 +17,7 @@ internal static class PreferenceLevel
             "Set a preference, such as core.editor"
             + "\ncrm stores your preferences in ~/.config/crm/crm.conf.",
             CrmEffect.ChangesPreferences, Example: "set core.editor nano",
-            (shell, args) => shell.Settings.Set(args[0], args[1]), 2, 2),
+            Set, 2, 2),
         new("reset", "",
             "Reset your preferences to their defaults"
             + "\nThe command deletes your crm.conf.",
@@ -63,13 +63,23 @@ internal static class PreferenceLevel
         _ => throw new ArgumentOutOfRangeException(nameof(preference)),
     };
 
+    private static void Set(CrmShell shell, string[] args)
+    {
+        var path = args[0];
+        shell.Settings.Set(path, args[1]);
+        var isRead = CrmSettings.Names(path, "core", "report_tool_options")
+            || CrmSettings.Known.Any(setting => CrmSettings.Names(path, setting.Section, setting.Name));
+        if (isRead) return;
+        shell.Reporter.Remark(Report.Warning("crm-preference-unused", $"{path:option} is stored, but has no effect in Mainstay"));
+    }
+
     private static void Show(CrmShell shell, string[] args)
     {
         var selected = args switch
         {
             ["all"] => CrmSettings.Known,
-            [var path] => CrmSettings.Known.Where(setting => path == $"{setting.Section}.{setting.Name}"),
-            _ => CrmSettings.Known.Where(setting => shell.Settings.IsSet(setting.Name)),
+            [var path] => CrmSettings.All.Where(setting => CrmSettings.Names(path, setting.Section, setting.Name)),
+            _ => CrmSettings.All.Where(setting => shell.Settings.IsSet(setting.Name)),
         };
         var lines = selected
             .Select(setting => $"{setting.Section}.{setting.Name} = {shell.Settings[setting.Name]}")

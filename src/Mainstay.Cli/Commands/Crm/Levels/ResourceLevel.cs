@@ -19,8 +19,8 @@ internal static class ResourceLevel
     [
         new("status", "[RESOURCE...]", "Show the state of all resources, or where the named ones run",
             CrmEffect.Reads, Example: "status", Status) { Aliases = "show list" },
-        new("locate", "RESOURCE...", "Show where resources run",
-            CrmEffect.Reads, Example: "locate server", Status, 1),
+        new("locate", "[RESOURCE...]", "Show where resources run",
+            CrmEffect.Reads, Example: "locate server", Status),
         new("start", "RESOURCE...",
             "Let resources start"
             + "\nThe command sets target-role=Started. Constraints or failures can still keep a resource stopped; "
@@ -76,10 +76,10 @@ internal static class ResourceLevel
             + "\nUse the command after you have started or stopped a service by hand.",
             CrmEffect.ActsOnCluster, Example: "refresh server", (shell, args) => CleanUp(shell, args, isRefresh: true),
             0, 3) { Aliases = "reprobe" },
-        new("failcount", "RESOURCE set|show|delete NODE [NUMBER]",
+        new("failcount", "RESOURCE set|show|delete NODE [NUMBER [OPERATION [INTERVAL]]]",
             "Show, set or reset the fail count of a resource on a node"
             + "\nThe resource leaves the node when the count reaches its migration-threshold.",
-            CrmEffect.ActsOnCluster, Example: "failcount server show node1", ResourceValueCommands.FailCount, 3, 4),
+            CrmEffect.ActsOnCluster, Example: "failcount server show node1", FailCountCommand.Run, 3, 6),
         new("param", ValueUsage,
             "Show, set or delete a parameter of a resource"
             + "\nA change restarts the resource, unless its agent can reload the parameter.",

@@ -1,6 +1,4 @@
-using System.Xml.Linq;
 using Mainstay.Cli.Text.Native;
-using Mainstay.Operations.Nodes;
 using Mainstay.Operations.Resources;
 
 namespace Mainstay.Cli.Commands.Crm.Levels;
@@ -8,8 +6,6 @@ namespace Mainstay.Cli.Commands.Crm.Levels;
 /// <summary>The commands of <c>resource</c> that have the form <c>RESOURCE VERB NAME [VALUE]</c>.</summary>
 internal static class ResourceValueCommands
 {
-    private static readonly NativeWording s_failCountWording = new("crm_failcount");
-
     /// <summary><c>param</c>.</summary>
     public static void Parameter(CrmShell shell, string[] args) => Run(shell, args, ResourceValueKind.Parameter);
 
@@ -25,30 +21,6 @@ internal static class ResourceValueCommands
         var exitCode = SecretText.Run(
             shell.Context, caller => RunSecret(new ResourceSecrets(caller), args, shell.Context.Out));
         CrmShell.Require(exitCode == NativeExit.Ok);
-    }
-
-    /// <summary><c>failcount</c>.</summary>
-    public static void FailCount(CrmShell shell, string[] args)
-    {
-        switch (args)
-        {
-            case [var id, "show", var node]:
-                s_failCountWording.Run(shell.Context, output =>
-                {
-                    var total = FailCounts(output.Context, id, node).ReadTotal(output.Context);
-                    AttributeText.PrintFailCount(output, id, total);
-                });
-                break;
-            case [_, "delete", _] or [_, "set", _, "0"]:
-                s_failCountWording.Run(shell.Context, output =>
-                    CleanupText.Print(output, FailCounts(output.Context, args[0], args[2]).Delete(output.Context)));
-                break;
-            case [var id, "set", var node, var count]:
-                SetFailCount(shell, id, node, count);
-                break;
-            default:
-                throw new UsageMistake(Message.Of("crm-fail-count-verb-unknown", $"Bad usage: '{args[1]:word}'"));
-        }
     }
 
     private static void Run(CrmShell shell, string[] args, ResourceValueKind kind)
@@ -108,27 +80,5 @@ internal static class ResourceValueCommands
             default:
                 throw SecretText.Usage([verb, resource, .. args[2..]]);
         }
-    }
-
-    private static ResourceFailCounts FailCounts(OperationContext context, string id, string node) =>
-        new(ResourceFailCounts.RequireResource(id), NodeNames.Target(context, node));
-
-    // The name of a fail count includes the operation, so only a count that exists can be set.
-    private static void SetFailCount(CrmShell shell, string id, string node, string count)
-    {
-        var name = shell.Draft.Cib.Descendants("node_state")
-            .Where(state => state.Text("uname") == node)
-            .Descendants("nvpair")
-            .Select(pair => pair.Text("name") ?? "")
-            .FirstOrDefault(candidate => candidate.StartsWith($"fail-count-{id}#", StringComparison.Ordinal));
-        if (name is null)
-        {
-            throw CommandFailure.Of(
-                "crm-fail-count-absent",
-                $"No failcount on node {node:node} for resource {id:resource}: only one that is there can be set");
-        }
-
-        var target = new AttributeTarget { Section = "status", Node = node, Name = name };
-        NativeWording.Attribute.Run(shell.Context, output => AttributeValues.Update(output.Context, target, count));
     }
 }

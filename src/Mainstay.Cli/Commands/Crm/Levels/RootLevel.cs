@@ -1,5 +1,6 @@
 using Mainstay.Cli.Commands.Crm.Cluster;
 using Mainstay.Cli.Commands.Crm.Configure;
+using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Crm.Levels;
 
@@ -15,7 +16,7 @@ internal static class RootLevel
         StatusViews.Entry,
         new("verify", "[scores]", "Check the configuration, and show what the cluster is about to do",
             CrmEffect.Reads, Example: "verify", Verify, 0, 1),
-        ClusterLevel.ReportCommand,
+        CrmReportCommand.Entry,
         CrmCommand.Level("configure", "Define resources, constraints and options", ConfigureLevel.All),
         CrmCommand.Level("resource", "Start, stop and move resources", ResourceLevel.All),
         CrmCommand.Level("node",
@@ -52,13 +53,43 @@ internal static class RootLevel
             + "\nThe cluster then starts, stops or moves the resources to match the configuration.",
             CrmEffect.EditsConfiguration, Example: "off server", (shell, args) => SetMaintenance(shell, args, "false"),
             0, 1),
-        new("action", "RESOURCE ACTION",
+        new("action", "RESOURCE ACTION [ssh]",
             "Run an action of a resource's agent on this node, outside the cluster's control"
             + "\nThe action ignores all constraints. If you start or promote a service that runs elsewhere, the two "
-            + "copies can corrupt their data.",
+            + "copies can corrupt their data. With 'ssh', the node agents run the action wherever the resource is active.",
             CrmEffect.ActsOnCluster, Example: "action server monitor",
-            (shell, args) => CrmOperations.RunAgentAction(shell, args[0], args[1]), 2, 2),
+            RunAction, 2, 3),
     ];
+
+    private static void RunAction(CrmShell shell, string[] args)
+    {
+        switch (args)
+        {
+            case [var id, var verb]:
+                CrmOperations.RunAgentAction(shell, id, verb);
+                break;
+            case [var id, var verb, "ssh"]:
+                RunActionWhereActive(shell, shell.Draft.Resource(id).Id(), verb);
+                break;
+            default:
+                throw new UsageMistake(Message.Of("crm-argument-unexpected", $"Unexpected argument {args[2]:argument}"));
+        }
+    }
+
+    private static void RunActionWhereActive(CrmShell shell, string id, string verb)
+    {
+        shell.RequireLive();
+        var instances = ResourceStatus.Find(shell.ReadState(), id).ToList();
+        if (verb != "monitor" && instances.Exists(instance => instance.IsManaged))
+        {
+            throw CommandFailure.Of(
+                "crm-action-needs-maintenance", $"the cluster manages {id:resource}: run 'crm maintenance on {id:_}' first");
+        }
+
+        var nodes = ResourceStatus.Copies(instances).Select(copy => copy.Node).Distinct(StringComparer.Ordinal).ToList();
+        if (nodes.Count == 0) CrmOperations.RunAgentAction(shell, id, verb);
+        else FileCommands.Run(shell, $"crm maintenance action {ShellScript.Quote(id)} {ShellScript.Quote(verb)}", nodes);
+    }
 
     private static void SetMaintenance(CrmShell shell, string[] args, string value)
     {

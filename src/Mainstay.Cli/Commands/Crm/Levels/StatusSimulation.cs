@@ -75,9 +75,9 @@ internal sealed class StatusSimulation
             "Print the simulation's status"
             + "\nWith 'changed', the command prints only the events that you have added.",
             CrmEffect.Reads, Example: "show changed", Show, 0, 1),
-        new("save", "FILE", "Write the configuration and the simulation's status to a CIB file",
+        new("save", "FILE|shadow:SHADOW", "Write the configuration and the simulation's status to a CIB file",
             CrmEffect.Reads, Example: "save pretended.xml",
-            (shell, args) => DurableFile.WriteUserFile(args[0], CibXml.Print(CibAfterEvents(shell))), 1, 1),
+            Save, 1, 1),
         new("run", "[scores] [utilization]",
             "Show what the cluster would do after the simulated events"
             + "\n'scores' adds the placement scores, and 'utilization' adds the capacities of the nodes.",
@@ -101,6 +101,22 @@ internal sealed class StatusSimulation
     {
         var prediction = Simulate(shell, new PredictionRequest { Scenario = shell.Simulation._scenario });
         return CibXml.Parse(prediction.Result.Input.ToXml(), "the simulation");
+    }
+
+    private static void Save(CrmShell shell, string[] args)
+    {
+        var pretended = CibAfterEvents(shell);
+        if (args[0].Split(':', 2) is not ["shadow", var name])
+        {
+            DurableFile.WriteUserFile(args[0], CibXml.Print(pretended));
+            return;
+        }
+
+        var shadow = CibSource.Of(ShadowCopies.Using(shell.Context, CibLevel.ExistingName(shell, name)));
+        var changed = shadow.Read();
+        changed.Root!.Element("status")?.Remove();
+        changed.Root.Add(pretended.Root!.Element("status"));
+        shadow.Write(shadow.Read(), changed);
     }
 
     private static void Show(CrmShell shell, string[] args)
@@ -173,20 +189,30 @@ internal sealed class StatusSimulation
 
     private static void PretendOperation(CrmShell shell, string[] args)
     {
-        var result = ParseResult(args[2]);
+        // crmsh's manual has the node both before and after the result.
+        var named = args.Skip(2).LastOrDefault(word => NodeSection.Find(shell.Draft.Cib, word) is not null);
+        var outcome = args.Skip(2).Where(word => word != named).DefaultIfEmpty(args[2]).ToList();
+        var result = ParseResult(outcome[0]);
+        if (outcome.Skip(1).FirstOrDefault(word => !IsStatusOf(result, word)) is { } surplus)
+        {
+            throw new UsageMistake(Message.Of("crm-argument-unexpected", $"Unexpected argument {surplus:argument}"));
+        }
+
         var id = args[1];
         var resource = shell.Draft.Resource(id);
         var nameAndInterval = args[0].Split(':', 2);
         var name = nameAndInterval[0];
         var interval = nameAndInterval.ElementAtOrDefault(1)
             ?? Configure.EditCommands.Operations(resource, name).FirstOrDefault()?.Text("interval");
-        var node = args.Skip(3).LastOrDefault(word => NodeSection.Find(shell.Draft.Cib, word) is not null)
-            ?? ActiveNode(shell, id);
+        var node = named ?? ActiveNode(shell, id);
         var task = name == "probe" ? "monitor" : name;
         var operation = new OperationSpec(id, task, Cib.Interval.Parse(interval), node, result);
         var scenario = shell.Simulation._scenario;
         Pretend(shell, scenario with { Results = [.. scenario.Results, operation] }, $"op-inject={operation}");
     }
+
+    // The simulator takes only the result, so a status must not say something else.
+    private static bool IsStatusOf(int result, string word) => word == "done" || (result != 0 && word is "error" or "timeout");
 
     private static int ParseResult(string word)
     {
