@@ -76,6 +76,9 @@ public sealed record AttributeUpdate
     /// <summary>Applies to all nodes that have the attribute.</summary>
     public bool AllNodes { get; init; }
 
+    /// <summary>Whether <see cref="Node"/> may be a host that is no node. Its attributes can only be queried.</summary>
+    public bool AllowsOutsider { get; init; }
+
     /// <summary>Program that asks.</summary>
     public string Client { get; init; } = "mainstay";
 }

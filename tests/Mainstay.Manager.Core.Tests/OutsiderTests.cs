@@ -43,7 +43,7 @@ public sealed class OutsiderTests
 
     private RequestAnswer Set(string name, string? value, bool isPattern = false)
     {
-        var change = new AttributeChange { Name = name, Node = "spare", Value = value, IsPattern = isPattern };
+        var change = new AttributeChange { Name = name, Node = "spare", Value = value, IsPattern = isPattern, AllowsOutsider = true };
         var request = _cluster[1].Request(id => new SetAttribute(id, change, DampeningMs: null));
         _cluster.RunFor(1000);
         return _cluster[1].Answers[request];

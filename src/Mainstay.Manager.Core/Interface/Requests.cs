@@ -133,6 +133,9 @@ public sealed record AttributeChange
 
     /// <summary>Every node that has it.</summary>
     public bool AllNodes { get; init; }
+
+    /// <inheritdoc cref="FenceNode.AllowsOutsider"/>
+    public bool? AllowsOutsider { get; init; }
 }
 
 /// <summary>How a dampening given with an attribute change is applied (spec/manager.md section 14.2).</summary>

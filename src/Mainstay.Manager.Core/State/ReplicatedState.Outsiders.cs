@@ -24,7 +24,7 @@ internal sealed partial class ReplicatedState
 
         // Access control lists judge a change by the CIB, which has no place for such a host.
         var isLimited = LimitedUser(command, _configuration) is not null;
-        if (isLimited || Data.OutsiderAttributes is not { } kept || change.Node is not { Length: > 0 } host)
+        if (isLimited || Data.OutsiderAttributes is not { } kept || change is not { AllowsOutsider: true, Node: { } host })
         {
             return new Refused(AnswerCodes.NoSuch, Message.Of(
                 "attribute-node-unknown", $"There is no node named '{change.Node:id}' in the cluster's state."));

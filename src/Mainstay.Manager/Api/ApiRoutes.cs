@@ -266,6 +266,7 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
             IsUtilization = update.IsUtilization,
             IsPattern = update.IsPattern,
             AllNodes = update.AllNodes,
+            AllowsOutsider = update.AllowsOutsider ? true : null,
             DampeningUse = (Core.DampeningMode)update.DampeningUse,
         };
         _ = await AskAsync<Accepted>(context, id => new SetAttribute(id, change, update.DampeningMs)).ConfigureAwait(false);

@@ -70,7 +70,7 @@ public static class NodeFencing
             {
                 var advice = Message.Of(
                     "fence-outsider-advice",
-                    "To fence a host that is not in corosync.conf, add it to a device's pcmk_host_list and run the command on a node.");
+                    "to fence a host that is not in corosync.conf, add it to a device's pcmk_host_list and run the command on a node");
                 throw new CommandFailure(refusal with { Message = refusal.Message.WithAdvice(advice) }, failure.ExitCode);
             }
 

@@ -110,6 +110,7 @@ internal sealed class AttrdUpdaterTool : ClusterTool
             IsPattern = options["name"] is null,
             Node = node,
             AllNodes = node is null,
+            AllowsOutsider = options.Has("node"),
             Value = value,
             Lifetime = options.Has("private") ? AttributeLifetime.Private : AttributeLifetime.Transient,
             IsUtilization = options.Has("utilization"),
