@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using System.Xml.Linq;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Nodes;
 using Mainstay.Scheduler;
@@ -28,15 +29,25 @@ public sealed record ResourceFailCounts(string Resource, string Node)
             "native-resource-missing", "You must supply a resource name to use", exitCode: NativeExit.Usage);
     }
 
+    /// <summary>Whether the configuration has a resource. The parts of a bundle are named after it.</summary>
+    public static bool IsConfigured(XDocument cib, string id) => CibTree.Resources(cib).Any(resource =>
+        resource.Id() == ResourceStatus.BaseId(id)
+        || (resource.Name == "bundle" && id.StartsWith(resource.Id() + "-", StringComparison.Ordinal)));
+
+    /// <summary>Warns of unknown names, because the answer that nothing has failed would otherwise hide a typing error.</summary>
+    public static void WarnOfUnknown(OperationContext context, XDocument cib, string? id, string? node)
+    {
+        if (id is not null && !IsConfigured(cib, id)) context.Emit(UnmatchedName.Warning(id, CibTree.Resources(cib).Select(r => r.Id())));
+        var nodes = NodeSection.Names(cib).Concat(cib.Descendants("node_state").Select(state => state.Text("uname") ?? "")).ToList();
+        if (node is not null && !nodes.Contains(node, StringComparer.OrdinalIgnoreCase)) context.Emit(UnmatchedName.Warning(node, []));
+    }
+
     /// <summary>The sum of some fail counts: a number, or <c>INFINITY</c>.</summary>
     public static string Sum(IReadOnlyCollection<FailCount> counts)
     {
         if (counts.Any(count => count.Value == Infinity)) return Infinity;
         return counts.Sum(count => Number(count.Value)).ToString(CultureInfo.InvariantCulture);
     }
-
-    /// <summary>Reads the sum of the fail counts of all instances of the resource.</summary>
-    public string ReadTotal(OperationContext context) => Sum(Read(context));
 
     /// <summary>Reads the fail counts of all instances of the resource.</summary>
     public List<FailCount> Read(OperationContext context)

@@ -104,8 +104,7 @@ internal sealed class CrmShell(ToolContext context, GivenOptions options) : IDis
     }
 
     /// <summary>Says why an answer is empty. It is no error, because crmsh ends with status 0 there.</summary>
-    public void WarnOfNoMatch(string name, IEnumerable<string> known) =>
-        Reporter.Remark(Report.Warning("crm-name-unmatched", $"nothing has the name '{name:name}'{Suggestion.For(name, known):hint}"));
+    public void WarnOfNoMatch(string name, IEnumerable<string> known) => Reporter.Remark(UnmatchedName.Warning(name, known));
 
     /// <summary>A question that <c>--force</c> answers with yes.</summary>
     public bool Confirm(Message question)

@@ -1,4 +1,5 @@
 using Mainstay.Cli.Text.Native;
+using Mainstay.Operations.Local;
 using Mainstay.Operations.Nodes;
 using Mainstay.Operations.Resources;
 
@@ -56,7 +57,13 @@ internal sealed class CrmFailCountTool : ClusterTool
         }
         else
         {
-            AttributeText.PrintFailCount(output, resource, failures.ReadTotal(output.Context), options.Has("quiet"));
+            var counts = failures.Read(output.Context);
+            if (counts.Count == 0 && !options.Has("quiet"))
+            {
+                ResourceFailCounts.WarnOfUnknown(output.Context, CibEditor.Open(context).Document.Xml, resource, failures.Node);
+            }
+
+            AttributeText.PrintFailCount(output, resource, ResourceFailCounts.Sum(counts), options.Has("quiet"));
         }
 
         return output.Finish(NativeExit.Ok);

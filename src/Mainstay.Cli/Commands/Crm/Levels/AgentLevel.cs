@@ -32,8 +32,12 @@ internal static class AgentLevel
         }
     }
 
-    private static void ListProviders(CrmShell shell, string[] args) =>
-        shell.Context.Out.WriteLine(string.Join(' ', shell.Agents.Providers(args[0])));
+    private static void ListProviders(CrmShell shell, string[] args)
+    {
+        var providers = string.Join(' ', shell.Agents.Providers(args[0]));
+        if (providers.Length == 0) shell.WarnOfNoMatch(args[0], known: []);
+        shell.Context.Out.WriteLine(providers);
+    }
 
     private static void ListAgents(CrmShell shell, string[] args)
     {

@@ -136,6 +136,8 @@ internal static class CibLevel
             throw CommandFailure.Of("crm-shadow-in-use", $"{name:name} is in use: 'cib use live' first");
         }
 
+        var known = ShadowCopies.Names(shell.Context);
+        if (!known.Contains(name)) shell.WarnOfNoMatch(name, known);
         Change(shell, name, copy => copy.Delete(), Message.Of("crm-shadow-deleted", $"{name:name} shadow CIB deleted"));
     }
 

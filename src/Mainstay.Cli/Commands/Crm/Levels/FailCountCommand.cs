@@ -3,7 +3,6 @@ using Mainstay.Cli.Text.Native;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Nodes;
 using Mainstay.Operations.Resources;
-using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Crm.Levels;
 
@@ -21,8 +20,8 @@ internal static class FailCountCommand
         var counts = all.Read(shell.Context);
 
         // A resource that is not in the configuration, such as a deleted one, can still have counts.
-        var isKnown = counts.Count > 0 || ResourceStatus.Copies(ResourceStatus.Find(shell.ReadState(), id)).Any();
-        if (!isKnown) _ = shell.Draft.Resource(ResourceStatus.BaseId(id));
+        var isKnown = counts.Count > 0 || ResourceFailCounts.IsConfigured(shell.Draft.Cib, id);
+        if (!isKnown) _ = shell.Draft.Resource(id);
         switch (args)
         {
             case [_, "show", _]:

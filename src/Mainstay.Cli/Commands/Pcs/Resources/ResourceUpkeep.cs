@@ -33,6 +33,7 @@ internal static class ResourceUpkeep
         var filter = Filter.Read(args is ["show", ..] ? [.. args.Skip(1)] : args);
         PcsArguments.CheckNames(filter.Options.Keys, ["node", "operation", "interval"], "");
         var counts = FailCountTable.Read(session.Cib).Where(filter.Selects).ToList();
+        if (counts.Count == 0) ResourceFailCounts.WarnOfUnknown(session.Context, session.Cib, filter.Resource, filter.Node);
         if (counts.Count == 0) session.Out.WriteLine(NoFailCountsText(filter));
         else session.Out.Write(FailCountsText(counts, session.Options.Has("full")));
         return 0;
