@@ -54,6 +54,13 @@ public sealed class LongerCrmFormTests : IDisposable
     }
 
     [Fact]
+    public void A_monitor_with_the_interval_0_is_traced_as_the_probe()
+    {
+        _crm.Do("crm resource trace web monitor 0 /var/log/traces");
+        Assert.Contains("op monitor interval=0", _crm.Do("crm configure show web"));
+    }
+
+    [Fact]
     public void A_pretended_result_is_saved_in_a_shadow_copy()
     {
         _crm.Do("crm cib new trial");

@@ -19,7 +19,7 @@ internal static class Tracing
         shell.Draft.Change(
             primitive, () => OperationEdits.CopyInherited(primitive, action => name is null || action == name, shell.Draft.Ids.Take));
         var operations = Choose(shell, words).Operations;
-        if (operations.Count == 0 && args.ElementAtOrDefault(1) == "monitor")
+        if (operations.Count == 0 && words is [_, "monitor", ..] and not [_, _, "0"])
         {
             throw CommandFailure.Of("crm-monitor-missing", $"No monitor operation configured for {args[0]:resource}");
         }
