@@ -77,7 +77,7 @@ internal static class DeadNodes
         }
         catch (CommandFailure failure)
         {
-            return failure.Reason.Code == "takeover-shell-noise";
+            return failure.Reports[0].Message.Code == "takeover-shell-noise";
         }
     }
 }
