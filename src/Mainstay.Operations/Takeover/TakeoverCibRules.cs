@@ -88,7 +88,7 @@ internal static class TakeoverCibRules
         problem.Severity == CibSeverity.Error ? Problem(problem.ToReport().Message) : Note(problem.ToReport().Message);
 
     private static IEnumerable<TakeoverFinding> ForMainstay(TakeoverCib cib) =>
-        cib.AgentUsers.Select(ObstacleOf).OfType<Message>().Select(Problem);
+        cib.AgentUsers.Select(ObstacleOf).OfType<Message>().Select(Problem).Concat(RetiredSettings.Find(cib));
 
     private static Message? ObstacleOf(EffectiveResource resource) => (resource.Class, resource.Type) switch
     {
