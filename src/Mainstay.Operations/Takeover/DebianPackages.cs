@@ -77,6 +77,7 @@ internal sealed class DebianPackages(NodeShell shell, byte[] package, bool hasQu
             Orphaned: [.. rows["Orphan"].Select(words => words[1])])
         {
             Refusal = refusals.Count == 0 ? null : string.Join(' ', refusals[0]),
+            Corosync = CorosyncVersion.In(rows["Inst"].FirstOrDefault(words => words[1] == "corosync")?[2]),
             Brought = [$"{SharedAgents}/remote", $"{SharedAgents}/controld"],
         };
     }

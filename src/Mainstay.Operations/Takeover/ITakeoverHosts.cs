@@ -5,7 +5,7 @@ namespace Mainstay.Operations.Takeover;
 /// </summary>
 public interface ITakeoverHosts
 {
-    /// <summary>The nodes of corosync.conf, except those that are left out.</summary>
+    /// <summary>The nodes of the ring, except those that are left out.</summary>
     IReadOnlyList<string> Nodes { get; }
 
     /// <summary>Takes a node out of <see cref="Nodes"/>. No host is changed.</summary>
@@ -33,7 +33,31 @@ public interface ITakeoverHosts
     void WriteRecord(string node, TakeoverRecord record);
 
     /// <summary>Finds what would not work on a node, and leaves the node as it is.</summary>
-    IReadOnlyList<TakeoverFinding> Inspect(string node, ClusterStack target, TakeoverCib? cib);
+    IReadOnlyList<TakeoverFinding> Inspect(string node, ClusterStack target, TakeoverCib? cib, RingPlan ring);
+
+    /// <summary>Asks a node's running ring daemon, and reads its files.</summary>
+    RunningRing ReadRunningRing(string node, ClusterStack target);
+
+    /// <summary>Keeps a copy of the files of Corosync 2, and stores Mainstay's corosync.conf and its new key, if any.</summary>
+    void PrepareConversion(string node, string conf, byte[]? key);
+
+    /// <summary>Keeps a copy of Mainstay's ring files before a return to Corosync 2.</summary>
+    void PrepareReturn(string node);
+
+    /// <summary>Puts the prepared ring files of a stack into force.</summary>
+    void ExchangeRingFiles(string node, ClusterStack target);
+
+    /// <summary>Whether sbd or DLM runs, which answer the loss of the ring with a reset.</summary>
+    bool DependsOnRing(string node);
+
+    /// <summary>Stops the ring daemon and the quorum device of either stack. The other stack no longer starts at boot.</summary>
+    void StopRing(string node, ClusterStack target);
+
+    /// <summary>Starts the node agents, introduces the nodes to each other, and makes sure that each reaches all.</summary>
+    void IntroduceNodes();
+
+    /// <summary>Whether the journal files the lines of Mainstay's manager under Pacemaker's name.</summary>
+    bool LogsAsPacemaker(string node);
 
     /// <summary>Reads how the daemons start that the target replaces.</summary>
     NodeStartup ReadStartup(string node, ClusterStack target);

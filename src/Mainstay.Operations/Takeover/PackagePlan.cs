@@ -7,6 +7,9 @@ namespace Mainstay.Operations.Takeover;
 /// <param name="Orphaned">Packages that nothing needs afterwards, so that a later clean-up removes them.</param>
 internal sealed record PackagePlan(string[] Replaced, string[] Removed, string[] Upgraded, string[] Orphaned)
 {
+    /// <summary>The version of Corosync that the way back would install, or null.</summary>
+    public Version? Corosync { get; init; }
+
     /// <summary>Why the package manager would refuse; null if it would not.</summary>
     public string? Refusal { get; init; }
 

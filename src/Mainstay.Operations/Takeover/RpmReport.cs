@@ -30,6 +30,7 @@ internal static partial class RpmReport
             Orphaned: [])
         {
             Refusal = refusals.FirstOrDefault(),
+            Corosync = CorosyncVersion.In(provided.Find(offer => offer.StartsWith("corosync = ", StringComparison.Ordinal))),
             Brought = [.. answers["File"]],
         };
     }

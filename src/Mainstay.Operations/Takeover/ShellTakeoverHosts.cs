@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net;
 using System.Text;
 using System.Xml.Linq;
 using Mainstay.Cib;
@@ -16,29 +17,24 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
     private readonly CorosyncConf _conf;
     private readonly NodeShell _shell;
     private readonly Lazy<IStackPackages> _packages;
+    private readonly Dictionary<(string Node, ClusterStack Target), PackagePlan> _plans = [];
     private readonly int _idleSeconds;
 
-    /// <summary>Reads the nodes from this host's corosync.conf.</summary>
+    /// <summary>Finds the nodes of this host's cluster.</summary>
     public ShellTakeoverHosts(OperationContext context, TakeoverRequest request)
     {
         var paths = HostPaths.Of(context.Environment);
         var conf = paths.AreUsual ? paths.ReadConf() : null;
-        if (conf is not { IsExample: false, Nodes.Count: > 0 } || conf.NodeNames.Any(name => name is "" or ['-', ..]))
-        {
-            throw CommandFailure.Of(
-                "takeover-no-cluster",
-                "/etc/corosync/corosync.conf has no usable list of nodes: run the command on a node of the cluster");
-        }
-
         _context = context;
-        _conf = conf;
+        _conf = conf is { IsExample: false } ? conf : throw NoCluster();
         _shell = new NodeShell(request, context.Cancellation);
         var package = PackageFile.Read(request.Package);
         _packages = new Lazy<IStackPackages>(() => ChoosePackages(package));
 
         // The tool gives up first, because it can say which actions are left.
         _idleSeconds = (int)Math.Ceiling(request.Timeout.TotalSeconds * 0.9);
-        Nodes = conf.NodeNames;
+        Nodes = FindNodes();
+        if (Nodes.Count == 0 || Nodes.Any(name => name is "" or ['-', ..])) throw NoCluster();
     }
 
     /// <inheritdoc/>
@@ -99,8 +95,41 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
         """, $"{record.ToJson()}\n{record.LaterCib ?? record.Snapshot}");
 
     /// <inheritdoc/>
-    public IReadOnlyList<TakeoverFinding> Inspect(string node, ClusterStack target, TakeoverCib? cib) =>
-        new TakeoverHostRules(_shell, _packages.Value, node, target).Check(_conf, cib);
+    public IReadOnlyList<TakeoverFinding> Inspect(string node, ClusterStack target, TakeoverCib? cib, RingPlan ring) =>
+        new TakeoverHostRules(_shell, _packages.Value, node, target).Check(_conf, cib, ring, () => PlanPackages(node, target));
+
+    /// <inheritdoc/>
+    public RunningRing ReadRunningRing(string node, ClusterStack target)
+    {
+        var files = new NodeRingFiles(_shell, node);
+        if (target == ClusterStack.Mainstay) return files.Read();
+        return files.Read() with { Corosync = PlanPackages(node, target).Corosync, KeptConf = files.ReadKept() };
+    }
+
+    /// <inheritdoc/>
+    public void PrepareConversion(string node, string conf, byte[]? key) => new NodeRingFiles(_shell, node).PrepareConversion(conf, key);
+
+    /// <inheritdoc/>
+    public void PrepareReturn(string node) => new NodeRingFiles(_shell, node).PrepareReturn();
+
+    /// <inheritdoc/>
+    public void ExchangeRingFiles(string node, ClusterStack target) => new NodeRingFiles(_shell, node).Exchange(target);
+
+    /// <inheritdoc/>
+    public bool DependsOnRing(string node) => _shell.Holds(node, "pgrep -x 'sbd|dlm_controld'");
+
+    /// <inheritdoc/>
+    public void StopRing(string node, ClusterStack target) => _shell.Change(node, $"""
+        {Retire(StackUnits.ReplacedBy(target))}
+        {IfPresent(StackUnits.Of(target).Device, "stop")}
+        {IfPresent(StackUnits.Of(target).Ring, "stop")}
+        """);
+
+    /// <inheritdoc/>
+    public void IntroduceNodes() => new NodeIntroduction(_shell, Nodes).Run();
+
+    /// <inheritdoc/>
+    public bool LogsAsPacemaker(string node) => _shell.Holds(node, ManagerControlGroup.IsInherited);
 
     /// <inheritdoc/>
     public NodeStartup ReadStartup(string node, ClusterStack target)
@@ -123,6 +152,10 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
             lines.Add(isEnabled ? Enable(unit) : Disable(unit));
         }
 
+        // Many clusters enable only Pacemaker, whose unit starts Corosync. 'health' expects both units to be enabled.
+        var startsManager = node.Enabled.Contains(StackUnits.OfPacemaker.Manager, StringComparer.Ordinal);
+        if (startsManager && target == ClusterStack.Mainstay) lines.Add(Enable(units.Ring));
+
         lines.Add(IfPresent(units.Agent, node.RunsAgent ? "start" : "stop"));
         _shell.Change(node.Name, string.Join('\n', lines));
     }
@@ -136,9 +169,7 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
     /// <inheritdoc/>
     public void Install(string node, ClusterStack target)
     {
-        var lines = StackUnits.ReplacedBy(target).All
-            .SelectMany(unit => new[] { IfPresent(unit, "stop"), Disable(unit) });
-        _shell.Change(node, string.Join('\n', lines.Prepend("systemctl daemon-reload")));
+        _shell.Change(node, Retire(StackUnits.ReplacedBy(target)));
         _packages.Value.Install(node, target);
     }
 
@@ -151,13 +182,16 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
     /// <inheritdoc/>
     /// <remarks>
     /// The block is a condition and not a mask. A masked unit loses its KillMode, which protects the services when it
-    /// stops, and package scripts set and remove masks themselves.
+    /// stops, and package scripts set and remove masks themselves. Corosync must run without Pacemaker meanwhile, which
+    /// StopWhenUnneeded in its unit would prevent.
     /// </remarks>
     public void BlockManagers(string node) => _shell.Change(node, $$"""
-        for unit in {{Managers}}; do
+        for unit in corosync {{Managers}}; do
             file={{BlockFile}}
+            setting="ConditionPathExists=!$file"
+            [ $unit != corosync ] || setting=StopWhenUnneeded=no
             mkdir -p "${file%/*}"
-            printf '# See "mainstay takeover status".\n[Unit]\nConditionPathExists=!%s\n' "$file" >"$file.new"
+            printf '# See "mainstay takeover status".\n[Unit]\n%s\n' "$setting" >"$file.new"
             sync "$file.new"
             mv "$file.new" "$file"
             sync "${file%/*}" /etc/systemd/system
@@ -194,14 +228,25 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
     }
 
     /// <inheritdoc/>
+    /// <remarks>Only a manager that was blocked is sure to have no configuration, so only that one may be restarted.</remarks>
     public void StartManager(string node, ClusterStack target) => _shell.Change(node, $$"""
-        for unit in {{Managers}}; do
-            file={{BlockFile}}
-            rm -f "$file"
-            rmdir "${file%/*}" 2>/dev/null || true
-        done
-        systemctl daemon-reload
-        systemctl start {{StackUnits.Of(target).Manager}}
+        unblock() {
+            for unit in "$@"; do
+                file={{BlockFile}}
+                [ ! -e "$file" ] || was_blocked=true
+                rm -f "$file"
+                rmdir "${file%/*}" 2>/dev/null || true
+            done
+            systemctl daemon-reload
+        }
+        was_blocked=false
+        manager={{StackUnits.Of(target).Manager}}
+        unblock {{Managers}}
+        if $was_blocked && [ $manager = mainstay-manager ] && {{ManagerControlGroup.IsInherited}}; then
+            {{ManagerControlGroup.StartInOwnGroup}}
+        fi
+        systemctl start $manager
+        unblock corosync
         """);
 
     /// <inheritdoc/>
@@ -290,6 +335,27 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
         ];
     }
 
+    // The file of Corosync 2 need not name the nodes. The CIB does, and the record does while no manager runs.
+    private IReadOnlyList<string> FindNodes()
+    {
+        var isNamed = _conf.Nodes.All(node => node["name"] is not null || !IPAddress.TryParse(node.NodeName, out _));
+        if (_conf.Nodes.Count > 0 && isNamed) return _conf.NodeNames;
+        var record = ReadRecord(Environment.MachineName);
+        if (record is null or { Step: TakeoverStep.Done } && RunsManager(Environment.MachineName))
+        {
+            return [.. ReadCib(Environment.MachineName).MemberNames().Values];
+        }
+
+        return record is null ? _conf.NodeNames : [.. record.Nodes.Select(node => node.Name)];
+    }
+
+    // The plan for the way back downloads packages, so the check makes it only once.
+    private PackagePlan PlanPackages(string node, ClusterStack target)
+    {
+        if (!_plans.ContainsKey((node, target))) _plans[(node, target)] = _packages.Value.Plan(node, target);
+        return _plans[(node, target)];
+    }
+
     // All nodes get the same package file, so this host's package manager stands for all of them.
     private IStackPackages ChoosePackages(byte[] package)
     {
@@ -297,6 +363,16 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
         return _shell.Holds(Environment.MachineName, RpmPackages.IsUsed)
             ? new RpmPackages(_shell, package, hasQuorumDevice)
             : new DebianPackages(_shell, package, hasQuorumDevice);
+    }
+
+    private static CommandFailure NoCluster() => CommandFailure.Of(
+        "takeover-no-cluster",
+        "/etc/corosync/corosync.conf has no usable list of nodes: run the command on a node of the cluster");
+
+    private static string Retire(StackUnits units)
+    {
+        var lines = units.All.SelectMany(unit => new[] { IfPresent(unit, "stop"), Disable(unit) });
+        return string.Join('\n', lines.Prepend("systemctl daemon-reload"));
     }
 
     private static string Enable(string unit) => $"systemctl -q is-enabled {unit} || {IfPresent(unit, "enable")}";

@@ -17,24 +17,33 @@ public static class TakeoverCheck
     }
 
     /// <summary>Checks a running cluster and its hosts.</summary>
-    public static IReadOnlyList<TakeoverFinding> OfCluster(ITakeoverHosts hosts, ClusterStack target)
+    public static IReadOnlyList<TakeoverFinding> OfCluster(ITakeoverHosts hosts, ClusterStack target) => Survey(hosts, target).Findings;
+
+    /// <summary>Checks a running cluster, and decides how its ring is changed.</summary>
+    internal static (IReadOnlyList<TakeoverFinding> Findings, RingPlan Ring) Survey(ITakeoverHosts hosts, ClusterStack target)
     {
         var findings = new List<TakeoverFinding>();
+        var rings = new OrderedDictionary<string, RunningRing>(StringComparer.Ordinal);
         TakeoverCib? cib = null;
         foreach (var node in hosts.Nodes)
         {
             Attempt(findings, () => cib ??= hosts.ReadCib(node));
-            Attempt(findings, () => findings.AddRange(OfNode(hosts, node, target, cib)));
+            Attempt(findings, () =>
+            {
+                if (!hosts.IsInstalled(node, target)) rings[node] = hosts.ReadRunningRing(node, target);
+            });
         }
 
+        var ring = new TakeoverRingRules(rings, cib?.MemberNames() ?? [], findings).Plan(target);
+        foreach (var node in hosts.Nodes) Attempt(findings, () => findings.AddRange(OfNode(hosts, node, target, cib, ring)));
         if (cib is not null) findings.AddRange(TakeoverCibRules.Check(cib, target));
-        return Sorted(findings);
+        return (Sorted(findings), ring);
     }
 
     private static IEnumerable<TakeoverFinding> OfNode(
-        ITakeoverHosts hosts, string node, ClusterStack target, TakeoverCib? cib)
+        ITakeoverHosts hosts, string node, ClusterStack target, TakeoverCib? cib, RingPlan ring)
     {
-        var findings = hosts.Inspect(node, target, cib).ToList();
+        var findings = hosts.Inspect(node, target, cib, ring).ToList();
         if (hosts.ReadRing(node) != new RingSight(hosts.Nodes.Count, HasAllVotes: true, IsQuorate: true))
         {
             findings.Add(Problem(Message.Of(

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Operations.Health;
@@ -94,6 +95,18 @@ public sealed class TakeoverCib(CibDocument document, DateTimeOffset now)
             .Where(history => RemoteNodeList.IsConnectionAgent(history.Value("class"), history.Value("provider"), history.Value("type")))
             .Remove();
         return new TakeoverCib(copy, now);
+    }
+
+    /// <summary>The names of the ring's nodes by their ids.</summary>
+    internal SortedDictionary<uint, string> MemberNames()
+    {
+        var names = new SortedDictionary<uint, string>();
+        foreach (var node in document.Section("nodes")?.Elements("node").Where(node => node.Value("type") != "remote") ?? [])
+        {
+            if (uint.TryParse(node.Id(), CultureInfo.InvariantCulture, out var id)) names[id] = node.Value("uname") ?? "";
+        }
+
+        return names;
     }
 
     internal IEnumerable<XElement> PropertiesNamed(string name) => Properties.Where(pair => pair.Value("name") == name);

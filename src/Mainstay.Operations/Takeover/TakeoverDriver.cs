@@ -1,3 +1,5 @@
+using Mainstay.Operations.Hosts;
+
 namespace Mainstay.Operations.Takeover;
 
 /// <summary>Begins, resumes or reverses a takeover, and runs its steps.</summary>
@@ -77,13 +79,28 @@ public sealed class TakeoverDriver(OperationContext context, ITakeoverHosts host
                 "takeover-nothing-to-accept", "--accept-changes is only for a takeover that has stopped: leave it out");
         }
 
-        RequireCheck();
+        var ring = RequireCheck();
         Fetch();
         var nodes = hosts.Nodes.Select(node => hosts.ReadStartup(node, request.Target)).ToList();
-        journal.Write(new TakeoverRecord(TakeoverRecord.CurrentFormat, request.Target, TakeoverStep.Freeze, nodes)
+        var record = new TakeoverRecord(TakeoverRecord.CurrentFormat, request.Target, TakeoverStep.Freeze, nodes)
         {
             MaintenanceMode = hosts.ReadCib(hosts.Nodes[0]).MaintenanceMode,
-        });
+            IntroducesNodes = request.Target == ClusterStack.Mainstay && !request.SkipsNodeAgent,
+        };
+        journal.Write(PrepareRing(record, ring));
+    }
+
+    private TakeoverRecord PrepareRing(TakeoverRecord record, RingPlan ring)
+    {
+        if (ring.Change != RingSwitch.Converted) return record with { RingSwitch = ring.Change };
+        var key = ring.NeedsNewKey ? PeerFiles.NewKey() : null;
+        foreach (var node in hosts.Nodes)
+        {
+            if (ring.ConvertedConf is { } conf) hosts.PrepareConversion(node, conf, key);
+            else hosts.PrepareReturn(node);
+        }
+
+        return record with { RingSwitch = ring.Change, Format = TakeoverRecord.ConversionFormat };
     }
 
     private void Resume(TakeoverJournal journal, TakeoverSteps steps)
@@ -91,7 +108,7 @@ public sealed class TakeoverDriver(OperationContext context, ITakeoverHosts host
         var record = journal.Current with { LeftOut = request.Without };
         context.Emit(Report.Info("takeover-resuming", $"Resuming the change to {record.Target:stack}"));
         journal.Write(record);
-        if (record.Step == TakeoverStep.Freeze) RequireCheck();
+        if (record.Step == TakeoverStep.Freeze) journal.Write(PrepareRing(record, RequireCheck()));
         if (record.Step <= TakeoverStep.StartManagers || record.Snapshot is null) return;
 
         // A node may have rebooted, so an earlier verification no longer counts.
@@ -123,17 +140,18 @@ public sealed class TakeoverDriver(OperationContext context, ITakeoverHosts host
         journal.Write(record with { Step = TakeoverStep.StopManagers });
     }
 
-    private void RequireCheck()
+    private RingPlan RequireCheck()
     {
         context.Emit(Report.Info("takeover-check", "Checking the cluster"));
         var obstacles = new List<Report>();
-        foreach (var finding in TakeoverCheck.OfCluster(hosts, request.Target))
+        var (findings, ring) = TakeoverCheck.Survey(hosts, request.Target);
+        foreach (var finding in findings)
         {
             if (finding.Severity == TakeoverSeverity.Note) context.Emit(new(ReportSeverity.Warning, finding.Detail));
             else obstacles.Add(new Report(ReportSeverity.Error, finding.Detail));
         }
 
-        if (obstacles.Count == 0) return;
+        if (obstacles.Count == 0) return ring;
         obstacles.Add(Report.Info("takeover-refused", "This command has not changed the cluster."));
         throw new CommandFailure(obstacles);
     }

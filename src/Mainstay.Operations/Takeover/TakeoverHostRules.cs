@@ -7,6 +7,8 @@ namespace Mainstay.Operations.Takeover;
 /// <summary>Finds on one host what would not survive a takeover.</summary>
 internal sealed class TakeoverHostRules(NodeShell shell, IStackPackages packages, string node, ClusterStack target)
 {
+    private const string Defaults = "/etc/{default,sysconfig}/{pacemaker,mainstay}";
+
     private const string LibraryUsers = """
         libraries='/lib(cpg|cmap|quorum|votequorum|cfg|sam|cib|stonithd|lrmd)\.so'
         for maps in $(grep -lsE "$libraries" /proc/[0-9]*/maps); do
@@ -23,7 +25,7 @@ internal sealed class TakeoverHostRules(NodeShell shell, IStackPackages packages
 
     private readonly StackUnits _units = StackUnits.ReplacedBy(target);
 
-    public List<TakeoverFinding> Check(CorosyncConf conf, TakeoverCib? cib)
+    public List<TakeoverFinding> Check(CorosyncConf conf, TakeoverCib? cib, RingPlan ring, Func<PackagePlan> planPackages)
     {
         if (packages.IsInstalled(node, target))
         {
@@ -31,13 +33,13 @@ internal sealed class TakeoverHostRules(NodeShell shell, IStackPackages packages
                 "takeover-installed", $"{target:stack} is installed already: see 'mainstay takeover status'"))];
         }
 
-        List<TakeoverFinding> findings = [.. Basics(conf), .. Daemons(), .. Units()];
+        List<TakeoverFinding> findings = [.. Basics(conf, ring), .. Daemons(), .. Units(), .. RemoteKey(cib)];
         try
         {
-            var plan = packages.Plan(node, target);
+            var plan = planPackages();
             findings.AddRange(Packages(plan));
             if (cib is not null) findings.AddRange(Agents(cib, plan));
-            if (target == ClusterStack.Mainstay) findings.AddRange(RingSettings());
+            if (target == ClusterStack.Mainstay) findings.AddRange(RingSettings(ring));
         }
         catch (CommandFailure failure)
         {
@@ -92,7 +94,24 @@ internal sealed class TakeoverHostRules(NodeShell shell, IStackPackages packages
         };
     }
 
-    private IEnumerable<TakeoverFinding> Basics(CorosyncConf conf)
+    private static string RingTrial(RingPlan ring)
+    {
+        if (ring.ConvertedConf is null) return "./mainstay-ring --check";
+        var conf = CorosyncConf.Parse(ring.ConvertedConf);
+        if (ring.NeedsNewKey) conf.Require("totem").Set("keyfile", "trial-key");
+
+        // The ring does not judge the heuristics, whose commands may hold passwords, or the key that only DLM reads.
+        conf.Device?.Sections.RemoveAll(section => section.Name == "heuristics");
+        conf.Require("totem").Set("rrp_mode", value: null);
+        return $"""
+            head -c 256 /dev/urandom >trial-key
+            ln -s /etc/corosync/uidgid.d .
+            printf %s {Quote(conf.Print())} >converted.conf
+            ./mainstay-ring --check --config converted.conf
+            """;
+    }
+
+    private IEnumerable<TakeoverFinding> Basics(CorosyncConf conf, RingPlan ring)
     {
         if (!shell.Holds(node, $"systemctl is-active {_units.Manager} && [ \"$(crm_node --name)\" = {Quote(node)} ]"))
         {
@@ -101,7 +120,8 @@ internal sealed class TakeoverHostRules(NodeShell shell, IStackPackages packages
                 $"the unit {_units.Manager:unit} does not run, or the remote shell leads to another node"));
         }
 
-        if (CorosyncConf.Parse(shell.Ask(node, "cat /etc/corosync/corosync.conf") + "\n").Print() != conf.Print())
+        var staysInUse = ring.Change != RingSwitch.Converted;
+        if (staysInUse && CorosyncConf.Parse(shell.Ask(node, $"cat {TakeoverFiles.RingConf}") + "\n").Print() != conf.Print())
         {
             yield return Problem(Message.Of(
                 "takeover-conf-differs", "corosync.conf differs from the one on this host: make the files equal"));
@@ -125,6 +145,11 @@ internal sealed class TakeoverHostRules(NodeShell shell, IStackPackages packages
         {
             yield return Problem(Message.Of(
                 "takeover-sbd", "sbd runs or is enabled, and would reset the node when the ring stops: disable it"));
+        }
+
+        if (shell.Holds(node, "pgrep -x dlm_controld"))
+        {
+            yield return Problem(Message.Of("takeover-dlm", "DLM runs, and would get the node fenced when the ring stops: stop it"));
         }
 
         if (shell.Holds(node, "pgrep -x boothd"))
@@ -172,13 +197,22 @@ internal sealed class TakeoverHostRules(NodeShell shell, IStackPackages packages
                 $"systemd would kill the services together with {_units.Manager:unit}: give it KillMode=process"));
         }
 
-        const string Defaults = "/etc/{default,sysconfig}/{pacemaker,mainstay}";
         if (shell.Holds(node, $"grep -qE '^ *PCMK_node_start_state=.?standby' {Defaults}"))
         {
             yield return Problem(Message.Of(
                 "takeover-start-state",
                 "the new manager would join in standby: remove PCMK_node_start_state from /etc/default or /etc/sysconfig"));
         }
+    }
+
+    private IEnumerable<TakeoverFinding> RemoteKey(TakeoverCib? cib)
+    {
+        if (target != ClusterStack.Mainstay || RemoteNodeList.Read(cib?.Document.Section("resources")).Nodes.Count == 0) yield break;
+        if (shell.Holds(node, $"[ -e /etc/pacemaker/authkey ] || grep -qE '^ *PCMK_(authkey_location|key_file)=' {Defaults}")) yield break;
+        yield return Problem(Message.Of(
+            "takeover-remote-key",
+            "/etc/pacemaker/authkey is missing, and Mainstay does not try the ring's key for remote nodes as Pacemaker 2 does: "
+            + "copy the key of the remote nodes to that file"));
     }
 
     private IEnumerable<TakeoverFinding> Agents(TakeoverCib cib, PackagePlan plan)
@@ -214,10 +248,11 @@ internal sealed class TakeoverHostRules(NodeShell shell, IStackPackages packages
     }
 
     // The ring daemon itself judges the file, with this node's addresses, key and compression libraries.
-    private IEnumerable<TakeoverFinding> RingSettings()
+    private IEnumerable<TakeoverFinding> RingSettings(RingPlan ring)
     {
-        const string Script = "./mainstay-ring --check 2>&1 && echo accepted || echo refused";
-        var lines = packages.AskUnpacked(node, Script).Split('\n');
+        // Another finding says why the file could not be converted.
+        if (ring is { Change: RingSwitch.Converted, ConvertedConf: null }) return [];
+        var lines = packages.AskUnpacked(node, $"{RingTrial(ring)} 2>&1 && echo accepted || echo refused").Split('\n');
         var remarks = lines[..^1];
         if (lines[^1] == "accepted") return remarks.Select(Message.Verbatim).Select(Note);
         return [Problem(Message.Of(

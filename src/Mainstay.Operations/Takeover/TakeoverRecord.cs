@@ -10,8 +10,17 @@ namespace Mainstay.Operations.Takeover;
 public sealed record TakeoverRecord(
     int Format, ClusterStack Target, TakeoverStep Step, IReadOnlyList<NodeStartup> Nodes)
 {
-    /// <summary>The format that this release writes.</summary>
+    /// <summary>The format that all releases read.</summary>
     public const int CurrentFormat = 1;
+
+    /// <summary>The format of a takeover with Corosync 2. It keeps off the releases that would not exchange corosync.conf.</summary>
+    public const int ConversionFormat = 2;
+
+    /// <summary>How the ring daemons are changed.</summary>
+    public RingSwitch RingSwitch { get; init; }
+
+    /// <summary>Whether the nodes get running node agents, and are introduced to each other, once they have Mainstay.</summary>
+    public bool IntroducesNodes { get; init; }
 
     /// <summary>Counts the writes. If the nodes' copies differ, the highest number holds.</summary>
     public long Sequence { get; init; }
@@ -37,7 +46,7 @@ public sealed record TakeoverRecord(
         try
         {
             var record = JsonSerializer.Deserialize(json, TakeoverJson.Default.TakeoverRecord);
-            return record is { Format: CurrentFormat } && Enum.IsDefined(record.Step) ? record : throw Unreadable(node);
+            return record is { Format: CurrentFormat or ConversionFormat } && Enum.IsDefined(record.Step) ? record : throw Unreadable(node);
         }
         catch (JsonException)
         {

@@ -125,9 +125,21 @@ internal sealed class TakeoverSteps(
                 $"a resource manager runs on {active:node} in spite of the block: stop it in maintenance mode");
         }
 
+        if (hosts.Nodes.FirstOrDefault(hosts.DependsOnRing) is { } dependent)
+        {
+            throw CommandFailure.Of(
+                "takeover-ring-needed",
+                $"sbd or DLM runs on {dependent:node}, and would get the node reset when the ring stops: stop that daemon");
+        }
+
         journal.Write(Record with { SavedEpoch = null });
+
+        // If an earlier attempt has split the ring, the daemons that still run have settings with which no new one can join them.
+        if (Record.RingSwitch == RingSwitch.OneByOne && IsRingSplit()) journal.Write(Record with { RingSwitch = RingSwitch.Together });
+        if (Record.RingSwitch != RingSwitch.OneByOne) StopAllRings();
         foreach (var node in hosts.Nodes)
         {
+            if (Record.RingSwitch == RingSwitch.Converted) hosts.ExchangeRingFiles(node, Record.Target);
             if (!hosts.IsInstalled(node, Record.Target)) hosts.Install(node, Record.Target);
             hosts.SetStateAside(node, Record.Target);
             hosts.StartRing(node, Record.Target);
@@ -137,6 +149,19 @@ internal sealed class TakeoverSteps(
             context.Emit(Report.Info(
                 "takeover-node-changed", $"  {node:node} has {Record.Target:stack} and is in the ring"));
         }
+    }
+
+    private bool IsRingSplit()
+    {
+        var rings = hosts.Nodes.Select(hosts.ReadRing).OfType<RingSight>().ToList();
+        return rings.Exists(ring => ring.Members < rings.Count);
+    }
+
+    // No manager runs, so nothing reacts to the loss of quorum.
+    private void StopAllRings()
+    {
+        foreach (var node in hosts.Nodes) hosts.StopRing(node, Record.Target);
+        context.Emit(Report.Info("takeover-rings-stopped", "  all ring daemons have stopped"));
     }
 
     // A node that has rebooted may have no ring daemon until its turn comes.
@@ -228,6 +253,31 @@ internal sealed class TakeoverSteps(
         var living = Record.Nodes.ExceptBy(Record.LeftOut, node => node.Name, StringComparer.Ordinal);
         foreach (var node in living) hosts.RestoreStartup(node, Record.Target);
         hosts.SetMaintenanceMode(Record.MaintenanceMode);
+        if (Record.Target != ClusterStack.Mainstay) return;
+        if (Record.IntroducesNodes && !request.SkipsNodeAgent) IntroduceNodes();
+        foreach (var node in hosts.Nodes.Where(hosts.LogsAsPacemaker))
+        {
+            context.Emit(Report.Warning(
+                "takeover-journal-name",
+                $"Until {node:node} reboots, its journal has the manager under Pacemaker's unit: use 'journalctl -t mainstay-manager'"));
+        }
+    }
+
+    // The cluster protects its services without node agents, so a closed port must not keep the takeover from its end.
+    private void IntroduceNodes()
+    {
+        try
+        {
+            hosts.IntroduceNodes();
+            context.Emit(Report.Info("takeover-introduced", "  the node agents run, and the nodes know each other"));
+        }
+        catch (CommandFailure failure) when (failure.Reports[0].Message.Code is "takeover-command-failed" or "takeover-node-slow")
+        {
+            context.Emit(Report.Warning(
+                "takeover-not-introduced",
+                $"'health' and drills cannot reach all nodes yet, because {failure.Reason:reason}\n"
+                + $"Open TCP port 2224 between the nodes, and check the result with 'mainstay pcsd status'."));
+        }
     }
 
     /// <summary>The services on remote and guest nodes to which the new managers have not connected yet.</summary>

@@ -33,6 +33,11 @@ public sealed class RpmReportTests
         Assert.Null(plan.Refusal);
     }
 
+    [Fact]
+    public void The_version_of_the_coming_Corosync_is_read() => Assert.Equal(
+        new Version(2, 4, 6),
+        RpmReport.ToPlan("Provided corosync-qdevice = 3.0.3-1\nProvided corosync = 2.4.6-150300.12.10.1").Corosync);
+
     [Theory]
     [InlineData("pacemaker-cli = 2.1.5-1 is needed by (installed) pacemaker-remote-2.1.5-1.x86_64", "pacemaker-remote")]
     [InlineData("pacemaker >= 3.0.10 is needed by (installed) newer-1-1.noarch", "newer")]

@@ -21,6 +21,19 @@ internal sealed class StrictHost(string name, ClusterStack stack)
 
     public bool RunsRing { get; set; } = true;
 
+    /// <summary>The files in /etc/corosync.</summary>
+    public RingFiles Files { get; set; } = new(RingFiles.OfCorosync3, RingFiles.UsualKey);
+
+    /// <summary>The files with which the ring daemon has started.</summary>
+    public RingFiles Loaded { get; set; } = new(RingFiles.OfCorosync3, RingFiles.UsualKey);
+
+    /// <summary>The files that were laid aside for each stack.</summary>
+    public Dictionary<ClusterStack, RingFiles> Prepared { get; } = [];
+
+    public bool IsKeyNewer { get; set; }
+
+    public bool RunsSbd { get; set; }
+
     public bool RunsService { get; set; } = true;
 
     public bool IsEnabled { get; set; } = true;
@@ -33,6 +46,9 @@ internal sealed class StrictHost(string name, ClusterStack stack)
 
     /// <summary>Whether the host runs but its remote shell does not answer.</summary>
     public bool IsMute { get; set; }
+
+    /// <summary>Whether a login script prints into the answers of the remote shell.</summary>
+    public bool IsNoisy { get; set; }
 
     public bool IsLeftOut { get; set; }
 

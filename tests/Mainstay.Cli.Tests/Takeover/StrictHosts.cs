@@ -1,4 +1,5 @@
 using Mainstay.Cli.Tools;
+using Mainstay.Hosts;
 using Mainstay.Operations.Takeover;
 
 namespace Mainstay.Cli.Tests.Takeover;
@@ -32,6 +33,12 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
 
     /// <summary>The constraints of a cluster whose service "job" runs on the remote node "far"; null for a cluster without them.</summary>
     public string? RemoteConstraints { get; init; }
+
+    public Version? Corosync { get; set; } = new(3, 1, 7);
+
+    public Version? InstalledCorosync { get; init; }
+
+    public bool IsAgentPortClosed { get; init; }
 
     public List<string> Planned { get; } = [];
 
@@ -70,6 +77,7 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
     public void Reboot(StrictHost host)
     {
         host.IsDown = false;
+        host.Loaded = host.Files;
         host.IsMarked = false;
         host.Attributes.Clear();
         host.RunsManager = host is { Installed: not null, IsBlocked: false, IsEnabled: true };
@@ -104,7 +112,7 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
     public void WriteRecord(string node, TakeoverRecord record) =>
         Change(node, $"record {record.Step}", host => host.Record = record.ToJson());
 
-    public IReadOnlyList<TakeoverFinding> Inspect(string node, ClusterStack target, TakeoverCib? cib)
+    public IReadOnlyList<TakeoverFinding> Inspect(string node, ClusterStack target, TakeoverCib? cib, RingPlan ring)
     {
         Assert.NotEqual(target, Reach(node).Installed);
         return [];
@@ -138,7 +146,7 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
 
     public void MarkBoot(string node) => Change(node, "mark", host => host.IsMarked = true);
 
-    public bool HasRebooted(string node) => !Reach(node).IsMarked;
+    public bool HasRebooted(string node) => Reach(node).IsNoisy ? throw NodeShell.Noise(node, "Welcome") : !Reach(node).IsMarked;
 
     public void BlockManagers(string node) => Change(node, "block", host => host.IsBlocked = true);
 
@@ -173,13 +181,57 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
     public void StartRing(string node, ClusterStack target) => Change(node, "ring", host =>
     {
         Assert.Equal(target, host.Installed);
+        var needsOldFile = Corosync?.Major == 2 && target == ClusterStack.Pacemaker;
+        Assert.Equal(needsOldFile, host.Files.IsForCorosync2);
+        if (!host.RunsRing) host.Loaded = host.Files;
         host.RunsRing = true;
     });
+
+    public RunningRing ReadRunningRing(string node, ClusterStack target)
+    {
+        var host = Reach(node);
+        return new RunningRing(CorosyncConf.Parse(host.Files.Conf), host.Loaded.MapOf([1, 2, 3]))
+        {
+            Corosync = Corosync,
+            InstalledCorosync = InstalledCorosync,
+            KeyDigest = host.Files.Key,
+            KeySize = host.Files.Key.Length,
+            IsKeyNewer = host.IsKeyNewer,
+            KeptConf = host.Prepared.TryGetValue(ClusterStack.Pacemaker, out var kept) ? CorosyncConf.Parse(kept.Conf) : null,
+        };
+    }
+
+    public void PrepareConversion(string node, string conf, byte[]? key) => Change(node, "prepare", host =>
+    {
+        host.Prepared[ClusterStack.Pacemaker] = host.Files;
+        host.Prepared[ClusterStack.Mainstay] = new RingFiles(conf, key is null ? host.Files.Key : Convert.ToHexString(key));
+    });
+
+    public void PrepareReturn(string node) => Change(node, "prepare", host => host.Prepared[ClusterStack.Mainstay] = host.Files);
+
+    public void ExchangeRingFiles(string node, ClusterStack target) => Change(node, "exchange", host => host.Files = host.Prepared[target]);
+
+    public bool DependsOnRing(string node) => Reach(node).RunsSbd;
+
+    public void StopRing(string node, ClusterStack target) => Change(node, "unring", host =>
+    {
+        Assert.DoesNotContain(Included, other => other.RunsManager || !other.IsBlocked || other.RunsSbd);
+        host.RunsRing = false;
+        host.IsEnabled &= host.Installed == target;
+    });
+
+    public void IntroduceNodes() => Change(Nodes[0], "introduce", _ =>
+    {
+        Assert.All(Included, host => Assert.Equal(ClusterStack.Mainstay, host.Installed));
+        if (IsAgentPortClosed) throw CommandFailure.Of("takeover-command-failed", "n2: Offline");
+    });
+
+    public bool LogsAsPacemaker(string node) => false;
 
     public RingSight? ReadRing(string node)
     {
         if (!Reach(node).RunsRing) return null;
-        var members = All.Count(host => host.RunsRing && !host.IsDown);
+        var members = All.Count(host => host.RunsRing && !host.IsDown && host.Loaded.CanJoin(Reach(node).Loaded));
         var isQuorate = HasQuorum && !WaitsForAll;
         return new RingSight(members, isQuorate && HasArbiter && members == All.Length, isQuorate);
     }

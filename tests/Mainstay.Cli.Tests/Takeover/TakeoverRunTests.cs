@@ -3,7 +3,7 @@ using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Takeover;
 
-public sealed class TakeoverRunTests
+public sealed partial class TakeoverRunTests
 {
     public static TheoryData<ClusterStack, string?> Beginnings => new()
     {
@@ -164,6 +164,15 @@ public sealed class TakeoverRunTests
     }
 
     [Fact]
+    public void A_node_whose_shell_prints_a_greeting_is_alive_although_it_has_no_ring()
+    {
+        var hosts = KilledAfter("remove n3");
+        hosts.All[2].IsNoisy = true;
+
+        Fail(hosts, "--yes --exclude-node n3", "n3 answers");
+    }
+
+    [Fact]
     public void A_node_that_has_missed_steps_is_not_taken_along_again()
     {
         var hosts = KilledAfter("stop n3");
@@ -230,7 +239,7 @@ public sealed class TakeoverRunTests
     }
 
     [Theory]
-    [InlineData("\"format\":1", "\"format\":2")]
+    [InlineData("\"format\":1", "\"format\":3")]
     [InlineData("{", "")]
     public void An_unreadable_record_stops_the_command(string before, string after)
     {
@@ -257,6 +266,31 @@ public sealed class TakeoverRunTests
         Assert.Contains(complaint, result.Text);
         Assert.Equal(code, result.Code);
         Assert.Empty(hosts.Changes);
+    }
+
+    [Theory]
+    [InlineData(ClusterStack.Pacemaker, "", true)]
+    [InlineData(ClusterStack.Pacemaker, " --no-node-agent", false)]
+    [InlineData(ClusterStack.Mainstay, "", false)]
+    public void Nodes_that_get_Mainstay_are_introduced_to_each_other(ClusterStack from, string option, bool isIntroduced)
+    {
+        var hosts = new StrictHosts(from);
+
+        Succeed(hosts, To(Other(from)) + option);
+
+        Assert.Equal(isIntroduced, hosts.Changes.Contains("introduce n1"));
+    }
+
+    [Fact]
+    public void A_closed_port_of_the_node_agents_does_not_keep_the_cluster_in_maintenance_mode()
+    {
+        var hosts = new StrictHosts(ClusterStack.Pacemaker) { IsAgentPortClosed = true };
+
+        var (_, text) = hosts.Run("--yes");
+
+        Assert.Contains("Open TCP port 2224", text);
+        Assert.DoesNotContain("know each other", text);
+        AssertWhole(hosts, ClusterStack.Mainstay, maintenance: null);
     }
 
     private static ClusterStack Other(ClusterStack stack) =>

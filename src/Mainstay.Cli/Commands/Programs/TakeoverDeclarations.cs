@@ -28,6 +28,9 @@ internal static class TakeoverDeclarations
             transient attributes, tickets and the quorum device are carried over. Until the command has finished, the
             cluster recovers no service. Run it as root on one node, with ssh access to the others.
 
+            The command converts the configuration of Corosync 2. At its end, it enables the node agents (TCP port 2224) and
+            introduces the nodes to each other, because `health` and drills need that.
+
             The command stops at the first unexpected result. Run it again on any node to resume, or ask for the other
             direction to reverse what it has done.
             """,
@@ -36,6 +39,7 @@ internal static class TakeoverDeclarations
             .. Direction,
             Flag("yes", "Do not ask."),
             Flag("accept-changes", "Finish a stopped takeover although services would move or the arbiter is lost."),
+            Flag("no-node-agent", "Run the node agent only where pcsd ran, and do not introduce the nodes to each other."),
             Valued("without", "NODE", "Finish a stopped takeover without this node, which you have powered off.")
                 with { UsualName = "exclude-node" },
             .. Transport,

@@ -10,6 +10,7 @@ internal sealed class TakeoverTool : ITool
 {
     private const string Usage = """
         Usage: mainstay takeover [--package FILE | --to-pacemaker] [--yes] [--accept-changes] [--exclude-node NODE]...
+                                 [--no-node-agent]
                mainstay takeover check [--package FILE | --to-pacemaker] [--xml-file FILE]
                mainstay takeover status
         All three also take --remote-shell COMMAND and --timeout SECONDS.
@@ -27,7 +28,10 @@ internal sealed class TakeoverTool : ITool
         [.. s_statusOptions, Option.Valued("package"), s_back, s_back.Alias("to-pacemaker")];
 
     private static readonly Option[] s_changeOptions =
-        [.. s_options, Option.Flag("yes"), Option.Flag("accept-changes"), s_without, s_without.Alias("exclude-node")];
+    [
+        .. s_options, Option.Flag("yes"), Option.Flag("accept-changes"), Option.Flag("no-node-agent"),
+        s_without, s_without.Alias("exclude-node"),
+    ];
 
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args)
@@ -84,6 +88,7 @@ internal sealed class TakeoverTool : ITool
         return new TakeoverRequest(target, TimeSpan.FromSeconds(seconds))
         {
             AcceptsChanges = given.Has("accept-changes"),
+            SkipsNodeAgent = given.Has("no-node-agent"),
             Without = [.. given.All("without").Distinct(StringComparer.Ordinal)],
             Package = given["package"],
             RemoteShell = string.IsNullOrWhiteSpace(given["remote-shell"]) ? null : given["remote-shell"],
