@@ -24,6 +24,7 @@ labs=/srv/lab-acceptance-$$
 
 parts=(
     live agents predictions health routines upgrade backup takeover takeover-dead-node takeover-remote takeover-dnf takeover-zypper
+    takeover-corosync2 takeover-key
     remote-forms failover-goal failover-soak booth tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
     harmless-device harmless-watchdogs outages platforms power-cut sbd-arbiter readiness
     guided-ipmi guided-watchdogs guided-pair guided-sbd
@@ -217,7 +218,8 @@ run_part() {
     platforms) build_package && fetch_old_programs && host_script 'platform-*.long' ;;
     backup) build_package && host_script backup.long ;;
     takeover) build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/takeover-faults.sh" "$MAINSTAY_PACKAGE" ;;
-    takeover-dead-node) build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/$1.sh" "$MAINSTAY_PACKAGE" ;;
+    takeover-dead-node | takeover-corosync2 | takeover-key)
+        build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/$1.sh" "$MAINSTAY_PACKAGE" ;;
     *-forms) build_package && forms "$1" ;;
     takeover-remote) build_package && takeover_with_remote_node ;;
     booth | takeover-dnf | takeover-zypper) build_package && host_script "$1.long" ;;

@@ -4,11 +4,12 @@ root=$(cd "$(dirname "$(readlink -f "$0")")/../.." && pwd)
 lab=$root/lab/lab
 host=$root/lab/scenarios/takeover-host.sh
 share=${LAB_DIR:?}/share
-takeover="$share/unpacked/usr/lib/mainstay/mainstay takeover"
+# MAINSTAY_DRIVER names another build of the command than that of the package.
+takeover="${MAINSTAY_DRIVER:-$share/unpacked/usr/lib/mainstay/mainstay} takeover"
 package="--package $share/mainstay.deb"
 
 hosts_up() {
-    "$lab" up "$1" --init systemd
+    "$lab" up "$@" --init systemd
     trap '[ $? = 0 ] || "$root/lab/cluster" logs "$LAB_DIR-logs" || true; "$lab" down; rm -rf "$share"' EXIT
     "$lab" exec all "$root/lab/labkit/host.sh" prepare
 }
@@ -26,4 +27,10 @@ expect() {
     for pattern in "${@:4}"; do
         grep -qE "$pattern" "$share/output" || { echo "FAILED: the output lacks '$pattern'"; exit 1; }
     done
+}
+
+start_two_nodes() {
+    wait_for n1 "crm_mon -1 | grep 'Online: . n1 n2'"
+    on n1 "$host resources"
+    wait_for n1 'crm_resource --wait && crm_mon -1 | grep Promoted: && curl http://10.77.0.100/'
 }

@@ -9,8 +9,10 @@
 #   takeover-host.sh resources                       on one node, once all are online
 #   takeover-host.sh remote_node                     on one node, after that, if n3 runs a remote daemon
 #   takeover-host.sh fingerprint                     prints what a restart or a change of role would alter
+#   takeover-host.sh check_tools                     after a takeover: fails unless the journal and 'health' work
 #
 # The nemesis builds its cluster with pcs, and takes only 'share_tools SHARE PACKAGE' and 'set_up_ssh SHARE' from here.
+# If SHARE has a corosync.conf, 'node' installs that one.
 # MAINSTAY_SSHD names the ssh server; eng/install-lab-packages.sh provides the default.
 set -eu
 [ -e /run/lab/node ] || { echo 'takeover-host.sh: runs only inside a lab host' >&2; exit 1; }
@@ -74,7 +76,7 @@ END
 [ "\$1" = start ] || exit 0
 mkdir -p /run/sshd
 $1/sshd
-for unit in corosync corosync-qdevice pacemaker mainstay-ring mainstay-qdevice mainstay-manager; do
+for unit in corosync corosync-qdevice pacemaker mainstay-ring mainstay-qdevice mainstay-manager mainstay-node; do
     [ "\$(systemctl is-enabled \$unit 2>/dev/null)" != enabled ] || systemctl start --no-block \$unit
 done
 END
@@ -102,6 +104,7 @@ node() {
     cp -a "$1/qdevice" /etc/corosync
     install -m 400 "$1/authkey" /etc/corosync
     print_conf "$2" "${3:-}" >/etc/corosync/corosync.conf
+    [ ! -e "$1/corosync.conf" ] || cp "$1/corosync.conf" /etc/corosync
     [ -z "${3:-}" ] || systemctl add-wants multi-user.target corosync-qdevice
     /etc/lab/boot start
 }
@@ -177,6 +180,17 @@ fingerprint() {
     cat /run/db
     stat -c %y /run/db
     md5sum /etc/corosync/corosync.conf
+}
+
+check_tools() {
+    local manager report
+    manager=$(systemctl show --property=MainPID --value mainstay-manager)
+    journalctl --quiet --unit mainstay-manager | grep -m 1 -F "[$manager]"
+    systemctl is-enabled mainstay-node
+    report=$(mainstay health || true)
+    echo "$report"
+    grep -q 'db: n1 ready.*; n2 ready' <<<"$report"
+    if grep -qiE '^unknown|does not start mainstay' <<<"$report"; then return 1; fi
 }
 
 "$@"

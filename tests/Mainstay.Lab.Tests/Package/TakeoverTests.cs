@@ -49,6 +49,7 @@ public sealed class TakeoverTests
             Assert.Matches(@"uplink\s*: it's up", status);
             Assert.Matches("Total votes: +3", hosts.Run("corosync-quorumtool"));
             Assert.Equal(services, Fingerprints(hosts));
+            if (manager != "pacemaker") hosts.Run($"{Fixture} check_tools", "n1,n2");
         }
 
         Assert.DoesNotContain("reboot", hosts.Lab.Lab("events"));
