@@ -30,7 +30,8 @@ internal sealed class NodeRingFiles(NodeShell shell, string node)
             key={{Quote(conf.Find("totem")?["keyfile"] ?? RingKey)}}
             pid=$(pgrep --ns 1 --nslist pid -o -x 'corosync|mainstay-ring') || { echo 'no ring daemon runs' >&2; exit 1; }
             if [ "$(cat /proc/$pid/comm)" = corosync ]; then
-                echo "running $(/proc/$pid/exe -v | head -n 1)"
+                program=/proc/$pid/exe
+                echo "running $("$program" -v | head -n 1)"
                 echo "installed $(corosync -v | head -n 1)"
             fi
             [ -f "$key" ] || exit 0

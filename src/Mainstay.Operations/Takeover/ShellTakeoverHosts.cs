@@ -242,7 +242,7 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
         was_blocked=false
         manager={{StackUnits.Of(target).Manager}}
         unblock {{Managers}}
-        if $was_blocked && [ $manager = mainstay-manager ] && {{ManagerControlGroup.IsInherited}}; then
+        if [ $was_blocked = true ] && [ $manager = mainstay-manager ] && {{ManagerControlGroup.IsInherited}}; then
             {{ManagerControlGroup.StartInOwnGroup}}
         fi
         systemctl start $manager
