@@ -102,7 +102,7 @@ def poison_pill(lab: Lab) -> None:
             /lib/systemd/system/sbd.service
         systemctl daemon-reload""")
     lab.set_boot_script("n2", f"{attach}; {packaged.START_ENABLED_UNITS}")
-    typed(lab, CREATE_PAIR, "The cluster shop runs")
+    typed(lab, CREATE_PAIR, "Next step: mainstay fencing setup")
     setup = f"mainstay fencing setup sbd devices={DISK} --yes"
     refused(lab, setup, "holds data")
     lab.run("n1", f"dd if=/dev/zero of={DISK} bs=1M count=16 oflag=direct")

@@ -16,7 +16,7 @@ internal sealed class FencingCoverage(ClusterFacts cluster)
     public List<string> Uncovered => Nodes.FindAll(node => !cluster.Means.IsEnabled || MeansOf(node).Count == 0);
 
     /// <summary>Whether all members reset themselves.</summary>
-    public bool AreWatchdogsArmed => Nodes.TrueForAll(cluster.Means.ResetsItself);
+    public bool AreWatchdogsArmed => Nodes.TrueForAll(ResetsItself);
 
     /// <summary>Reads the running cluster. If that uses watchdogs, the nodes get a moment to arm them.</summary>
     public static FencingCoverage AwaitWatchdogs(OperationContext context)
@@ -32,12 +32,15 @@ internal sealed class FencingCoverage(ClusterFacts cluster)
 
     /// <summary>Whether a means is known to be for a node. Otherwise only the device knows.</summary>
     public bool IsNamed(string node) =>
-        cluster.Means.ResetsItself(node) || cluster.Means.Devices.Any(device => device.IsMeans && device.Covers(node) == true);
+        ResetsItself(node) || cluster.Means.Devices.Any(device => device.IsMeans && device.Covers(node) == true);
 
     /// <summary>The ids of a node's devices, and its watchdog.</summary>
     public List<string> MeansOf(string node)
     {
         var means = cluster.Means.Devices.Where(device => device.IsMeans && device.Covers(node) != false).Select(device => device.Id);
-        return cluster.Means.ResetsItself(node) ? [.. means, FencingMeans.Watchdog] : [.. means];
+        return ResetsItself(node) ? [.. means, FencingMeans.Watchdog] : [.. means];
     }
+
+    // A running sbd sets have-watchdog too, but nobody relies on its reset without the property for the timeout.
+    private bool ResetsItself(string node) => cluster.Means.AllowsWatchdogs && cluster.Means.ResetsItself(node);
 }
