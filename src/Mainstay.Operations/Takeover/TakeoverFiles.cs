@@ -14,8 +14,8 @@ internal static class TakeoverFiles
     public const string StagedKey = Folder + "/authkey";
 
     // The way back needs the files of Corosync 2 even if the administrator has deleted the takeover's folder.
-    public const string KeptConf = RingConf + ".corosync2";
-    public const string KeptKey = RingKey + ".corosync2";
+    public const string KeptConf = "/etc/corosync/corosync.conf.corosync2";
+    public const string KeptKey = "/etc/corosync/authkey.corosync2";
 
     public const string RunFolder = "/run/mainstay-takeover";
     public const string CommandLock = RunFolder + "/command.lock";
