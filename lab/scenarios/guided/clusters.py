@@ -54,7 +54,7 @@ def management_boards(lab: Lab) -> None:
     typed(lab, answered(IPMI, questions), "n3 was fenced by 'fence-n3'")
     expect('value="secret"' not in lab.run("n2", "cibadmin -Q"), "the CIB has the password")
     unchanging(lab, f"echo secret | {login} {BOARDS}", UNCHANGED)
-    unchanging(lab, "mainstay fencing setup", "n2 is fenced by fence-n2. A drill has proven that.")
+    unchanging(lab, "mainstay fencing setup", "The fencing of n2 uses fence-n2. A drill has proven that.")
 
 
 def by_invitations(lab: Lab) -> None:
@@ -62,7 +62,7 @@ def by_invitations(lab: Lab) -> None:
     lines = [printed.splitlines()[-1] for printed in lab.run_on(["n2", "n3"], "mainstay host invite")]
     questions = [("[y/N]", "y"), ("line here", "nonsense"), *(("line here", line) for line in lines)]
     typed(lab, answered(f"{CREATE} --no-ssh", questions), "Next step: mainstay protect")
-    unchanging(lab, "mainstay fencing setup", "n3 is fenced by watchdog")
+    unchanging(lab, "mainstay fencing setup", "The fencing of n3 uses watchdog")
 
 
 def two_nodes(lab: Lab) -> None:
@@ -71,7 +71,7 @@ def two_nodes(lab: Lab) -> None:
     typed(lab, f"{CREATE_PAIR} --arbiter n3", "The cluster shop runs")
     lab.until("n2", "corosync-quorumtool | grep 'Total votes: *3'")
     unchanging(lab, f"{CREATE_PAIR} --arbiter n3", UNCHANGED)
-    typed(lab, "mainstay fencing setup --yes", "n2 is fenced by watchdog")
+    typed(lab, "mainstay fencing setup --yes", "The fencing of n2 uses watchdog")
 
 
 def new_node(lab: Lab) -> None:
@@ -87,7 +87,7 @@ def new_node(lab: Lab) -> None:
     lab.run("n1", "mainstay cluster node add n3 --start --enable --wait")
     lab.until("n3", "! systemctl is-active nginx")
     expect(lab.run_on(["n1", "n2"], processes) == before, "the copy on the new node has restarted the service")
-    typed(lab, "mainstay fencing setup --yes", "n3 is fenced by fence-lab")
+    typed(lab, "mainstay fencing setup --yes", "The fencing of n3 uses fence-lab")
     typed(lab, protect, "Disable nginx.service at boot on n3")
     typed(lab, "mainstay health", "OK")
 

@@ -77,8 +77,8 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
             }
 
             session.Emit(unproven.Contains(node)
-                ? Report.Info("fencing-node-unproven", $"{node:node} is fenced by {means:means}. No drill has proven that yet.")
-                : Report.Info("fencing-node-proven", $"{node:node} is fenced by {means:means}. A drill has proven that."));
+                ? Report.Info("fencing-node-unproven", $"The fencing of {node:node} uses {means:means}. No drill has proven that yet.")
+                : Report.Info("fencing-node-proven", $"The fencing of {node:node} uses {means:means}. A drill has proven that."));
         }
 
         foreach (var node in coverage.Uncovered)
