@@ -66,7 +66,7 @@ public sealed class HostUnit
 
     internal UnitFacts Describe()
     {
-        var shown = Show(_name);
+        var shown = Show(OwnName());
         var name = shown("Id");
         return new UnitFacts(
             name,
@@ -93,6 +93,8 @@ public sealed class HostUnit
         }
     }
 
+    private static string LinkOf(string unit) => $"/etc/systemd/system/{unit}";
+
     private static bool IsActive(string state) => state is not ("inactive" or "failed");
 
     private static Func<string, string> Show(string unit)
@@ -100,6 +102,15 @@ public sealed class HostUnit
         var lines = HostProgram.Require("systemctl", "show", $"--property={Properties}", unit).Split('\n');
         var values = lines.Select(line => line.Split('=', 2)).ToLookup(parts => parts[0], parts => parts[^1], StringComparer.Ordinal);
         return property => values[property].FirstOrDefault("");
+    }
+
+    // If the unit's file lies outside systemd's folders, systemd takes its alias for a second unit, which could run beside it.
+    private string OwnName()
+    {
+        var target = new FileInfo(LinkOf(_name)).LinkTarget;
+        return Path.GetFileName(target) is { } name && new FileInfo(LinkOf(name)).LinkTarget == target && CheckName(name) is null
+            ? name
+            : _name;
     }
 
     private void ChangeFiles(Action change) => HostFile.Guarded("write", _name, () =>
@@ -111,7 +122,7 @@ public sealed class HostUnit
     // systemctl also removes the link by which systemd finds a unit file outside its own folders.
     private void Disable()
     {
-        var link = $"/etc/systemd/system/{_name}";
+        var link = LinkOf(_name);
         var target = new FileInfo(link).LinkTarget;
         HostProgram.Require("systemctl", "disable", "--no-reload", _name);
         if (target is not null && !File.Exists(link)) File.CreateSymbolicLink(link, target);
