@@ -35,7 +35,7 @@ public sealed class UnitFileTests
     private static void Load(string name, HashSet<string> names)
     {
         if (!names.Add(name) || !s_units.TryGetValue(s_aliases.GetValueOrDefault(name, name), out var text)) return;
-        var settings = Regex.Matches(text, "^(?:After|Before|Wants|ReloadPropagatedFrom)=(.*)", RegexOptions.Multiline);
+        var settings = Regex.Matches(text, "^(?:After|Before|Wants|ReloadPropagatedFrom)=(?<names>.*)", RegexOptions.Multiline);
         foreach (var other in settings.SelectMany(setting => setting.Groups[1].Value.Split(' '))) Load(other, names);
     }
 

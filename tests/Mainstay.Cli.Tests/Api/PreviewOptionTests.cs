@@ -7,7 +7,6 @@ using Mainstay.Cli.Tests.HostWork;
 using Mainstay.Cli.Tests.Pcs;
 using Mainstay.Cli.Tests.Routines;
 using Mainstay.Cli.Tools.Declarations;
-using Mainstay.Operations.Changes;
 using Mainstay.Operations.Records;
 using Mainstay.Operations.Routines;
 using Mainstay.Testing;

@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
-using Mainstay.Configuration.Edits;
 using Mainstay.Hosts.Setup;
 using Mainstay.Operations.Guided;
 using Mainstay.Scheduler;
