@@ -45,6 +45,7 @@ def refusals(lab: Lab) -> None:
         refused(lab, "mainstay protect pacemaker --yes", "every node needs mainstay-manager.service")
         refused(lab, "mainstay protect nginx --address 10.77.0.2 --yes", "address of a node")
         refused(lab, f"mainstay protect nginx --address {lab.address_of('sw')} --yes", "another machine")
+        refused(lab, "mainstay protect nginx --address 10.77.0.255 --yes", "broadcast")
         refused(lab, "mainstay protect nginx --address 10.99.0.1 --yes", "could not start")
         refused(lab, PROTECT.replace("/ --yes", ":81/ --yes"), "runs on as before")
         expect(not _server(lab), "the address has stayed")
@@ -140,12 +141,14 @@ def shared_disk(lab: Lab) -> None:
 def linked_unit(lab: Lab) -> None:
     """Disabling a unit removes its alias, and the link to a unit file outside systemd's folders."""
     lab.run_on(["n1", "n2"], """
-        printf '%s\\n' [Service] 'ExecStart=/bin/sleep infinity' TimeoutStopSec=5min \\
+        printf '%s\\n' [Service] 'ExecStart=/usr/bin/python3 -m http.server -b 127.0.0.1 -d /opt' TimeoutStopSec=5min \\
             [Install] WantedBy=multi-user.target Alias=till.service >/opt/shop.service
         systemctl enable /opt/shop.service""")
     lab.run("n2", "systemctl start shop")
     with _without_restart(lab, "n2", "shop"):
         refused(lab, "mainstay protect till --yes", "on n3")
-        typed(lab, "mainstay protect till --nodes n1,n2 --yes", "shop runs on n2")
+        lab.until("n2", "ss -ltn | grep :8000")
+        printed = typed(lab, "mainstay protect till --address 10.77.0.101 --nodes n1,n2 --yes", "shop runs on n2")
+        expect_text("listens only on 127.0.0.1", printed)
     expect_text("timeout=620s", lab.run("n1", "mainstay resource config shop"))
     lab.run("n1", "mainstay node standby n2 --wait; systemctl is-active shop")

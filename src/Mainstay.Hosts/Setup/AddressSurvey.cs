@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
@@ -12,16 +13,25 @@ internal static class AddressSurvey
     public static AddressUse Of(string text)
     {
         if (!IPAddress.TryParse(text, out var address)) return AddressUse.Free;
-        var neighbours = NetworkInterface.GetAllNetworkInterfaces()
+        var links = NetworkInterface.GetAllNetworkInterfaces()
             .SelectMany(card => card.GetIPProperties().UnicastAddresses)
             .Where(own => new IPNetwork(own.Address, own.PrefixLength).Contains(address))
-            .Select(own => own.Address)
             .ToList();
+        if (links.Count > 0 && links.TrueForAll(own => IsReserved(address, own.PrefixLength))) return AddressUse.Reserved;
+        var neighbours = links.ConvertAll(own => own.Address);
         if (!neighbours.Contains(address)) return neighbours.Count > 0 && AnswersPing(address) ? AddressUse.Elsewhere : AddressUse.Free;
 
         // Linux lists the oldest IPv4 address first, and the oldest IPv6 address last.
         var oldest = address.AddressFamily == AddressFamily.InterNetwork ? neighbours[0] : neighbours[^1];
         return oldest.Equals(address) ? AddressUse.Own : AddressUse.Additional;
+    }
+
+    private static bool IsReserved(IPAddress address, int prefixLength)
+    {
+        if (address.AddressFamily != AddressFamily.InterNetwork || prefixLength > 30) return false;
+        var hostBits = uint.MaxValue >> prefixLength;
+        var host = BinaryPrimitives.ReadUInt32BigEndian(address.GetAddressBytes()) & hostBits;
+        return host == 0 || host == hostBits;
     }
 
     private static bool AnswersPing(IPAddress address)

@@ -58,6 +58,9 @@ public enum AddressUse
 
     /// <summary>It is this host's own address in its network.</summary>
     Own,
+
+    /// <summary>It is the first or the last address of an IPv4 network.</summary>
+    Reserved,
 }
 
 /// <summary>How a device and its mount point are used. Hosts exchange the numbers, so a new value goes to the end.</summary>

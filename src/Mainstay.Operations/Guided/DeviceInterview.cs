@@ -182,14 +182,21 @@ internal sealed class DeviceInterview(OperationContext context, FencingWish wish
 
     private string PlugOf(SurveyedHost host, PlugList list)
     {
+        var listed = list.Find(host.Machine.Identifiers) ?? list.Find(host.Name, host.Name.Split('.')[0]);
         var typed = wish.Map.GetValueOrDefault(host.Name)
-            ?? list.Find(host.Machine.Identifiers)
-            ?? list.Find(host.Name, host.Name.Split('.')[0])
+            ?? listed
             ?? dialogue.Ask(Message.Of("fencing-ask-plug", $"Plug of {host.Name:node}"))
             ?? throw CommandFailure.Of(
                 "fencing-plug-unknown", $"no single plug has the name of {host.Name:node}: give --map {host.Name:_}=PLUG,...");
-        return list.Resolve(typed) ?? throw CommandFailure.Of(
+        var plug = list.Resolve(typed) ?? throw CommandFailure.Of(
             "fencing-plug-unlisted", $"the device does not list '{typed:plug}': choose one of its plugs for {host.Name:node}");
+        if (listed is not null && listed != plug)
+        {
+            context.Emit(Report.Warning(
+                "fencing-plug-doubt", $"the device has {host.Name:node} at {listed:listed}, and not at {plug:plug}: check --map"));
+        }
+
+        return plug;
     }
 
     private void Complete(Dictionary<string, string> parameters)

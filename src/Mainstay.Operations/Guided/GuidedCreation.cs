@@ -62,6 +62,11 @@ public sealed class GuidedCreation(HostSession session, ClusterWish wish, ISetup
             throw CommandFailure.Of("create-needs-root", "this command needs root: run it with sudo");
         }
 
+        if (session.Peers.IsLocal(Name) && !_nodes.Exists(session.Peers.IsLocal))
+        {
+            throw CommandFailure.Of("create-name-missing", "the first word is the name of the cluster: put one before the nodes");
+        }
+
         if (wish.Arbiter is not { } arbiter || (_nodes.Count % 2 == 0 && !_nodes.Contains(arbiter) && !arbiter.StartsWith('-'))) return;
         throw CommandFailure.Of(
             "create-arbiter-unfit", "--arbiter is for an even number of nodes, and has to name a host that is none of them");

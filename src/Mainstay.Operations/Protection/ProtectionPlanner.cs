@@ -174,6 +174,12 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
 
     private void CheckAddress(string ip, ServiceHost? home)
     {
+        if (hosts.Exists(host => host.Survey.Address == AddressUse.Reserved))
+        {
+            _findings.Add(Report.Error(
+                "protect-address-reserved", $"{ip:address} names its network or is its broadcast address: choose a free address"));
+        }
+
         var holders = hosts.FindAll(host => host.Survey.Address is AddressUse.Own or AddressUse.Additional);
         foreach (var host in holders.Where(host => host != home || host.Survey.Address == AddressUse.Own))
         {

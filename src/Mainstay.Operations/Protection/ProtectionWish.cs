@@ -37,6 +37,11 @@ public sealed record ProtectionWish(IReadOnlyList<string> Units)
     /// <summary>Refuses the mistakes that need no look at a host.</summary>
     internal void Check()
     {
+        if (Units.FirstOrDefault(unit => ValueRule.Address.Accepts(unit.Split('/')[0])) is { } address)
+        {
+            throw CommandFailure.Of("protect-address-as-unit", $"{address:address} is no unit: write --address {address:_}");
+        }
+
         if (Question.Units.Select(HostUnit.CheckName).FirstOrDefault(problem => problem is not null) is { } wrong)
         {
             throw new CommandFailure(new Report(ReportSeverity.Error, wrong));

@@ -1,9 +1,11 @@
+using System.Net;
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Setup;
 using Mainstay.Operations.Guided;
 using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Predictions;
@@ -52,7 +54,9 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
             Apply(plan);
         }
 
-        session.Emit(Report.Info("protect-done", $"{plan.Name:group} runs on {AwaitGroup(plan):node}, under the cluster's control."));
+        var node = AwaitGroup(plan);
+        session.Emit(Report.Info("protect-done", $"{plan.Name:group} runs on {node:node}, under the cluster's control."));
+        if (wish.Ip is { } ip) WarnUnlessListening(plan, node, ip);
         session.Emit(Report.Info("guided-next-step", $"Next step: {$"mainstay drill failover {plan.Name}":command}"));
     }
 
@@ -136,13 +140,14 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
             if (wish.Address is not null) AwaitGroup(plan);
             if (wish.Url is not null && home.Survey.Units.All(unit => unit.IsActive)) RequireAnswer(home.Name, RunningAnswerSeconds);
         }
-        catch (CommandFailure failure) when (!_context.Cancellation.IsCancellationRequested && wish.Address is not null)
+        catch (CommandFailure) when (!_context.Cancellation.IsCancellationRequested && wish.Address is not null)
         {
             // Clients may use an address that the host had before, so the cluster must not stop that one.
             if (home.Survey.Address == AddressUse.Additional) new ServiceRelease(session, dialogue).Forget(plan.Name);
             else Store.Rewrite(cib => Group(cib, plan).Remove().Cib);
             ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout);
-            throw new CommandFailure([.. failure.Reports, Report.Error("protect-rolled-back", "the service runs on as before")]);
+            session.Emit(Report.Info("protect-rolled-back", "The change is rolled back, and the service runs on as before."));
+            throw;
         }
     }
 
@@ -169,6 +174,22 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
             node => units[node].Select(unit => session.Peers.Ask(node, OwnCalls.ChangeUnit.With(new(unit, change)))).ToList());
     }
 
+    // Many of Debian's servers listen only on loopback until they are configured.
+    private void WarnUnlessListening(ProtectionPlan plan, string node, string ip)
+    {
+        var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
+        var request = new ReadinessQuestions(cluster, cluster).For(cluster.State.FindNode(node)!, includesHost: false);
+        var sockets = Peers.Try(node, host => ReadinessSurvey.Call(_context, host, request)).Value?.Listeners ?? [];
+        var bound = sockets.Where(socket => plan.Members.Any(member => member.Id == socket.Resource))
+            .Select(socket => socket.Port.Address)
+            .ToHashSet(StringComparer.Ordinal);
+        if (bound.Count == 0 || bound.Overlaps([null, $"{IPAddress.Parse(ip)}"])) return;
+        session.Emit(Report.Warning(
+            "protect-not-listening",
+            $"no client can reach the service at {ip:address}, because it listens only on "
+            + $"{Message.Join(ListStyle.And, bound.OfType<string>()):addresses}: change its configuration on all nodes"));
+    }
+
     private void RequireAnswer(string node, int seconds)
     {
         var verdict = Peers.One(node, host => session.Peers.Ask(host, OwnCalls.CheckUrl.With(new UrlCheck(wish.Url!, wish.Ip, seconds))));
@@ -189,7 +210,9 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
         var causes = failures.Select(failure => Report.Error(
             "protect-failure", $"{failure.ResourceId:resource} has failed on {failure.Node.Name:node}: {failure.ExitReason:reason}"));
         var outcome = Report.Error(
-            "protect-not-running", $"{id:resource} does not run under the cluster's control: 'mainstay explain {id:_}' says why");
+            "protect-not-running",
+            $"{id:resource} does not run under the cluster's control: 'mainstay explain {id:_}' says why. After a repair, run "
+            + $"'mainstay resource cleanup {plan.Name:group}'");
         throw new CommandFailure([.. causes, outcome]);
     }
 }

@@ -95,6 +95,7 @@ public sealed class ProtectionPlanTests : IReportReceiver
     [InlineData("web*", null, "unit-name-invalid")]
     [InlineData("--now", null, "unit-name-invalid")]
     [InlineData("../web", null, "unit-name-invalid")]
+    [InlineData("192.0.2.10", null, "protect-address-as-unit")]
     [InlineData("getty@", null, "unit-name-invalid")]
     [InlineData("web", "localhost:80", "check-url-invalid")]
     [InlineData("web", "http://ann:secret@localhost/", "check-url-invalid")]

@@ -53,7 +53,7 @@ public sealed class ReadinessSurvey(ClusterFacts present, Func<string, Readiness
     private static IReadOnlyList<string> NamesOf(ReadinessRequest request) =>
         [.. request.Services.Select(service => service.Resource)];
 
-    private static ReadinessAnswer? Call(OperationContext context, string node, ReadinessRequest request)
+    internal static ReadinessAnswer? Call(OperationContext context, string node, ReadinessRequest request)
     {
         using var session = new HostSession(context, new HostOptions { RequestTimeout = HostProbe.Limit + TimeSpan.FromSeconds(10) });
         var call = OwnCalls.Readiness.With(HealthJson.Write(request));
