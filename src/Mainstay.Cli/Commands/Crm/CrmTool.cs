@@ -53,6 +53,12 @@ internal sealed class CrmTool : ITool
         var interpreter = new Interpreter(shell);
         var isReady = interpreter.Guard(() =>
         {
+            // Some commands drop a word that they do not know, and would really run.
+            if (given.Rest.Contains("--preview"))
+            {
+                throw CommandFailure.Of("crm-has-no-preview", "crm has no --preview, so nothing was done: use the command of mainstay");
+            }
+
             shell.Settings.Load();
             if (given["cib"] is { } shadow) CibLevel.Use(shell, shadow);
         });
