@@ -1,3 +1,4 @@
+using Mainstay.Agents;
 using Mainstay.Agents.Fencing;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
@@ -75,6 +76,14 @@ public sealed class FenceDeviceQueries(OperationContext context, int timeoutMs =
         if (device.ConfiguredCheck is FenceTargetCheck.None or FenceTargetCheck.Status || device.IsStaticTarget(host)) return true;
         var usesList = device.ConfiguredCheck == FenceTargetCheck.DynamicList || device.StaticTargets.Count == 0;
         return usesList && AgentLists(device, host);
+    }
+
+    /// <summary>Whether the manager would offer a device for every host, although nobody has configured that.</summary>
+    internal bool AcceptsAnyName(FenceDevice device)
+    {
+        if (device.ConfiguredCheck is not null || device.StaticTargets.Count > 0) return false;
+        var agent = new HostFacts(InstalledAgents.Open(context)).Describe(new AgentId(AgentStandard.Stonith, "", device.Agent));
+        return device.CheckWith(agent) != FenceTargetCheck.DynamicList;
     }
 
     /// <summary>The reason that the agent gives for a failure, or else its exit status.</summary>

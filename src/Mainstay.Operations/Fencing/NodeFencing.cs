@@ -52,8 +52,15 @@ public static class NodeFencing
     {
         // A hypervisor lists all its guests, and the API gives its users power only over the cluster.
         if (context.StandIn<ChangeAuthor>() is not null) return false;
-        if (NodeSection.Names(CibSource.Of(context).Read()).Contains(host, StringComparer.OrdinalIgnoreCase)) return true;
         var devices = new FenceDeviceQueries(context);
+        if (devices.Enabled().FirstOrDefault(devices.AcceptsAnyName) is { } open)
+        {
+            context.Emit(Report.Warning(
+                "fence-outsider-unsafe", $"{open.Id:device} accepts any name, and could reset its own node: give it a pcmk_host_list"));
+            return false;
+        }
+
+        if (NodeSection.Names(CibSource.Of(context).Read()).Contains(host, StringComparer.OrdinalIgnoreCase)) return true;
         return devices.Enabled().Any(device => devices.IsMeantFor(device, host));
     }
 
