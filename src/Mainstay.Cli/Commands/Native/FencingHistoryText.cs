@@ -62,8 +62,8 @@ internal static class FencingHistoryText
             return output.Finish(NativeExit.Ok);
         }
 
-        output.Line($"Node {node} last fenced at: {LocalTime.Text(newest.Completed)}");
-        var when = FencingText.Time(newest.Completed);
+        var when = LocalTime.Text(newest.Completed);
+        output.Line($"Node {node} last fenced at: {when}");
         output.Element(new XElement("last-fenced", new XAttribute("target", node), new XAttribute("when", when)));
         return output.Finish(NativeExit.Ok);
     }

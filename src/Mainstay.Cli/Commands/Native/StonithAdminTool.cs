@@ -131,7 +131,7 @@ internal sealed class StonithAdminTool : ClusterTool
 
         var devices = queries.Enabled();
         if (command.Name == "list") devices = devices.Where(device => queries.Covers(device, command.Value));
-        return PrintList(output, "registered fence devices", "fence device", devices.Select(device => device.Id));
+        return PrintList(output, "fence devices", "fence device", devices.Select(device => device.Id));
     }
 
     private static int PrintList(NativeOutput output, string heading, string noun, IEnumerable<string> names)
