@@ -1,4 +1,5 @@
 using Mainstay.Operations.Local;
+using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Text.Status;
 
@@ -18,6 +19,11 @@ internal static class ManagerProblemText
         foreach (var watchdog in snapshot.Watchdogs.Where(watchdog => !watchdog.CanBeFenced))
         {
             yield return ProblemMessages.Describe(watchdog).Text;
+        }
+
+        foreach (var node in snapshot.State.Nodes.Where(node => node.Attributes.ContainsKey(ClusterNode.MissingSbdAttribute)))
+        {
+            yield return $"{node.Name} starts nothing, because its sbd is enabled but not running: see 'journalctl -u sbd' there";
         }
     }
 }
