@@ -36,7 +36,7 @@ public sealed class UnitFileTests
     {
         if (!names.Add(name) || !s_units.TryGetValue(s_aliases.GetValueOrDefault(name, name), out var text)) return;
         var settings = Regex.Matches(text, "^(?:After|Before|Wants|ReloadPropagatedFrom)=(?<names>.*)", RegexOptions.Multiline);
-        foreach (var other in settings.SelectMany(setting => setting.Groups[1].Value.Split(' '))) Load(other, names);
+        foreach (var other in settings.SelectMany(setting => setting.Groups["names"].Value.Split(' '))) Load(other, names);
     }
 
     private static string TextOf(string file) => string.Join('\n', SourceTree.Lines(file));
