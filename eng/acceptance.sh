@@ -27,7 +27,7 @@ parts=(
     takeover-corosync2 takeover-key
     remote-forms failover-goal failover-soak booth tutorials packages arm64 debian-13 libraries-mainstay libraries-mixed
     harmless-device harmless-watchdogs outages platforms power-cut sbd-arbiter readiness
-    guided-ipmi guided-watchdogs guided-pair guided-sbd
+    guided-ipmi guided-watchdogs guided-pair guided-sbd situations
     vm-watchdog vm-watchdog-drivers vm-memory vm-sbd vm-gfs2 vm-scsi vm-drbd vm-nfs vm-wizards vm-situations
     vm-database-postgresql vm-database-mariadb vm-database-mysql
     vm-tutorial-nfs vm-tutorial-drbd-mariadb vm-tutorial-gfs2 vm-tutorial-sbd
@@ -211,6 +211,7 @@ run_part() {
     health) build_package && host_script 'health-*.long' ;;
     routines) build_package && routines ;;
     upgrade) build_package && build_earlier_package 005d047 && routines --upgrade-from "$earlier_package" ;;
+    situations) bash "$root/eng/test.sh" browser --filter-class '*.SituationTests' ;;
     guided-*) build_package && LAB_DIR=$labs/guided "$root/lab/guided.py" "${1#guided-}" --package "$MAINSTAY_PACKAGE" ;;
     harmless-device) build_package && build_earlier_package 8adc3c2 && harmless ;;
     harmless-watchdogs) build_package && build_earlier_package 8adc3c2 && harmless --watchdogs --in-place ;;
