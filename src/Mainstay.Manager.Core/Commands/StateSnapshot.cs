@@ -24,7 +24,7 @@ internal sealed class StateSnapshot
     /// <summary>Attributes whose changes wait for further ones, by name.</summary>
     public OrdinalMap<Dampening> Dampenings { get; set; } = [];
 
-    /// <summary>The attributes of hosts that are no nodes. It is null while a member of release 0.4.0 or earlier takes part.</summary>
+    /// <summary>The attributes of hosts that are no nodes. It is null while a member with an earlier protocol takes part.</summary>
     public List<AttributeView>? OutsiderAttributes { get; set; }
 
     public List<uint> MemberOrder { get; set; } = [];
