@@ -55,6 +55,9 @@ internal enum FlightOutputKind : byte
 
     /// <summary>See <see cref="FlightEvents"/>.</summary>
     Event = 2,
+
+    /// <summary>The node and the resource of a probe that has found nothing. Such events come by the thousand.</summary>
+    EmptyProbe = 3,
 }
 
 /// <summary>How an input is written.</summary>

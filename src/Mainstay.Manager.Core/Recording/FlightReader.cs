@@ -191,12 +191,14 @@ public sealed class FlightReader
     private static FlightOutput ReadOutput(BinaryReader reader)
     {
         var kind = (FlightOutputKind)reader.ReadByte();
-        if (kind != FlightOutputKind.Event)
+        if (kind is not (FlightOutputKind.Event or FlightOutputKind.EmptyProbe))
         {
             return new FlightOutput(reader.ReadUInt64(), reader.ReadString()) { IsNotable = kind == FlightOutputKind.Notable };
         }
 
-        var trace = FlightEvents.Read(reader);
+        var trace = kind == FlightOutputKind.Event
+            ? FlightEvents.Read(reader)
+            : OperationResultText.EmptyProbe(node: reader.ReadString(), resource: reader.ReadString());
         return new FlightOutput(Digest: 0, trace.Text) { Event = trace, IsNotable = true };
     }
 

@@ -102,6 +102,14 @@ public sealed class FlightWriter : IDisposable
 
     private void WriteOutput(CoreOutput output)
     {
+        if (output is Trace { Node: { } node, Subject: { } resource } probe && OperationResultText.IsEmptyProbe(probe))
+        {
+            _block.Write((byte)FlightOutputKind.EmptyProbe);
+            _block.Write(node);
+            _block.Write(resource);
+            return;
+        }
+
         if (output is Trace trace)
         {
             _block.Write((byte)FlightOutputKind.Event);
