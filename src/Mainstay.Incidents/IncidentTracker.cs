@@ -140,6 +140,9 @@ public sealed class IncidentTracker(string observer)
             case "event-quorum-gained":
                 _hasLostQuorum = false;
                 break;
+            case "event-operation-result" when trace.IsRoutine:
+                TakeStop(new RecordedPlace(trace.Subject!, IsPromoted: false, node));
+                break;
             case "event-operation-result" when trace.Level == TraceLevel.Information:
                 TakeSuccess(new RecordedPlace(trace.Subject!, IsPromoted: false, node), detail);
                 break;
@@ -268,8 +271,7 @@ public sealed class IncidentTracker(string observer)
                 Leave(promoted, Recovering);
                 break;
             case ("stop", _) or ("monitor", "op-result-not-running"):
-                Leave(promoted, Recovering);
-                Leave(place, Recovering);
+                TakeStop(place);
                 break;
             case ("monitor", "op-result-ok" or "op-result-ok-degraded"):
                 Find([place]);
@@ -307,6 +309,12 @@ public sealed class IncidentTracker(string observer)
     {
         Places.Add(place);
         foreach (var incident in _open) incident.EndOutage(place, since);
+    }
+
+    private void TakeStop(RecordedPlace place)
+    {
+        Leave(place with { IsPromoted = true }, Recovering);
+        Leave(place, Recovering);
     }
 
     private void Leave(RecordedPlace place, Incident? incident)

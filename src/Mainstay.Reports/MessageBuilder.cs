@@ -12,8 +12,9 @@ namespace Mainstay.Reports;
 public readonly struct MessageBuilder(int literalLength, int formattedCount)
 {
     private const string Grammar = "_";
+    private const int UsualValueLength = 12;
 
-    private readonly StringBuilder _text = new(literalLength);
+    private readonly StringBuilder _text = new(literalLength + (formattedCount * UsualValueLength));
     private readonly List<MessageArgument> _arguments = new(formattedCount);
 
     /// <summary>Adds fixed words.</summary>

@@ -13,18 +13,18 @@ internal sealed class NamePool
 
     private readonly HashSet<string> _texts = new(StringComparer.Ordinal);
 
-    public ResultCommand Share(ResultCommand result) => result with
+    public ResultCommand Share(ResultCommand result, OperationRecord record) => result with
     {
         ResourceId = Share(result.ResourceId),
         Class = Share(result.Class),
         Provider = Share(result.Provider),
         Type = Share(result.Type),
-        Record = result.Record with
+        Record = record with
         {
-            Key = Share(result.Record.Key),
-            Operation = Share(result.Record.Operation),
-            Node = Share(result.Record.Node),
-            Digest = Share(result.Record.Digest),
+            Key = Share(record.Key),
+            Operation = Share(record.Operation),
+            Node = Share(record.Node),
+            Digest = Share(record.Digest),
         },
     };
 

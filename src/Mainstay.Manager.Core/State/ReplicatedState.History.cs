@@ -61,7 +61,7 @@ internal sealed partial class ReplicatedState
         var isFailed = IsFailed(record);
         if (action is null && IsSameResult(node, command)) return;
         NoteMigration(command.ResourceId, record);
-        Record(node, _names.Share(command with { Record = InOrderWithMigrations(node, command) }), isFailed);
+        Record(node, _names.Share(command, InOrderWithMigrations(node, command)), isFailed);
         FollowMigrations(node, command);
         if (!isFailed && action is { Task: "migrate_to", IsConnection: false }) DoubtFencingOfTarget(action, effects);
         Confirm(node, command);
@@ -102,8 +102,8 @@ internal sealed partial class ReplicatedState
     public static bool IsFailed(OperationRecord record)
     {
         if (record.Status is not 0) return true;
-        return TransitionKey.TryParse(record.TransitionKey, out var key)
-            && EffectiveCode(record.ExitCode) != EffectiveCode(key.ExpectedResult);
+        return TransitionKey.ExpectedResultOf(record.TransitionKey) is { } expected
+            && EffectiveCode(record.ExitCode) != EffectiveCode(expected);
     }
 
     /// <summary>
