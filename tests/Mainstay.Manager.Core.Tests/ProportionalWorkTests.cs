@@ -62,6 +62,24 @@ public sealed class ProportionalWorkTests
     }
 
     [Fact]
+    public void The_brief_status_has_one_history_for_a_resource_on_any_number_of_nodes()
+    {
+        var core = Start(nodes: 5, resources: 20)[1].Core;
+
+        Assert.Equal(5 * 20, Histories(core.GetCib().Root, id => id.StartsWith('r')).Count);
+        Assert.Equal(20, Histories(core.GetBriefCib().Root, id => id.StartsWith('r')).Count);
+    }
+
+    [Fact]
+    public void Judging_a_result_allocates_nothing()
+    {
+        var probe = new OperationRecord { TransitionKey = new TransitionKey(4, 2, 7, "one").ToString(), ExitCode = 7 };
+
+        Assert.Equal(0, BytesOf(() => Assert.False(ReplicatedState.IsFailed(probe))));
+        Assert.True(ReplicatedState.IsFailed(probe with { ExitCode = 0 }));
+    }
+
+    [Fact]
     public void A_member_that_has_prepared_a_change_has_the_document_that_its_text_gives()
     {
         var cluster = Start(nodes: 3, resources: 2);

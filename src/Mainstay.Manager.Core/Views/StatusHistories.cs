@@ -13,6 +13,7 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
 {
     private ILookup<uint, InFlightAction>? _pending;
     private HashSet<string>? _migrated;
+    private HashSet<string?>? _uncloned;
 
     /// <summary>Whether to omit histories that contain only probes that found nothing.</summary>
     public bool IsBrief { get; init; }
@@ -68,15 +69,33 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
         return history.IsConnection ? attributes with { Container = state.FindRemote(id)?.Remote?.Facts?.Container } : attributes;
     }
 
-    private static bool IsNeverSeen(ResourceHistory history) => history.ShutdownLock is null && history.Entries.Values.All(record =>
-        record is { Operation: "monitor", IntervalMs: 0, ExitCode: 7 } && !ReplicatedState.IsFailed(record));
+    private static bool IsNeverSeen(ResourceHistory history) => history is { ShutdownLock: null, Entries.Count: 1 }
+        && history.Entries.GetValueAtIndex(0) is { Operation: "monitor", IntervalMs: 0, ExitCode: 7 } probe
+        && !ReplicatedState.IsFailed(probe);
 
     private static bool IsMigration(string operation) => operation is "migrate_to" or "migrate_from";
 
     private bool IsWanted(string id) => Only is null || Only.Contains(id) || Only.Contains(InstanceName.Base(id));
 
     private bool IsShown(string id, ResourceHistory history) =>
-        IsWanted(id) && !IsOfForgottenNode(id, history) && (!IsBrief || !IsNeverSeen(history) || HasMigrated(id));
+        IsWanted(id) && !IsOfForgottenNode(id, history) && !(IsBrief && SaysNothing(id, history));
+
+    /// <summary>
+    /// Whether the status is the same without a history. Even an empty probe decides the numbers of a clone's instances,
+    /// and shows that a deleted resource or a remote node was there.
+    /// </summary>
+    private bool SaysNothing(string id, ResourceHistory history)
+    {
+        if (!IsNeverSeen(history) || history.IsConnection) return false;
+        if (_uncloned is null)
+        {
+            var top = state.Configuration.Section("resources")?.Elements().ToList() ?? [];
+            var members = top.Where(element => element.Name == "group").SelectMany(group => group.Elements("primitive"));
+            _uncloned = new HashSet<string?>(top.Concat(members).Select(element => element.Id()), StringComparer.Ordinal);
+        }
+
+        return _uncloned.Contains(id) && !HasMigrated(id);
+    }
 
     /// <summary>
     /// Whether a history belongs to the connection of a removed node. The scheduler would create a node for it, and

@@ -5,16 +5,20 @@ namespace Mainstay.Operations.Local;
 /// <summary>Reads the cluster's state: from a file, or from the manager of this host.</summary>
 public static class SnapshotSource
 {
-    /// <summary>The present state.</summary>
+    /// <summary>
+    /// The present state. A caller that prints no operations can ask for <paramref name="isBrief"/>, which leaves out the
+    /// probes that have found nothing. They are nine tenths of a large CIB.
+    /// </summary>
     public static ClusterSnapshot Read(
         OperationContext context,
         string? file,
         DateTimeOffset now,
         bool withConstraints = true,
-        bool hidesSecrets = false)
+        bool hidesSecrets = false,
+        bool isBrief = false)
     {
         var store = CibSource.Of(context, file);
-        var cib = store.Read();
+        var cib = isBrief && store is CibLiveSource live ? live.ReadBriefXml() : store.Read();
         if (hidesSecrets || context.HidesSecrets) cib = SecretMask.WithoutSecretAttributes(cib);
         if (!store.IsLive)
         {

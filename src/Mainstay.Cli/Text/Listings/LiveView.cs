@@ -33,7 +33,7 @@ internal static class LiveView
             var text = "";
             try
             {
-                snapshot = SnapshotSource.Read(context, file, now);
+                snapshot = SnapshotSource.Read(context, file, now, isBrief: !options.ShowsHistories);
                 text = listings is null ? StatusText.Print(snapshot, options, now) : "";
             }
             catch (CommandFailure failure)

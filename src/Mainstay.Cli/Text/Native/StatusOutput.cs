@@ -48,7 +48,7 @@ internal static class StatusOutput
         var now = context.Now;
         var options = request.Options;
         var needsConstraints = options.Shows(StatusSections.Bans | StatusSections.Tickets);
-        var snapshot = SnapshotSource.Read(context, request.File, now, needsConstraints);
+        var snapshot = SnapshotSource.Read(context, request.File, now, needsConstraints, isBrief: !options.ShowsHistories);
         switch (request.Format)
         {
             case StatusFormat.Text:

@@ -99,4 +99,7 @@ internal sealed record MonitorOptions : ResourceTextOptions
 
     /// <summary>Whether a section is wanted.</summary>
     public bool Shows(StatusSections section) => (Sections & section) != 0;
+
+    /// <summary>Whether a section lists the histories of the nodes, so that it needs the whole CIB.</summary>
+    public bool ShowsHistories => Shows(StatusSections.Operations | StatusSections.FailCounts);
 }

@@ -33,7 +33,7 @@ internal static class NodeStatusCommand
             if (args[0] == "corosync") return 0;
         }
 
-        var snapshot = SnapshotSource.Read(session.Context, session.Options.CibFile, session.Context.Now);
+        var snapshot = SnapshotSource.Read(session.Context, session.Options.CibFile, session.Context.Now, isBrief: true);
         var isMember = snapshot.State.Nodes.ToLookup(node => node.Kind == NodeKind.Cluster);
         var text = new StringBuilder();
         Block(text, session.Heading("Pacemaker Nodes:", "Cluster Nodes:"), [.. isMember[true]]);

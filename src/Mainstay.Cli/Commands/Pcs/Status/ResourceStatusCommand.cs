@@ -50,7 +50,7 @@ internal static class ResourceStatusCommand
             throw CommandFailure.Of("status-node-empty", "missing value of 'node' option");
         }
 
-        var snapshot = SnapshotSource.Read(session.Context, session.Options.CibFile, session.Context.Now);
+        var snapshot = SnapshotSource.Read(session.Context, session.Options.CibFile, session.Context.Now, isBrief: true);
         var options = new MonitorOptions
         {
             ShowInactive = !session.Options.Has("hide-inactive"),

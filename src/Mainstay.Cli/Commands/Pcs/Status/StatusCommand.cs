@@ -31,7 +31,7 @@ internal static class StatusCommand
         }
 
         var now = session.Context.Now;
-        var snapshot = Read(session, now);
+        var snapshot = Read(session, now, isBrief: !options.ShowsHistories);
         var health = snapshot.IsLive ? ClusterHealth.Read(session.Context) : null;
         if (session.WantsJson)
         {
@@ -77,7 +77,7 @@ internal static class StatusCommand
     public static int Cluster(PcsSession session, IReadOnlyList<string> args)
     {
         var now = session.Context.Now;
-        var snapshot = Read(session, now);
+        var snapshot = Read(session, now, isBrief: true);
         var options = new MonitorOptions { Sections = StatusSections.Summary | StatusSections.Nodes, UsesOwnName = session.UsesOwnWords };
         var text = StatusText.Print(snapshot, options, now);
         session.Out.Write("Cluster Status:\n" + string.Concat(text.TrimEnd('\n').Split('\n').Select(l => l.Length > 0 ? $" {l}\n" : "\n")));
@@ -103,12 +103,12 @@ internal static class StatusCommand
     }
 
     // Automation knows a stopped cluster by these words, and by the exit code 1 of pcs (spec/automation.md sections 2 and 4).
-    private static ClusterSnapshot Read(PcsSession session, DateTimeOffset now)
+    private static ClusterSnapshot Read(PcsSession session, DateTimeOffset now, bool isBrief)
     {
         const int NotConnected = 102;
         try
         {
-            return SnapshotSource.Read(session.Context, session.Options.CibFile, now);
+            return SnapshotSource.Read(session.Context, session.Options.CibFile, now, isBrief: isBrief);
         }
         catch (CommandFailure failure) when (failure.ExitCode == NotConnected)
         {
