@@ -8,14 +8,16 @@ public sealed partial class ManagerCore
 {
     private long _inputCount;
 
+    private bool IsAtRest =>
+        _exchange.IsAtRest && !_rollCall.IsOpen && _engine.IsAtRest && _codec.IsAtRest && _unsentResults.Count == 0;
+
     /// <summary>
     /// Captures the core's state, so that another core can continue from here. Returns null if the core is not at rest.
     /// </summary>
     /// <param name="now">The time.</param>
     public FlightStart? TryDescribeStart(CoreTime now)
     {
-        if (!_exchange.IsAtRest || _rollCall.IsOpen || !_engine.IsAtRest || !_codec.IsAtRest) return null;
-        if (_unsentResults.Count > 0) return null;
+        if (!IsAtRest) return null;
         var fields = new OrdinalMap<string[]>();
         if (_inputCount > 0) Keep(new Checkpoint(fields, isRestoring: false));
         return new FlightStart
@@ -48,23 +50,31 @@ public sealed partial class ManagerCore
     {
         var data = checkpoint.Pass(_state?.Data, nameof(_state));
         if (checkpoint.IsRestoring && data is not null) _state = ReplicatedState.TryRestore(data, _directory);
+        _executor.Keep(checkpoint.Of(nameof(_executor)));
+        _remotes.Keep(checkpoint.Of(nameof(_remotes)));
+        checkpoint.Keep(ref _storing);
+        checkpoint.Keep(_observed);
+        checkpoint.Keep(ref _alertSource);
+        checkpoint.Keep(ref _registered);
+        checkpoint.Keep(_ownAttributes);
+        KeepSmallFields(checkpoint);
+    }
+
+    /// <summary>Saves or restores the fields that do not grow with the configuration while the cluster is idle.</summary>
+    private void KeepSmallFields(Checkpoint checkpoint)
+    {
         Mode = checkpoint.Pass(Mode);
         MessagesDropped = checkpoint.Pass(MessagesDropped);
         _codec.Keep(checkpoint.Of(nameof(_codec)));
-        _executor.Keep(checkpoint.Of(nameof(_executor)));
         _unprobed.Keep(checkpoint.Of(nameof(_unprobed)));
-        _remotes.Keep(checkpoint.Of(nameof(_remotes)));
         _remoteResets.Keep(checkpoint.Of(nameof(_remoteResets)));
         checkpoint.Keep(ref _now);
-        checkpoint.Keep(ref _storing);
         checkpoint.Keep(ref _storeTicket);
         checkpoint.Keep(ref _storeGoal);
         checkpoint.Keep(ref _storageError);
         checkpoint.Keep(_requests);
         checkpoint.Keep(_idleWaiters);
-        checkpoint.Keep(_observed);
         checkpoint.Keep(ref _observedNodes);
-        checkpoint.Keep(ref _alertSource);
         KeepMembership(checkpoint);
         KeepCoordination(checkpoint);
         KeepFencing(checkpoint);
@@ -73,7 +83,6 @@ public sealed partial class ManagerCore
     private void KeepMembership(Checkpoint checkpoint)
     {
         checkpoint.Keep(_group);
-        checkpoint.Keep(_ownAttributes);
         checkpoint.Keep(ref _ringQuorum);
         checkpoint.Keep(ref _isQuorumOld);
 
@@ -107,7 +116,6 @@ public sealed partial class ManagerCore
 
     private void KeepFencing(Checkpoint checkpoint)
     {
-        checkpoint.Keep(ref _registered);
         checkpoint.Keep(_fenceDeadlines);
         checkpoint.Keep(_fencePauses);
         checkpoint.Keep(_deviceRuns);

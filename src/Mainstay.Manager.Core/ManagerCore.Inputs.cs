@@ -10,6 +10,7 @@ public sealed partial class ManagerCore
     public void Handle(CoreTime now, CoreInput input, CoreOutbox outbox)
     {
         _inputCount++;
+        BeginStep(now, input);
         switch (input)
         {
             case MessageInput { Decoded: { } command } message when KnowsBatches:
@@ -35,6 +36,7 @@ public sealed partial class ManagerCore
             case RequestInput request: HandleRequest(now, request.Request, outbox); break;
             case TimeoutInput: HandleTimeout(now, outbox); break;
             case SettleInput: Settle(now, outbox); break;
+            case SkippedStepsInput skipped: HandleSkipped(skipped); break;
             default: throw new InvalidOperationException($"no way to handle {input.GetType().Name}");
         }
     }

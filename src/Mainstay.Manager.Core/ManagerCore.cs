@@ -262,6 +262,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
 
     private void Multicast(Command command, CoreOutbox outbox)
     {
+        NoteCommand(_identity.NodeId, command);
         foreach (var fragment in _codec.Encode(command, MayPack)) outbox.Add(new Multicast(fragment));
     }
 
@@ -273,6 +274,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
 
     private void Deliver(uint sender, Command command, CoreOutbox outbox)
     {
+        NoteCommand(sender, command);
         _rollCall.HearOf(sender);
         _silentSinceHit.Remove(sender);
         if (sender == _identity.NodeId && HoldsPlans(command) && _undelivered > 0) _undelivered--;

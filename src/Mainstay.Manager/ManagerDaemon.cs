@@ -159,7 +159,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         await _agents.AdoptAsync().ConfigureAwait(false);
         Task[] essential =
         [
-            Task.Run(() => Loop.RunAsync(this, _stopping.Token)),
+            Loop.RunAsync(this, _stopping.Token),
             Task.Run(() => Secrets.RunAsync(_stopping.Token)),
             Task.Run(() => Records.RunAsync(_stopping.Token)),
             Task.Run(() => JoinAsync(ring)),
@@ -376,15 +376,14 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
 
     private void Report(Trace trace)
     {
-        var kind = trace.KindName;
         switch (trace.Level)
         {
-            case TraceLevel.Error: _logger.Broken(kind, trace.Text); break;
-            case TraceLevel.Warning: _logger.Degraded(kind, trace.Text); break;
+            case TraceLevel.Error: _logger.Broken(trace.KindName, trace.Text); break;
+            case TraceLevel.Warning: _logger.Degraded(trace.KindName, trace.Text); break;
             case TraceLevel.Information when trace.IsRoutine && trace.Node != Identity.NodeName: break;
-            default: _logger.Happened(kind, trace.Text); break;
+            default: _logger.Happened(trace.KindName, trace.Text); break;
         }
 
-        _events.Publish(ApiViews.Event(trace, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds()));
+        if (_events.HasListeners) _events.Publish(ApiViews.Event(trace, DateTimeOffset.UtcNow.ToUnixTimeMilliseconds()));
     }
 }

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Threading.Channels;
+using System.Diagnostics.CodeAnalysis;
 using Mainstay.Manager.Core;
 using Mainstay.Manager.Recording;
 
@@ -20,6 +20,7 @@ internal interface IOutputSink
 /// <param name="core">The core.</param>
 /// <param name="recorder">Records every step. It is null if recording is off.</param>
 /// <param name="incidents">Observes every step for incidents; null if none are stored.</param>
+[SuppressMessage("Design", "CA1001", Justification = "The event holds no handle, and threads may post after the end.")]
 internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = null, IncidentRecorder? incidents = null)
 {
     private const int BatchMax = 256;
@@ -27,12 +28,13 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
     private static readonly TimeoutInput TimedOut = new();
     private static readonly SettleInput Settled = new();
 
-    private readonly Channel<Posted> _posted = Channel.CreateUnbounded<Posted>(new UnboundedChannelOptions { SingleReader = true });
+    private readonly ConcurrentQueue<Posted> _posted = new();
+    private readonly ManualResetEventSlim _arrived = new(initialState: false, spinCount: 0);
+    private readonly IdleStepFilter? _steps = recorder is null ? null : new IdleStepFilter(core, recorder.Add);
     private readonly ConcurrentDictionary<long, TaskCompletionSource<RequestAnswer>> _waiting = new();
     private readonly CoreOutbox _outbox = new();
     private readonly long _origin = Stopwatch.GetTimestamp();
     private readonly TaskCompletionSource _joined = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private Task<bool>? _arriving;
     private long _lastRequest;
 
     /// <summary>The current time on the core's monotonic clock.</summary>
@@ -45,13 +47,13 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
     public IManagerViews Views => core;
 
     /// <summary>Queues an input.</summary>
-    public void Post(CoreInput input) => _posted.Writer.TryWrite(new Posted(input, Query: null));
+    public void Post(CoreInput input) => Enqueue(new Posted(input, Query: null));
 
     /// <summary>Reads from the core between inputs, after all that were posted before.</summary>
     public Task<T> QueryAsync<T>(Func<IManagerViews, T> query)
     {
         var answer = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        _posted.Writer.TryWrite(new Posted(Input: null, views => answer.SetResult(query(views))));
+        Enqueue(new Posted(Input: null, views => answer.SetResult(query(views))));
         return answer.Task;
     }
 
@@ -78,8 +80,30 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
         if (_waiting.TryGetValue(respond.RequestId, out var waiting)) waiting.TrySetResult(respond.Answer);
     }
 
-    /// <summary>Runs until stopped.</summary>
-    public async Task RunAsync(IOutputSink sink, CancellationToken stopping)
+    /// <summary>Runs until stopped. The loop has its own thread, because each turn in the pool would wake several.</summary>
+    public Task RunAsync(IOutputSink sink, CancellationToken stopping) =>
+        Task.Factory.StartNew(() => Run(sink, stopping), stopping, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+
+    private void Enqueue(Posted posted)
+    {
+        _posted.Enqueue(posted);
+        _arrived.Set();
+    }
+
+    private void Run(IOutputSink sink, CancellationToken stopping)
+    {
+        Thread.CurrentThread.Name = "core";
+        try
+        {
+            TakeInputs(sink, stopping);
+        }
+        finally
+        {
+            _steps?.Flush();
+        }
+    }
+
+    private void TakeInputs(IOutputSink sink, CancellationToken stopping)
     {
         while (!stopping.IsCancellationRequested)
         {
@@ -87,7 +111,7 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
             BeginSegment(now);
             var isNew = core.NextDeadlineMs <= now.MonotonicMs;
             if (isNew) Handle(now, TimedOut);
-            for (var count = 0; count < BatchMax && _posted.Reader.TryRead(out var posted); count++)
+            for (var count = 0; count < BatchMax && _posted.TryDequeue(out var posted); count++)
             {
                 if (posted.Input is { } input) Handle(Read(_origin), input);
                 else posted.Query?.Invoke(core);
@@ -99,13 +123,15 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
             foreach (var output in _outbox.Items) sink.CarryOut(output);
             _outbox.Clear();
             if (core.Mode == ReplicaMode.Member) _joined.TrySetResult();
-            await WaitAsync(stopping).ConfigureAwait(false);
+            Wait(stopping);
         }
     }
 
     private void BeginSegment(CoreTime now)
     {
-        if (recorder is { WantsStart: true } && core.TryDescribeStart(now) is { } start) recorder.Begin(start);
+        if (recorder is not { WantsStart: true } || core.TryDescribeStart(now) is not { } start) return;
+        _steps?.Flush();
+        recorder.Begin(start);
     }
 
     private void Handle(CoreTime now, CoreInput input)
@@ -125,7 +151,7 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
         }
         finally
         {
-            recorder?.Add(now, input, _outbox.After(before), failure);
+            _steps?.Add(now, input, _outbox.After(before), failure);
         }
     }
 
@@ -136,24 +162,13 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
         return new CoreTime((long)Stopwatch.GetElapsedTime(origin).TotalMilliseconds, wall.ToUnixTimeMilliseconds(), offset);
     }
 
-    private async Task WaitAsync(CancellationToken stopping)
+    private void Wait(CancellationToken stopping)
     {
-        if (_posted.Reader.TryPeek(out _)) return;
-        var wait = core.NextDeadlineMs == long.MaxValue ? Timeout.Infinite : Math.Max(0, core.NextDeadlineMs - Read(_origin).MonotonicMs);
-        if (wait == 0) return;
-
-        // Only one wait for input is pending at a time. If a deadline interrupts it, the next round reuses it.
-        _arriving ??= _posted.Reader.WaitToReadAsync(stopping).AsTask();
-        var limit = wait == Timeout.Infinite ? Timeout.InfiniteTimeSpan : TimeSpan.FromMilliseconds(Math.Min(wait, int.MaxValue - 1));
-        try
-        {
-            _ = await _arriving.WaitAsync(limit, stopping).ConfigureAwait(false);
-            _arriving = null;
-        }
-        catch (TimeoutException)
-        {
-            // A deadline of the core has come.
-        }
+        // The reset comes first, so that an input that arrives after the look at the queue ends the wait.
+        _arrived.Reset();
+        if (!_posted.IsEmpty) return;
+        var waitMs = Math.Clamp(core.NextDeadlineMs - NowMs, 0, int.MaxValue);
+        _ = _arrived.Wait((int)waitMs, stopping);
     }
 
     /// <summary>An input, or a read that is answered between inputs.</summary>

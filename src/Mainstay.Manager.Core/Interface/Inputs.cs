@@ -8,6 +8,7 @@ namespace Mainstay.Manager.Core;
 /// </summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "t")]
 [JsonDerivedType(typeof(UnreadableInput), "unreadable")]
+[JsonDerivedType(typeof(SkippedStepsInput), "skipped")]
 [JsonDerivedType(typeof(MembershipInput), "membership")]
 [JsonDerivedType(typeof(QuorumInput), "quorum")]
 [JsonDerivedType(typeof(NodeListInput), "nodes")]

@@ -57,6 +57,7 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
         Keep(keys, name + ".keys");
         Keep(values, name + ".values");
         if (!isRestoring) return;
+        map.Clear();
         foreach (var (key, value) in keys.Zip(values)) map[key] = value;
     }
 
@@ -75,6 +76,7 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
 }
 
 /// <summary>Source-generated metadata of what a <see cref="Checkpoint"/> holds.</summary>
+[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(ulong))]
 [JsonSerializable(typeof(long?))]
 [JsonSerializable(typeof(int?))]

@@ -7,7 +7,10 @@ namespace Mainstay.Manager.Core;
 /// <summary>
 /// Source-generated JSON metadata for recordings. A later version may add properties, which an older version ignores.
 /// </summary>
-[JsonSourceGenerationOptions(DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, IncludeFields = true)]
+[JsonSourceGenerationOptions(
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    IncludeFields = true,
+    GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(FlightStart))]
 [JsonSerializable(typeof(CoreInput))]
 [JsonSerializable(typeof(CoreOutput))]

@@ -17,6 +17,11 @@ public readonly record struct FlightOutput(ulong Digest, string Text)
 /// <summary>Stands for a recorded input that this release cannot read. The steps after it are still read.</summary>
 public sealed record UnreadableInput(string Reason) : CoreInput;
 
+/// <summary>Stands for idle steps that were not recorded (<see cref="IdleStepFilter"/>).</summary>
+/// <param name="Count">The number of steps.</param>
+/// <param name="Fields">The fields of the core that these steps have changed, with their values afterwards.</param>
+public sealed record SkippedStepsInput(long Count, IDictionary<string, string[]> Fields) : CoreInput;
+
 /// <summary>One recorded step of a core.</summary>
 /// <param name="Now">The time of the input.</param>
 /// <param name="Input">The input.</param>

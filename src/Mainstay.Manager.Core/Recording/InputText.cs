@@ -57,6 +57,7 @@ public sealed class InputText
         RemoteResultInput { Outcome: var outcome } result =>
             new($"an agent on {result.Session.Node} ended with {Number(outcome.ExitCode)}{Reason(outcome.ExitReason)}", IsNews: false),
         UnreadableInput unreadable => new($"an input that this release cannot read: {unreadable.Reason}", IsNews: true),
+        SkippedStepsInput skipped => new($"{Number(skipped.Count)} idle steps are left out", IsNews: false),
         TimeoutInput => new("a timer expired", IsNews: false),
         SettleInput => new("no more inputs are waiting", IsNews: false),
         _ => new(input.GetType().Name, IsNews: false),

@@ -26,6 +26,9 @@ internal sealed class PulseBook(uint self)
     /// <summary>Whether a majority has acknowledged the newest pulse.</summary>
     public bool IsConfirmed => _sent.Count <= 1;
 
+    /// <summary>Whether more pulses wait for a majority than the two that do so in a healthy cluster.</summary>
+    public bool HasLatePulses => _sent.Count > 3;
+
     /// <summary>Takes over the deadline that this node's previous manager has promised.</summary>
     public void Inherit(long deadlineMs) => _sent.Insert(0, new Sent(0, deadlineMs));
 

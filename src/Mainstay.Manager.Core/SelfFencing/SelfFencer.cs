@@ -42,6 +42,9 @@ internal sealed class SelfFencer
     /// <inheritdoc cref="WatchdogLease.IsHeld"/>
     public bool HoldsLease => _lease.IsHeld;
 
+    /// <inheritdoc cref="PulseBook.HasLatePulses"/>
+    public bool HasLatePulses => _pulses.HasLatePulses;
+
     /// <inheritdoc cref="WatchdogFeeding.IsAtRest"/>
     public bool IsNodeAtRest => _feeder.IsAtRest;
 

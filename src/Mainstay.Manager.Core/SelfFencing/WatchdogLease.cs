@@ -168,7 +168,7 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
             if (_pulseAt == long.MaxValue) _pulseAt = NowMs;
         }
 
-        // Each message wakes the ring for many rotations, so the members keep their pulses together.
+        // Each message wakes the whole ring, so the members keep their pulses together.
         var isDueSoon = _pulseAt <= NowMs + (SelfFencingBounds.PulseMs / 2);
         if (pulse.IsAsking || isDueSoon) Hurry();
     }

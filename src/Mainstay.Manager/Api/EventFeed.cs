@@ -11,6 +11,8 @@ internal sealed class EventFeed
 
     private ImmutableList<Channel<ManagerEvent>> _listeners = [];
 
+    public bool HasListeners => !_listeners.IsEmpty;
+
     public void Publish(ManagerEvent item)
     {
         foreach (var listener in _listeners) listener.Writer.TryWrite(item);
