@@ -26,6 +26,8 @@ internal static class SbdDaemon
     {
         get
         {
+            // Most hosts have no sbd, and an exception every two seconds is costly.
+            if (!File.Exists(PidFile)) return null;
             try
             {
                 var text = File.ReadAllText(PidFile).Trim();

@@ -71,7 +71,8 @@ public sealed partial record WatchdogSettings(string Device, int TimeoutSeconds,
     /// <summary>The last assignment of a shell variable.</summary>
     public static string? Find(IEnumerable<string> lines, string name)
     {
-        var assignment = lines.Select(line => Assignment().Match(line))
+        var assignment = lines.Where(line => line.Contains(name, StringComparison.Ordinal))
+            .Select(line => Assignment().Match(line))
             .LastOrDefault(match => match.Groups["name"].Value == name);
         var value = assignment?.Groups["value"].Value.Trim().Trim('"', '\'');
         return string.IsNullOrEmpty(value) ? null : value;
