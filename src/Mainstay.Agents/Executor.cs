@@ -37,6 +37,7 @@ public sealed class Executor : IAsyncDisposable
     private readonly AgentRunner _runner;
     private readonly ITimer _timer;
     private readonly Task _loop;
+    private TimeSpan? _timerDue;
     private int _isDisposed;
 
     /// <summary>Starts an executor.</summary>
@@ -53,7 +54,7 @@ public sealed class Executor : IAsyncDisposable
             runtime.Options.AdoptionDirectory, message => runtime.Log(AgentLogLevel.Warning, "executor", message));
         _runner = new AgentRunner(runtime, fencer, _journal);
         _timer = runtime.Time.CreateTimer(
-            _ => _inputs.Writer.TryWrite((now, effects) => _queue.HandleTimeout(now, effects)),
+            _ => _inputs.Writer.TryWrite(HandleTimer),
             null,
             Timeout.InfiniteTimeSpan,
             Timeout.InfiniteTimeSpan);
@@ -252,9 +253,19 @@ public sealed class Executor : IAsyncDisposable
 
     private Moment Now() => new(Runtime.Elapsed(), Runtime.Time.GetUtcNow().ToUnixTimeSeconds());
 
+    private void HandleTimer(Moment now, List<QueueEffect> effects)
+    {
+        _timerDue = null;
+        _queue.HandleTimeout(now, effects);
+    }
+
     private void ArmTimer()
     {
-        var due = _queue.NextDeadline is { } at ? at - Runtime.Elapsed() : Timeout.InfiniteTimeSpan;
+        // Setting a timer can wake the runtime's timer thread. One that fires too early only causes an empty turn.
+        var deadline = _queue.NextDeadline;
+        if (_timerDue <= deadline) return;
+        _timerDue = deadline;
+        var due = deadline is { } at ? at - Runtime.Elapsed() : Timeout.InfiniteTimeSpan;
 
         // Rounded up: a timer that fires a little early would only be armed again.
         if (due != Timeout.InfiniteTimeSpan) due = TimeSpan.FromMilliseconds(Math.Ceiling(Math.Max(due.TotalMilliseconds, 0)));
