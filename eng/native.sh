@@ -54,6 +54,8 @@ native() {
     [ "$project" != Cli ] || fixed=(-p:IlcDehydrate=false -p:PositionIndependentExecutable=false)
     # All pages of the web interface's program end up in memory, and it spends its time waiting for the API.
     [ "$project" != Web ] || aim=Size
+    # The node agent runs on every node, and is idle nearly all the time.
+    [ "$project" != Node ] || aim=Size
     # The remote daemon runs in small guests and containers, and waits for agents.
     [ "$project" != Remote ] || aim=Size
     # A keeper runs beside each database server, and waits for it.

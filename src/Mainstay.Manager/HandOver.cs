@@ -37,8 +37,7 @@ internal static class HandOver
                     UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite,
                 };
                 await using var file = new FileStream(FileIn(arguments.RunDirectory), options);
-                await JsonSerializer.SerializeAsync(file, own, ApiJson.Default.IReadOnlyListAttributeValue, limit.Token)
-                    .ConfigureAwait(false);
+                JsonSerializer.Serialize(file, own, ApiJson.Default.IReadOnlyListAttributeValue);
                 await client.SetAttributeAsync(Notice(node), limit.Token).ConfigureAwait(false);
                 return ExitCodes.Done;
             }

@@ -6,10 +6,10 @@ namespace Mainstay.Manager;
 /// </summary>
 internal sealed class IdleTrimmer : IDisposable
 {
-    private const long GrowthMinBytes = 12 << 20;
-    private const long QuietBytesMax = 512 << 10;
+    private const long GrowthMinBytes = 8 << 20;
+    private const long QuietBytesMax = 2 << 20;
 
-    private static readonly TimeSpan s_period = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan s_period = TimeSpan.FromSeconds(4);
 
     private readonly ITimer _timer;
     private long _committedAfterTrim;

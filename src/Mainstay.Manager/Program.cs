@@ -33,6 +33,7 @@ if (FirstProcess.GiveWayToShell(args) is { } obstacle)
     return ExitCodes.Usage;
 }
 
+ProgramPages.ReleaseStartupData();
 DescriptorLimit.Raise();
 ThreadReserve.Fill();
 

@@ -23,6 +23,7 @@ switch (args)
         return isAsked ? 0 : 1;
 }
 
+ProgramPages.ReleaseStartupData();
 DescriptorLimit.Raise();
 using var log = QueuedLog.ReplaceStandardError();
 try

@@ -21,6 +21,7 @@ if (FirstProcess.GiveWayToShell(args) is { } obstacle)
     return RemoteExitCodes.Usage;
 }
 
+ProgramPages.ReleaseStartupData();
 DescriptorLimit.Raise();
 ThreadReserve.Fill();
 

@@ -28,6 +28,7 @@ if (arguments.ShowsVersion)
     return 0;
 }
 
+ProgramPages.ReleaseStartupData();
 DescriptorLimit.Raise();
 
 // A start that fails for a reason outside the file is tried again, after pauses of 1, 2, 4 ... seconds.

@@ -24,6 +24,10 @@ public sealed class PlatformUseTests
         ["HostReset", "LinuxWatchdogHost", "ThreadReserve", "Waiter"],
         FilesWith(@"Thread\.Sleep\(|WaitHandle\.WaitOne\(|SpinUntil\(|Task\.Delay\([^;]*\.(Wait|GetResult)\("));
 
+    /// <summary>One such call adds state machines for all JSON types to a native program, and 2 MB to the manager's memory.</summary>
+    [Fact]
+    public void Json_is_read_and_written_synchronously() => Assert.Empty(FilesWith(@"JsonSerializer\.\w+Async"));
+
     private static IEnumerable<string> FilesWith(string pattern) => SourceTree.Sources("src")
         .Where(file => Regex.IsMatch(string.Join('\n', SourceTree.Lines(file)), pattern))
         .Select(file => Path.GetFileNameWithoutExtension(file))

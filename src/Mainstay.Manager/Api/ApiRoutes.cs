@@ -414,10 +414,16 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
 
     private static int Clamp(long value) => (int)Math.Clamp(value, 0, int.MaxValue);
 
-    public static async Task<T> ReadAsync<T>(HttpContext context, JsonTypeInfo<T> type) =>
-        await JsonSerializer.DeserializeAsync(context.Request.Body, type, context.RequestAborted).ConfigureAwait(false)
-        ?? throw new RequestRefusedException(400, AnswerCodes.Usage, Message.Of(
-            "manager-request-empty", "The request is empty."));
+    public static async Task<T> ReadAsync<T>(HttpContext context, JsonTypeInfo<T> type)
+    {
+        // The asynchronous serializer would add its state machines for every JSON type to the daemon's memory.
+        using var body = new MemoryStream();
+        await context.Request.Body.CopyToAsync(body, context.RequestAborted).ConfigureAwait(false);
+        body.Position = 0;
+        return JsonSerializer.Deserialize(body, type)
+            ?? throw new RequestRefusedException(400, AnswerCodes.Usage, Message.Of(
+                "manager-request-empty", "The request is empty."));
+    }
 
     public static Task WriteAsync<T>(HttpContext context, T value, JsonTypeInfo<T> type) =>
         SendAsync(context, "application/json", JsonSerializer.SerializeToUtf8Bytes(value, type));
