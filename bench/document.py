@@ -4,7 +4,7 @@ import os
 PATH = os.path.join(os.path.dirname(os.path.realpath(__file__)), "..", "docs", "internals", "benchmarks.md")
 
 
-def publish(name, *parts):
+def publish(name: str, *parts: str) -> None:
     """Puts paragraphs and tables there, in place of what was there."""
     begin, end = "<!-- %s:begin -->" % name, "<!-- %s:end -->" % name
     with open(PATH, encoding="utf-8") as file:

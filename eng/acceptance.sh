@@ -207,7 +207,7 @@ run_part() {
     power-cut) build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/power_cut.py" --package "$MAINSTAY_PACKAGE" ;;
     sbd-arbiter) build_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/sbd_arbiter.py" --package "$MAINSTAY_PACKAGE" ;;
     failover-goal) build_package && host_script failover-two-nodes.long ;;
-    failover-soak) build_programs && "$root/bench/cluster/soak.py" --labs "$labs/soak" ;;
+    failover-soak) build_package && "$root/bench/cluster/soak.py" --labs "$labs/soak" ;;
     health) build_package && host_script 'health-*.long' ;;
     routines) build_package && routines ;;
     upgrade) build_package && build_earlier_package 005d047 && routines --upgrade-from "$earlier_package" ;;

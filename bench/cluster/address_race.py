@@ -22,11 +22,10 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
 import settings  # noqa: E402
 from figures import ring_log, spread  # noqa: E402
-from labkit import Hardware, Lab, manual, scenario, wait_for  # noqa: E402
+from labkit import Hardware, Lab, manual, peer, scenario, wait_for  # noqa: E402
 from labkit.status import await_idle, await_online, holders_of  # noqa: E402
-from settings import ADDRESS  # noqa: E402
+from settings import ADDRESS, IPADDR2  # noqa: E402
 
-IPADDR2 = "ocf:heartbeat:IPaddr2"
 DEFAULT_ROWS = [
     "keepalived,1000", "pacemaker,3000", "mainstay,token=3000", "mainstay,goal=1.5s",
     "keepalived,100", "mainstay,token=300", f"mainstay,token=300,{IPADDR2}"]
@@ -93,14 +92,14 @@ class Race:
         self._lab = lab
         self._stack = stack
 
-    def start(self, words: list[str], programs: Path) -> None:
+    def start(self, words: list[str], package: Path) -> None:
         if self._stack == "keepalived":
             self._start_keepalived(int(words[0]))
         elif self._stack == "pacemaker":
-            manual.start_pacemaker(self._lab, manual.RingConf(3, int(words[0]), "udpu"))
+            peer.start_cluster(self._lab, self._lab.hosts, int(words[0]))
             settings.add_address(self._lab, IPADDR2)
         else:
-            settings.start_mainstay(self._lab, programs, *words)
+            settings.start_mainstay(self._lab, package, *words)
 
     def cut_power(self) -> tuple[Gap, list[float]]:
         """Returns the outage, and for Mainstay its parts."""
@@ -156,17 +155,17 @@ def _time_of(log_line: str) -> float:
 
 def main() -> None:
     parser = scenario.make_parser(__doc__, lab="/srv/lab-race")
-    scenario.add_programs_argument(parser)
+    scenario.add_package_argument(parser)
     parser.add_argument("--rows", nargs="+", default=DEFAULT_ROWS, metavar="ROW")
     parser.add_argument("--repeat", type=int, default=7)
     options = parser.parse_args()
     table = [f"| row | no answer, s | {' | '.join(PARTS)} |", "|---" * (2 + len(PARTS)) + "|"]
     for row in options.rows:
         stack, *words = row.split(",")
-        hardware = Hardware(3, systemd=False, boot_seconds=2)
+        hardware = Hardware(3, systemd=stack != "keepalived", boot_seconds=2)
         with scenario.running(options.lab, hardware, options.keep) as lab:
             race = Race(lab, stack)
-            race.start(words, options.bin)
+            race.start(words, scenario.find_package(options.package))
             runs = [race.cut_power() for _ in range(options.repeat)]
         parts = [f"{statistics.median(part):.3f}" for part in zip(*(parts for _, parts in runs))] or [""] * len(PARTS)
         table.append(f"| {row} | {spread([gap.length for gap, _ in runs])} | {' | '.join(parts)} |")

@@ -1,9 +1,30 @@
-"""Figures that several benchmarks take from a lab."""
+"""Figures that several benchmarks take from a lab. Reading them starts no program in a host."""
 import os
 import statistics
+import time
+from collections import defaultdict
 from collections.abc import Sequence
+from enum import Enum
+from pathlib import Path
 
-from labkit import Lab
+from labkit import Lab, processes
+
+
+class Part(Enum):
+    """The jobs in a cluster stack."""
+
+    RING = "rings"
+    MANAGER = "managers"
+    NODE_AGENT = "node_agents"
+    RESOURCE_AGENTS = "agents"
+
+
+# The kernel keeps 15 characters of a name. pcsd has a daemon in Python and one in Ruby.
+NAMES = {
+    Part.RING: ("mainstay-ring", "corosync"),
+    Part.MANAGER: ("mainstay-manage", "mainstay-remote", "pacemaker", "sbd"),
+    Part.NODE_AGENT: ("mainstay", "pcsd", "ruby"),
+}
 
 
 def spread(values: Sequence[float], digits: int = 3) -> str:
@@ -12,24 +33,51 @@ def spread(values: Sequence[float], digits: int = 3) -> str:
 
 
 def ring_log(lab: Lab, host: str) -> list[str]:
-    return lab.path_on_disk(host, "/var/log/mainstay/ring.log").read_text().splitlines()
+    return lab.path_on_disk(host, "/var/log/corosync/corosync.log").read_text().splitlines()
 
 
-def daemon_memory_mib(lab: Lab, host: str) -> float:
-    """The proportional set size of all cluster daemons of a host."""
-    script = "for pid in $(pgrep '^(corosync|pacemaker|mainstay-)'); do grep ^Pss: /proc/$pid/smaps_rollup; done"
-    return sum(int(line.split()[1]) for line in lab.run(host, script, check=False).splitlines()) / 1024
+def daemons(lab: Lab, host: str) -> dict[int, Part]:
+    """The running processes of either stack, by their pids."""
+    found: dict[int, Part] = {}
+    for pid, name in processes.names(lab, host).items():
+        for part, starts in NAMES.items():
+            if name.startswith(starts):
+                found.setdefault(pid, part)
+    return found
 
 
-def processor_seconds(lab: Lab) -> dict[str, float]:
-    """The processor time of Mainstay's daemons, and of the agents that have ended, summed over all hosts."""
-    seconds = {"rings": 0.0, "managers": 0.0, "agents": 0.0}
-    tick = os.sysconf("SC_CLK_TCK")
-    script = "for pid in $(pgrep '^mainstay-(ring|manage)'); do cat /proc/$pid/stat; done"
+def daemon_memory_mib(lab: Lab, host: str, kinds: Sequence[str] = ("Pss",)) -> float:
+    """The memory of all cluster daemons of a host. The default is the proportional set size."""
+    total = 0
+    for pid in daemons(lab, host):
+        try:
+            sizes = processes.memory_kib(pid)
+        except OSError:
+            # A worker has ended meanwhile.
+            continue
+        total += sum(sizes.get(kind, 0) for kind in kinds)
+    return total / 1024
+
+
+def processor_seconds(lab: Lab) -> dict[Part, float]:
+    """The processor time of the daemons and of their ended children, summed over all hosts."""
+    seconds: dict[Part, float] = defaultdict(float)
     for host in lab.hosts:
-        for line in lab.run(host, script, check=False).splitlines():
-            fields = line.split()
-            user, system, children_user, children_system = (int(field) / tick for field in fields[13:17])
-            seconds["rings" if "ring" in fields[1] else "managers"] += user + system
-            seconds["agents"] += children_user + children_system
+        for pid, part in daemons(lab, host).items():
+            try:
+                seconds[part] += _own_seconds(pid)
+                seconds[Part.RESOURCE_AGENTS if part is Part.MANAGER else part] += _children_seconds(pid)
+            except OSError:
+                # A worker has ended meanwhile, and its time passes to its parent.
+                continue
     return seconds
+
+
+def _own_seconds(pid: int) -> float:
+    """Reads the clock of clock_getcpuclockid(3), because /proc/PID/stat counts only hundredths of a second."""
+    return time.clock_gettime((~pid << 3) | 2)
+
+
+def _children_seconds(pid: int) -> float:
+    fields = Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
+    return (int(fields[13]) + int(fields[14])) / os.sysconf("SC_CLK_TCK")

@@ -18,7 +18,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
 from figures import daemon_memory_mib, spread  # noqa: E402
-from labkit import ROOT, Hardware, Lab, manual, scenario, wait_for  # noqa: E402
+from labkit import ROOT, Hardware, Lab, packaged, peer, scenario, wait_for  # noqa: E402
 from labkit.status import await_idle  # noqa: E402
 
 MEMBERS = ["n1", "n2", "n3"]
@@ -89,8 +89,11 @@ class Run:
         self._notes.mkdir(parents=True)
         self._install("Tiny", (AGENT % self._notes).encode(), "/usr/lib/ocf/resource.d/scale/Tiny")
         self._install("fence_gone", FENCE_AGENT.encode(), "/usr/sbin/fence_gone")
-        self._install("authkey", os.urandom(256), "/etc/pacemaker/authkey")
         daemon = self._start_pacemaker() if stack == "pacemaker" else self._start_mainstay()
+        self._install("authkey", os.urandom(256), "/etc/pacemaker/authkey")
+
+        # The daemons share one host, so they cannot each have a watchdog.
+        self._lab.run("n1", "crm_attribute -n stonith-watchdog-timeout -v 0")
         script = START_DAEMONS % {"last": self._count - 1, "port": FIRST_PORT, "daemon": daemon}
         wait_for("the daemons to listen", lambda: int(self._lab.run(CARRIER, script)) >= self._count, 120, pause=1)
 
@@ -107,8 +110,9 @@ class Run:
         self._lab.command("exec", "all", "install", "-D", self._notes / name, path)
 
     def _start_mainstay(self) -> str:
-        manual.install_programs(self._lab, self._lab.hosts, self._options.bin, manual.PlainConf(len(MEMBERS)))
-        manual.start_cluster(self._lab, MEMBERS)
+        package = scenario.find_package(self._options.package)
+        packaged.install(self._lab, [CARRIER], package)
+        packaged.start_cluster(self._lab, MEMBERS, package)
         return "mainstay-remote"
 
     def _start_pacemaker(self) -> str:
@@ -116,7 +120,7 @@ class Run:
         if not unpacked.is_dir():
             subprocess.run([ROOT / "lab" / "live" / "hosts" / "packages", "pacemaker", unpacked], check=True)
         self._lab.run(CARRIER, f"install {unpacked}/usr/sbin/pacemaker-remoted /usr/sbin/")
-        manual.start_pacemaker(self._lab, manual.RingConf(len(MEMBERS)))
+        peer.start_cluster(self._lab, MEMBERS)
         return "pacemaker-remoted"
 
     def _status(self) -> ElementTree.Element:
@@ -224,7 +228,7 @@ def _connection(number: int) -> str:
 
 
 def measure(stack: str, options: argparse.Namespace) -> dict[str, float]:
-    hardware = Hardware(len(MEMBERS) + 1, systemd=False, boot_seconds=3600)
+    hardware = Hardware(len(MEMBERS) + 1, boot_seconds=3600)
     with scenario.running(options.lab, hardware, options.keep) as lab:
         run = Run(lab, options)
         run.start(stack)
@@ -247,7 +251,7 @@ def print_table(runs: dict[str, list[dict[str, float]]]) -> None:
 
 def main() -> None:
     parser = scenario.make_parser(__doc__, lab="/srv/lab-remotes")
-    scenario.add_programs_argument(parser)
+    scenario.add_package_argument(parser)
     parser.add_argument("--packages", type=Path, default=ROOT / "artifacts" / "remote-daemons",
                         help="where Pacemaker's remote daemon is unpacked (%(default)s)")
     parser.add_argument("--remotes", type=int, default=100)

@@ -17,7 +17,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
 from figures import daemon_memory_mib, processor_seconds, spread  # noqa: E402
-from labkit import Hardware, Lab, manual, scenario, wait_for  # noqa: E402
+from labkit import Hardware, Lab, packaged, peer, scenario, wait_for  # noqa: E402
 from labkit.status import await_idle  # noqa: E402
 
 FEW_RESOURCES = 10
@@ -39,8 +39,9 @@ ROWS = [
     ("all started, s", "all_started", "agents_alone"),
     ("actions that failed or timed out in that start", "failures", None),
     ("processor time of the agents in that start, s", "cpu_agents", None),
-    ("processor time of Mainstay's managers, s", "cpu_managers", "cpu_agents"),
-    ("processor time of Mainstay's ring daemons, s", "cpu_rings", "cpu_agents"),
+    ("processor time of all managers, s", "cpu_managers", "cpu_agents"),
+    ("processor time of all ring daemons, s", "cpu_rings", "cpu_agents"),
+    ("processor time of all node agents and their children, s", "cpu_node_agents", "cpu_agents"),
     ("one configuration write, s", "write", "few_write"),
     ("one resource disabled until it stops, s", "disable", "few_disable"),
     ("`crm_resource --locate`, s", "locate", "few_locate"),
@@ -88,7 +89,7 @@ class Run:
         before = processor_seconds(self._lab)
         self.results["all_started"] = self._start_resources("r", self._resources)
         for part, seconds in processor_seconds(self._lab).items():
-            self.results["cpu_" + part] = seconds - before[part]
+            self.results["cpu_" + part.value] = seconds - before[part]
         memory = [daemon_memory_mib(self._lab, host) for host in self._lab.hosts]
         self.results["median_memory"] = statistics.median(memory)
         self.results["largest_memory"] = max(memory)
@@ -163,16 +164,15 @@ def _read(note: Path) -> str:
 
 
 def measure(stack: str, options: argparse.Namespace) -> dict[str, float]:
-    hardware = Hardware(options.hosts, systemd=False, boot_seconds=60)
+    hardware = Hardware(options.hosts, boot_seconds=60)
     with scenario.running(options.lab, hardware, options.keep) as lab:
         run = Run(lab, options.resources, options.limit)
         run.install_agent()
         run.measure_agents_alone()
         if stack == "pacemaker":
-            manual.start_pacemaker(lab, manual.RingConf(options.hosts, transport="udpu"))
+            peer.start_cluster(lab, lab.hosts)
         else:
-            manual.install_programs(lab, lab.hosts, options.bin, manual.PlainConf(options.hosts))
-            manual.start_cluster(lab, lab.hosts)
+            packaged.start_cluster(lab, lab.hosts, scenario.find_package(options.package))
         run.measure_cluster()
         return run.results
 
@@ -180,19 +180,17 @@ def measure(stack: str, options: argparse.Namespace) -> dict[str, float]:
 def print_table(title: str, runs: list[dict[str, float]]) -> None:
     print(f"\n| {title} | measured | compared with | ratio |\n|---|---|---|---|")
     for label, name, base in ROWS:
-        if name.startswith("cpu_") and not any(run["cpu_agents"] for run in runs):
-            continue
         digits = 0 if name.endswith(("memory", "failures")) else 3
         cells = [label, spread([run[name] for run in runs], digits), "", ""]
         if base is not None:
             cells[2] = spread([run[base] for run in runs])
-            cells[3] = f"{statistics.median(run[name] / run[base] for run in runs):.1f}"
+            cells[3] = f"{statistics.median(run[name] / run[base] for run in runs):.2f}"
         print(f"| {' | '.join(cells)} |")
 
 
 def main() -> None:
     parser = scenario.make_parser(__doc__, lab="/srv/lab-scale")
-    scenario.add_programs_argument(parser)
+    scenario.add_package_argument(parser)
     parser.add_argument("--hosts", type=int, default=16)
     parser.add_argument("--resources", type=int, default=500)
     parser.add_argument("--stacks", nargs="+", choices=["mainstay", "pacemaker"], default=["mainstay"])

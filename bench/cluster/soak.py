@@ -73,10 +73,9 @@ def write_until(deadline: float, labs: list[Lab]) -> int:
 
 def main() -> int:
     parser = scenario.make_parser(__doc__)
-    scenario.add_programs_argument(parser)
+    scenario.add_package_argument(parser)
     parser.add_argument("--labs", default="/srv/lab-soak", help="the start of the labs' folder names (%(default)s)")
     parser.add_argument("--settings", nargs="+", default=["goal=1.5s", "token=300"], help="token=MS or goal=TIME")
-    parser.add_argument("--transport", choices=["knet", "udpu"], default="knet")
     parser.add_argument("--minutes", type=float, default=60)
     parser.add_argument("--nice", type=int, default=0, help="the niceness of the load (%(default)s)")
     options = parser.parse_args()
@@ -88,8 +87,8 @@ def main() -> int:
         labs = []
         for number, setting in enumerate(options.settings):
             lab = Lab(f"{options.labs}-{number}")
-            cleanup.enter_context(scenario.running(lab, Hardware(systemd=False, boot_seconds=3), options.keep))
-            settings.start_mainstay(lab, options.bin, setting, transport=options.transport)
+            cleanup.enter_context(scenario.running(lab, Hardware(boot_seconds=3), options.keep))
+            settings.start_mainstay(lab, scenario.find_package(options.package), setting)
             lab.lose_packets("all", LOSS_PERCENT)
             labs.append(lab)
 

@@ -12,7 +12,7 @@ LAB = os.path.join(ROOT, "lab")
 os.environ.setdefault("LAB_DIR", "/srv/lab-bench")
 sys.path.append(LAB)
 import bench  # noqa: E402
-from labkit import Hardware, manual, processes, scenario  # noqa: E402
+from labkit import Hardware, manual, packaged, peer, processes, scenario  # noqa: E402
 
 lab = bench.lab
 MONITOR_S = 2
@@ -63,8 +63,10 @@ class Options:
 
 
 class Corosync(bench.Corosync):
-    """Corosync and Pacemaker as Debian ships them."""
+    """Corosync and Pacemaker as Debian ships them, with sbd and pcsd."""
     name, title = "corosync", "Corosync + Pacemaker"
+    units = "pacemaker corosync"
+    properties = {"have-watchdog": "true", "stonith-watchdog-timeout": peer.WATCHDOG_WAIT}
 
     def __init__(self, token):
         super().__init__(Options(token))
@@ -73,14 +75,13 @@ class Corosync(bench.Corosync):
     @contextmanager
     def cluster(self):
         lab.down()
-        with scenario.running(lab, Hardware(len(self.nodes), systemd=False, boot_seconds=6)):
+        with scenario.running(lab, Hardware(len(self.nodes), boot_seconds=6)):
             self.install()
-            manual.start_cluster(lab, self.nodes)
-            self.load({}, MONITOR_S)
+            self.load(self.properties, MONITOR_S)
             yield
 
     def install(self):
-        manual.install_pacemaker(lab, self.configure(len(self.nodes)))
+        peer.start_cluster(lab, self.nodes, self.a.token)
 
     def set_monitor(self, seconds):
         lab.run("n1", "cibadmin -M -X '<op id=\"www-m\" interval=\"%ds\"/>' && crm_resource --wait -T 60" % seconds)
@@ -101,22 +102,22 @@ class Corosync(bench.Corosync):
         lab.run(node, "crm_standby -D -N %s; crm_resource --wait -T 60" % node, check=False)
 
     def stop_all(self):
-        manual.stop_daemons(lab, self.nodes)
+        for unit in self.units.split():
+            lab.run_on(self.nodes, "systemctl stop " + unit)
 
     def start_all(self):
-        manual.start_daemons(lab, self.nodes)
+        lab.run_on(self.nodes, "systemctl start --no-block " + self.units)
 
 
 class Mainstay(Corosync):
-    """Mainstay from this checkout's artifacts/bin, or from MAINSTAY_PROGRAMS."""
+    """The default cluster of the package in MAINSTAY_PACKAGE, or else in artifacts/package."""
     name, title = "mainstay", "Mainstay"
-    BIN = str(manual.PROGRAMS)
+    units = "mainstay-manager mainstay-ring"
+    properties = {"stonith-watchdog-timeout": "-1", "node-quarantine-time": "0"}
 
     def install(self):
-        """Installs the programs, with the same corosync.conf that Corosync gets."""
-        manual.build_programs()
-        manual.write_conf(lab, self.configure(len(self.nodes)))
-        manual.install_programs(lab, self.nodes, manual.PROGRAMS)
+        timing = "" if self.a.token == DEFAULT_TOKEN_MS else "totem token=%d" % self.a.token
+        packaged.start_cluster(lab, self.nodes, scenario.find_package(None), timing)
 
     def api(self, node, path, body=None):
         """GET or POST on the manager's socket; None where it does not answer."""
@@ -178,5 +179,5 @@ def versions():
 
     packages = [line for package in ("corosync", "pacemaker")
                 for line in first("dpkg-query", "-W", "-f", "${Package} ${Version}", package)]
-    return ("The peer is Debian's %s. All hosts shared %d cores of one machine, in namespaces.\n"
+    return ("The peer is Debian's %s, sbd and pcsd. All hosts shared %d cores of one machine, in namespaces.\n"
             "The transport was knet with aes256 and sha256." % (" with ".join(packages), os.cpu_count()))

@@ -20,12 +20,22 @@ export MAINSTAY_FINGERPRINT=sha256:$digest
 
 def start_default_cluster(lab: Lab, package: Path, options: str = "") -> None:
     """Sets up a cluster of all hosts with a fence device. The options go to `cluster setup`."""
-    install(lab, lab.hosts, package)
-    invite(lab, lab.hosts[1:])
-    for host in lab.hosts:
-        lab.set_boot_script(host, START_ENABLED_UNITS)
-    set_up(lab, lab.hosts, f"{options} --enable")
+    start_cluster(lab, lab.hosts, package, options)
     add_fence_device(lab)
+
+
+def start_cluster(lab: Lab, nodes: Sequence[str], package: Path, options: str = "") -> None:
+    """Sets up a cluster without a fence device on the first hosts."""
+    install(lab, nodes, package)
+    invite(lab, nodes[1:])
+    for node in nodes:
+        lab.set_boot_script(node, START_ENABLED_UNITS)
+    set_up(lab, nodes, f"{options} --enable")
+
+
+def allow_repeated_failures(lab: Lab) -> None:
+    """Switches the quarantine off, which would keep services from a node after its third power cut."""
+    lab.run("n1", "crm_attribute -n node-quarantine-time -v 0")
 
 
 def prepare(lab: Lab, hosts: Sequence[str]) -> None:

@@ -2,7 +2,7 @@
 import os
 import subprocess
 
-from labkit import Lab, expect, expect_text, packaged
+from labkit import Lab, expect, expect_text, packaged, peer
 from labkit.hosts import HOST_SCRIPT
 
 from .terminal import DISK, answered, attach_disk, interrupted, refused, typed, unchanging
@@ -94,13 +94,7 @@ def new_node(lab: Lab) -> None:
 
 def poison_pill(lab: Lab) -> None:
     attach = attach_disk(lab)
-
-    # The lab's watchdog has a fixed timeout, so -T keeps sbd from setting one.
-    lab.run_on(["n1", "n2"], """
-        dpkg --install /opt/mainstay-lab/packages/sbd.deb
-        sed -i '/^ExecStart/s/sbd /sbd -T /; /^ExecStart/a Environment=SBD_MOVE_TO_ROOT_CGROUP=no' \\
-            /lib/systemd/system/sbd.service
-        systemctl daemon-reload""")
+    lab.run_on(["n1", "n2"], peer.INSTALL_SBD)
     lab.set_boot_script("n2", f"{attach}; {packaged.START_ENABLED_UNITS}")
     typed(lab, CREATE_PAIR, "Next step: mainstay fencing setup")
     setup = f"mainstay fencing setup sbd devices={DISK} --yes"
