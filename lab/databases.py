@@ -41,8 +41,8 @@ LAYOUTS = {
     "arbiter": Layout({"n1": "n1", "n2": "n2"}, [failures.power_cut, failures.standby_returns_alone], arbiter="n3"),
     "replica": Layout({"n1": "n1", "n2": "n2", "n3": "n3"}, [
         replicas.replica_has_kept_its_data, administration.switchover, failures.power_cut, restores.restored_primary,
-        restores.restored_primary_starts_alone, restores.restored_former_primary, restores.only_copy_is_missing,
-        rebuilds.failing_rewind, rebuilds.without_auto_rebuild,
+        restores.restored_primary_starts_alone, restores.restored_primary_is_cut_off, restores.restored_former_primary,
+        restores.only_copy_is_missing, rebuilds.failing_rewind, rebuilds.without_auto_rebuild,
     ], before_creation=replicas.replicate_by_hand),
 }
 

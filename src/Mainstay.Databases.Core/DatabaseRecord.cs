@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Mainstay.Databases.Core;
 
 /// <summary>
@@ -38,8 +40,13 @@ public sealed record DatabaseRecord(
     /// <summary>Whether the database is being given back. The primary then stays the same.</summary>
     public bool IsReleased { get; init; }
 
+    /// <summary>Whether the first election is still to come, so that an administrator's own replicas may follow the primary.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsBeingAdopted { get; init; }
+
     /// <summary>The record of a database that has one copy so far.</summary>
-    public static DatabaseRecord First(string primary) => new(CurrentFormat, Generation: 1, primary, [], LogPosition.Empty, [], []);
+    public static DatabaseRecord First(string primary) =>
+        new(CurrentFormat, Generation: 1, primary, [], LogPosition.Empty, [], []) { IsBeingAdopted = true };
 
     /// <summary>Whether a node is in the synchronous set.</summary>
     public bool IsMember(string node) => Members.Contains(node, StringComparer.Ordinal);
@@ -62,6 +69,7 @@ public sealed record DatabaseRecord(
     public DatabaseRecord Force(string primary, IEnumerable<string> nodes) => First(primary) with
     {
         Generation = Generation + 1,
+        IsBeingAdopted = false,
         Suspects = [.. nodes.Where(node => node != primary).Select(node => new SuspectCopy(node, SurplusKind.Unknown))],
     };
 }

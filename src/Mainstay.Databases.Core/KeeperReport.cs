@@ -72,7 +72,11 @@ public sealed record KeeperReport(KeeperPhase Phase)
 /// <param name="Generation">The election.</param>
 /// <param name="Position">All that the server has received.</param>
 /// <param name="IsApplied">Whether it has also applied that.</param>
-public sealed record CopyVote(long Generation, LogPosition Position, bool IsApplied);
+public sealed record CopyVote(long Generation, LogPosition Position, bool IsApplied)
+{
+    /// <summary>Whether the keeper of the recorded primary has watched the data since it was served, which rules out a restore.</summary>
+    public bool IsWatched { get; init; }
+}
 
 /// <summary>The age of the oldest change that a standby has not applied, rounded down.</summary>
 public sealed record StandbyLag(string Node, int Seconds, bool HasCaughtUp);

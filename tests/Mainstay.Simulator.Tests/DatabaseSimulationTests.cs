@@ -22,6 +22,10 @@ public sealed class DatabaseSimulationTests
     public void A_standby_that_has_missed_an_election_heals_by_itself(ulong seed) =>
         Assert.Null(new DatabaseSimulation(seed).Run().Violation);
 
+    [Fact]
+    public void The_quick_seeds_restore_a_primary_behind_a_standby_that_is_no_member() => Assert.Contains(
+        Runs(40, DatabaseMutation.TrustsOutsiders), run => run.Violation?.Contains("restored primary", StringComparison.Ordinal) == true);
+
     [Theory]
     [MemberData(nameof(Mutations))]
     [Suite(Suite.Long)]

@@ -52,6 +52,35 @@ def restored_primary_starts_alone(cluster: DatabaseCluster) -> None:
     expect(bool(lost), "the snapshot has all rows")
     cluster.await_writes(len(lost) + 100)
     cluster.run(f"mainstay node unstandby {names}")
+    _rebuild_once_held(cluster, standbys, lost)
+
+
+def restored_primary_is_cut_off(cluster: DatabaseCluster) -> None:
+    """The standbys run outside the synchronous set. They reach the primary only after it has reused their numbers."""
+    primary, *standbys = _snapshot_primary(cluster)
+    data = cluster.server.data
+
+    # A standby that votes too late would otherwise move its data aside, where no query can check it.
+    cluster.run("mainstay resource update race auto_rebuild=false --wait")
+    cluster.await_whole()
+    replicated = cluster.rows(standbys[0])
+    cluster.block_port(primary)
+    cluster.await_condition("degraded")
+    cluster.await_writes()
+    cluster.run(f"mainstay node standby {cluster.names[primary]} --wait")
+    cluster.lab.run(primary, f"rm -r {data}; mv {data}.snapshot {data}")
+    cluster.run(f"mainstay node unstandby {cluster.names[primary]}")
+    cluster.await_condition("degraded")
+    lost = cluster.lost_rows(primary)
+    expect(bool(lost & replicated), "the snapshot has all rows of the standby")
+    cluster.await_writes(len(lost) + 100)
+    cluster.open_port(primary)
+    cluster.forgive(lost - replicated)
+    _rebuild_once_held(cluster, standbys, lost & replicated)
+    cluster.run("mainstay resource update race auto_rebuild=true --wait")
+
+
+def _rebuild_once_held(cluster: DatabaseCluster, standbys: list[str], lost: set[str]) -> None:
     for host in standbys:
         cluster.await_activity(host, "held")
     expect(any(lost <= cluster.rows(host) for host in standbys), "no standby has kept the lost rows")

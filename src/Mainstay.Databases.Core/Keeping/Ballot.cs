@@ -11,17 +11,20 @@ internal sealed class Ballot
         _record = record;
         foreach (var node in record.Members.Append(record.Primary))
         {
-            var vote = node == view.Node ? VoteOf(view.Server, record) : view.ReportOf(node)?.Vote;
+            var vote = node == view.Node ? VoteOf(view, record) : view.ReportOf(node)?.Vote;
             if (vote?.Generation == record.Generation) _votes[node] = vote;
         }
     }
 
     public IReadOnlyDictionary<string, CopyVote> Votes => _votes;
 
+    /// <summary>Whether the recorded primary has voted with data that somebody may have replaced by older data.</summary>
+    public bool MayBeRestored => !_record.IsBeingAdopted && _votes.GetValueOrDefault(_record.Primary) is { IsWatched: false };
+
     /// <summary>The vote of this node's server. A server that still receives could acknowledge a commit after its vote.</summary>
-    public static CopyVote? VoteOf(ServerFacts server, DatabaseRecord record) =>
-        server is { State: ServerState.ReadOnly, Source: null, Received: { } received }
-            ? new CopyVote(record.Generation, received, server.IsDrained)
+    public static CopyVote? VoteOf(KeeperView view, DatabaseRecord record) =>
+        view.Server is { State: ServerState.ReadOnly, Source: null, Received: { } received }
+            ? new CopyVote(record.Generation, received, view.Server.IsDrained) { IsWatched = view.IsDataWatched }
             : null;
 
     /// <summary>Whether a position has all that a node has voted with.</summary>

@@ -9,6 +9,7 @@ namespace Mainstay.Databases.Core.Keeping;
 internal sealed class Candidacy
 {
     private const long PatienceMs = 10_000;
+    private const long OutsiderPatienceMs = 2000;
 
     private readonly List<string> _uselessSources = [];
     private readonly ConditionTimer _impasse = new();
@@ -87,11 +88,17 @@ internal sealed class Candidacy
     private bool AwaitsOptionalVote(KeeperView view, DatabaseRecord record, Ballot ballot)
     {
         if (view.Now - _opened >= PatienceMs) return false;
-        return record.Primary == view.Node ? record.Members.Any(IsAboutToVote) : record.IsAsynchronous && IsAboutToVote(record.Primary);
+        if (ballot.MayBeRestored && AwaitsOutsider(view, record)) return true;
+        if (record.Primary == view.Node || ballot.MayBeRestored) return record.Members.Any(IsAboutToVote);
+        return record.IsAsynchronous && IsAboutToVote(record.Primary);
 
         bool IsAboutToVote(string node) => !ballot.Votes.ContainsKey(node)
             && (view.ReportOf(node) is { } report ? report.CanVote() || report.Phase == KeeperPhase.Starting : !view.IsDown(node));
     }
+
+    /// <summary>A standby that misses the election can go on receiving. It then looks as if it had a surplus, and needs a copy.</summary>
+    private bool AwaitsOutsider(KeeperView view, DatabaseRecord record) => view.Now - _opened < OutsiderPatienceMs
+        && view.Peers.Any(peer => peer.Report is { } report && report.CanVote() && report.Vote?.Generation != record.Generation);
 
     private KeeperStep.WriteRecord Close(KeeperView view, DatabaseRecord record, Ballot ballot)
     {
@@ -113,6 +120,7 @@ internal sealed class Candidacy
             Generation = record.Generation + 1,
             Primary = view.Node,
             Candidate = null,
+            IsBeingAdopted = false,
             Members = members,
             Base = members.Count > 0 ? record.Base : own,
             Suspects = suspects,
@@ -132,24 +140,28 @@ internal sealed class Candidacy
         }
 
         if (ballot.Covers(own, node)) return null;
-        if (ballot.CoversPrimary(own)) return DoubtAbout(peer, record) is { } doubt ? new SuspectCopy(node, doubt) { Fork = own } : null;
+        if (ballot.CoversPrimary(own))
+        {
+            return DoubtAbout(peer, record, ballot, own) is { } doubt ? new SuspectCopy(node, doubt) { Fork = own } : null;
+        }
+
         var surplus = record.IsAsynchronous ? SurplusKind.AcceptedLoss : SurplusKind.Unacknowledged;
         return new SuspectCopy(node, surplus) { Fork = own, WasPrimary = node == record.Primary };
     }
 
     /// <summary>
-    /// A primary that was restored from a backup gives its new changes the numbers of the lost ones. A running standby notices its
-    /// surplus at once. One that returns later has to compare itself with the position of this election.
+    /// A primary that was restored from a backup gives its new changes the numbers of the lost ones. A later comparison with it
+    /// proves nothing, so a standby that has not shown its position has to compare itself with the position of this election.
     /// </summary>
-    private static SurplusKind? DoubtAbout(KeeperPeer peer, DatabaseRecord record)
+    private static SurplusKind? DoubtAbout(KeeperPeer peer, DatabaseRecord record, Ballot ballot, LogPosition own)
     {
-        // During the adoption, an administrator's own replicas may still follow the primary.
-        if (record.Base.Count == 0) return null;
+        if (record.IsBeingAdopted) return null;
         return peer switch
         {
             { IsDown: true } or { Report.Phase: KeeperPhase.Stopped } => SurplusKind.Unknown,
             { Report: null or { Phase: KeeperPhase.Starting or KeeperPhase.Failing } } => SurplusKind.Unobserved,
-            _ => null,
+            { Report.Vote: { } vote } when vote.Generation == record.Generation => own.Contains(vote.Position) ? null : SurplusKind.Unknown,
+            _ => ballot.MayBeRestored ? SurplusKind.Unobserved : null,
         };
     }
 

@@ -36,7 +36,7 @@ internal sealed class Follower
         if (view.Record is not { } record) return Of(phase);
         if (record.Candidate is { } candidate)
         {
-            var report = new KeeperReport(KeeperPhase.Waiting) { Vote = Ballot.VoteOf(server, record) };
+            var report = new KeeperReport(KeeperPhase.Waiting) { Vote = Ballot.VoteOf(view, record) };
             var isUrgent = view.ReportOf(candidate)?.Phase == KeeperPhase.Promoting && !server.IsDrained;
             return new KeeperDecision(report, _drainer.Step(view, hurries: true)) { IsUrgent = isUrgent };
         }

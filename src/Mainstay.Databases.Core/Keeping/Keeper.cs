@@ -14,6 +14,7 @@ public sealed class Keeper(bool wasPromoted)
     private readonly ServerSupervision _supervision = new();
     private readonly Rebuilder _rebuilder = new();
     private readonly StandbyScore _score = new();
+    private readonly DataWatch _watch = new();
     private Follower _follower = new();
     private PrimaryRole? _primary;
     private Candidacy? _candidacy;
@@ -34,7 +35,8 @@ public sealed class Keeper(bool wasPromoted)
     /// <summary>Decides on the report and the next step.</summary>
     public KeeperDecision Decide(KeeperView view)
     {
-        var decision = Choose(view);
+        _watch.Observe(view, _report.Phase);
+        var decision = Choose(view with { IsDataWatched = _watch.IsUnbroken });
         if (_failure is var (kind, reason, time) && decision.Step?.GetType() == kind)
         {
             var step = view.Now - time < RetryPauseMs ? null : decision.Step;

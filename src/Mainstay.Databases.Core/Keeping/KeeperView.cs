@@ -19,6 +19,9 @@ public sealed record KeeperView(
     /// <summary>The state of this node's data.</summary>
     public CopyState Copy { get; init; }
 
+    /// <summary>What the keeper's <see cref="DataWatch"/> says.</summary>
+    internal bool IsDataWatched { get; init; }
+
     /// <summary>The report of the recorded primary, if that is another node and accepts writes.</summary>
     public KeeperReport? ServingPrimary =>
         Record is { Candidate: null } record && ReportOf(record.Primary) is { Phase: KeeperPhase.Primary } report ? report : null;

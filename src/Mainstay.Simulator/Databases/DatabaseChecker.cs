@@ -17,6 +17,9 @@ internal sealed class DatabaseChecker(DatabaseWorld world)
     /// <summary>The promotions of another node than the last primary.</summary>
     public int Failovers { get; private set; }
 
+    /// <summary>How often a node has given up data.</summary>
+    public int Destructions { get; private set; }
+
     /// <summary>Whether the next promotion may lack acknowledged commits.</summary>
     public bool AcceptsLoss { get; set; }
 
@@ -51,6 +54,7 @@ internal sealed class DatabaseChecker(DatabaseWorld world)
 
     public void NoteDestruction(ModelHost host, bool keepsData)
     {
+        Destructions++;
         var others = world.Hosts.FindAll(other => other != host);
         Require(others.Exists(other => other.Server.Received.Contains(_promised)), $"{host.Name} replaces the last complete copy");
         var own = _precious.FindAll(host.Server.Received.Contains);
@@ -63,6 +67,11 @@ internal sealed class DatabaseChecker(DatabaseWorld world)
     {
         Require(world.Hosts.Count(host => host.Server.State == ServerState.Writable) <= 1, "two servers accept writes");
         Require(world.Hosts.Count(host => host.Keeper is { IsRebuilding: true }) <= 1 || world.HasForced, "two nodes rebuild at once");
+        if (world.Hosts.Find(host => host.Server.HasLostChanges && world.Record.IsMember(host.Name)) is { } diverged)
+        {
+            Violation ??= $"{diverged.Name} is a member, although it has changes that the restored primary has lost";
+        }
+
         if (world.Record is not { Members.Count: > 0, IsAsynchronous: false } record || AcceptsLoss) return;
         if (record.Members.Any(node => world[node].Server.Received.Contains(_promised))) return;
         Violation ??= $"clients have seen {_promised} succeed, but none of the members {string.Join(", ", record.Members)} has that";

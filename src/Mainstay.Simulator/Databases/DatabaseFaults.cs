@@ -63,6 +63,22 @@ internal sealed class DatabaseFaults(DatabaseWorld world)
             host,
             record => record is { Candidate: null, Members.Count: > 0 } ? record with { Successor = world.Pick(record.Members) } : null);
 
+    /// <summary>Ends the server, with or without its keeper.</summary>
+    public void Interrupt(ModelHost host)
+    {
+        world.Log($"the server of {host.Name} is ended");
+        if (world.Chance(70)) host.StopInstance();
+        else host.Server.Kill();
+    }
+
+    public void Restore(ModelHost host, LogPosition backup)
+    {
+        world.Log($"{host.Name} is restored from {host.Server.Applied} to {backup}");
+        HasMeddled = true;
+        world.Checker.AcceptsLoss = true;
+        host.Server.Restore(backup);
+    }
+
     private void Play(Fault fault, ModelHost host)
     {
         world.Log($"fault {fault} on {host.Name}");

@@ -47,6 +47,9 @@ public enum DatabaseMutation
 
     /// <summary>Rule 10: nothing on disk marks half-built data.</summary>
     LacksMarker,
+
+    /// <summary>Rule 11: an election takes it for granted that no standby outside the synchronous set has more.</summary>
+    TrustsOutsiders,
 }
 
 /// <summary>The mutations that deceive a keeper. The others change what its steps do.</summary>
@@ -67,6 +70,8 @@ internal static class DeceivedViews
                 },
             DatabaseMutation.SwitchesEarly when view.Record is { Candidate: not null } record =>
                 view with { Peers = [.. view.Peers.Select(peer => peer.Node == record.Primary ? peer with { Report = null } : peer)] },
+            DatabaseMutation.TrustsOutsiders when view.Record is { Candidate: not null } record && record.Primary == view.Node =>
+                view with { Peers = [.. view.Peers.Select(peer => record.IsMember(peer.Node) ? peer : WithEmptyVote(peer, record))] },
             _ => view,
         };
     }

@@ -29,6 +29,7 @@ public sealed class DatabaseSimulation(ulong seed, DatabaseMutation mutation = D
             Heal();
         }
 
+        TryRestore();
         return new DatabaseRun(_world.Checker.Violation, _world.Checker.Failovers - orderly, _world.Faults.CrashPoints);
     }
 
@@ -71,6 +72,32 @@ public sealed class DatabaseSimulation(ulong seed, DatabaseMutation mutation = D
             _world.Checker.Require(_world.Faults.HasMeddled, $"{held.Name} needs an administrator: {held.Report!.Problem}");
             _world.Faults.Order(held);
         }
+    }
+
+    /// <summary>
+    /// The primary starts again while a port is blocked. If it has older data, no standby with newer data may count as its copy.
+    /// Otherwise each standby must keep its data.
+    /// </summary>
+    private void TryRestore()
+    {
+        Tick(10);
+        if (!_world.IsWhole || _world.Primary is not { } primary) return;
+        var generation = _world.Record.Generation;
+        var backup = primary.Server.Applied;
+        Tick(15);
+        _world.Pick(_world.Hosts).Server.IsPortBlocked = true;
+        Tick(_world.Pick([10, 70]));
+        if (_world.Record.Generation != generation) return;
+        var destructions = _world.Checker.Destructions;
+        var isRestored = _world.Chance(75);
+        _world.Faults.Interrupt(primary);
+        if (isRestored) _world.Faults.Restore(primary, backup);
+        if (_world.Chance(30)) _world.Hosts.ForEach(_world.Faults.Heal);
+        if (isRestored && _world.Chance(50)) PlayStorm(withAdministrators: false);
+        Tick(80);
+        Heal();
+        var hasRestartedInPlace = !isRestored && _world.Primary == primary && _world.Record.Generation == generation + 2;
+        _world.Checker.Require(!hasRestartedInPlace || _world.Checker.Destructions == destructions, "a mere restart costs a new copy");
     }
 
     /// <summary>A switchover must lose nothing in any mode, and the loss of one of several standbys must hold up no commit.</summary>

@@ -15,6 +15,7 @@ internal sealed class ModelServer(ModelHost host, DatabaseWorld world)
     private string _origin = "";
     private ulong _lastNumber;
     private bool _knowsReceived;
+    private bool _isRestored;
 
     /// <summary>The chance in percent that the server receives something in a tick.</summary>
     private int _speed;
@@ -38,6 +39,9 @@ internal sealed class ModelServer(ModelHost host, DatabaseWorld world)
 
     /// <summary>Whether an administrator has switched the waiting off, which suspends the promise.</summary>
     public bool IsTamperedWith { get; private set; }
+
+    /// <summary>Whether it has changes whose numbers a restored primary uses again. No position shows that.</summary>
+    public bool HasLostChanges { get; private set; }
 
     public int WaitingCommits => _waiting.Count;
 
@@ -89,8 +93,7 @@ internal sealed class ModelServer(ModelHost host, DatabaseWorld world)
     {
         Received = Applied;
         State = ServerState.Writable;
-        _origin = world.NewOrigin();
-        _lastNumber = 0;
+        ChooseNumbers();
         SetRule(rule);
         _obeyed = rule;
         IsTamperedWith = false;
@@ -117,6 +120,13 @@ internal sealed class ModelServer(ModelHost host, DatabaseWorld world)
         Received = data;
         Applied = data;
         IsOutOfReach = false;
+        HasLostChanges = false;
+    }
+
+    public void Restore(LogPosition backup)
+    {
+        Replace(backup);
+        _isRestored = true;
     }
 
     /// <summary>Adds a change that no primary has made.</summary>
@@ -141,6 +151,22 @@ internal sealed class ModelServer(ModelHost host, DatabaseWorld world)
     }
 
     private StandbyLink Link() => new(host.Name, Received, Applied, Received.Count);
+
+    private void ChooseNumbers()
+    {
+        if (_isRestored && Applied.Ranges is [.., var last] && last.Origin == _origin)
+        {
+            _lastNumber = last.Last;
+            foreach (var other in world.Hosts) other.Server.HasLostChanges = !Applied.Contains(other.Server.Received);
+        }
+        else
+        {
+            _origin = world.NewOrigin();
+            _lastNumber = 0;
+        }
+
+        _isRestored = false;
+    }
 
     private void FinishStart()
     {
