@@ -88,8 +88,30 @@ def new_node(lab: Lab) -> None:
     lab.until("n3", "! systemctl is-active nginx")
     expect(lab.run_on(["n1", "n2"], processes) == before, "the copy on the new node has restarted the service")
     typed(lab, "mainstay fencing setup --yes", "The fencing of n3 uses fence-lab")
-    typed(lab, protect, "Disable nginx.service at boot on n3")
+    unchanging(lab, protect, UNCHANGED)
     typed(lab, "mainstay health", "OK")
+
+
+def second_copies(lab: Lab) -> None:
+    """Two units without an address keep their processes, however a host with a second copy joins."""
+    lab.run_on(lab.hosts, """printf '%s\\n' [Service] 'ExecStart=/bin/sleep infinity' \\
+        [Install] WantedBy=multi-user.target | tee /etc/systemd/system/{queue,worker}.service""")
+    install = "systemctl enable --now queue worker"
+    protect = "mainstay protect queue worker --yes"
+    processes = "crm_resource --wait; systemctl show -P MainPID queue worker"
+    lab.run("n2", install)
+    before = lab.run("n2", processes)
+    lab.run("n2", protect)
+    for host, leave, join in (
+        ("n2", "mainstay cluster node remove n3 --yes", "mainstay cluster node add n3 --start --wait"),
+        ("n3", "mainstay cluster stop", "mainstay cluster node rejoin n3"),
+        ("n3", "true", protect),
+    ):
+        lab.run(host, leave)
+        lab.run("n3", install)
+        lab.run("n2", join)
+        expect(lab.run("n2", processes) == before, f"'{join}' has interrupted the copy in use")
+        lab.run("n3", "! systemctl is-active queue worker && ! systemctl is-enabled queue worker")
 
 
 def poison_pill(lab: Lab) -> None:

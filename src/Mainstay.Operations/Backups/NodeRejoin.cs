@@ -53,6 +53,8 @@ public sealed class NodeRejoin(OperationContext context, HostSession session, st
         _hosts.Check([image], checkup);
         checkup.StopIfAny();
 
+        // A node that is online has been probed, so its units belong to the cluster.
+        if (!status.Nodes.Any(member => member.Name == node && member.Online)) new SecondCopies(session, node).End(peers.Members);
         TryRemoveProof();
         _steps.Take(Message.Of("restore-step-introduce", "Authorizing the hosts with each other"), Introduce);
         if (host!.HasState)

@@ -40,6 +40,7 @@ public sealed class ClusterCreation(HostSession session, SetupChoices choices)
         }
         else if (hosts.FindAll(name => !holders.Contains(name)) is { Count: > 0 } blank)
         {
+            foreach (var host in blank) new SecondCopies(session, host).End([.. holders]);
             new ClusterMembers(session).Equip(blank, () => RingChange.SendOwn(session, blank));
         }
 

@@ -15,6 +15,7 @@ public sealed class ClusterMembers(HostSession session)
     {
         var change = RingChange.OfCluster(session);
         PrepareAddition(change, node);
+        new SecondCopies(session, node.Name).End(change.Members);
         Equip([node.Name], () =>
         {
             new SbdSetup(session).Extend(node.Name, node.Hardware);
@@ -86,6 +87,8 @@ public sealed class ClusterMembers(HostSession session)
     /// <param name="renameInCib">Gives constraints and fence devices the new name.</param>
     public void Replace(string old, NewNode node, Action renameInCib)
     {
+        // Afterwards a service may be moving, and a refusal would leave the cluster without either node.
+        new SecondCopies(session, node.Name).End(session.Peers.Members, replaced: old);
         Remove([old], isReplaced: true);
         session.Emit(Report.Info(
             "replaced-node-removed",

@@ -33,7 +33,7 @@ internal sealed record ProtectionPlan(
     /// <summary>Whether the cluster does not control the units yet.</summary>
     public bool AddsUnits => NewMembers.Any(member => member.Agent.Standard == AgentStandard.Systemd);
 
-    public bool IsDone => PresentCount == Members.Count && !Changes(UnitChange.Disable).Any() && !Changes(UnitChange.AddDropIn).Any();
+    public bool IsDone => PresentCount == Members.Count && !Enum.GetValues<UnitChange>().SelectMany(Changes).Any();
 
     /// <summary>The units that need a change on each node, in the order for a stop.</summary>
     public IEnumerable<(string Node, string Unit)> Changes(UnitChange change) =>
@@ -42,7 +42,7 @@ internal sealed record ProtectionPlan(
         where change switch
         {
             UnitChange.Disable => unit.IsEnabled,
-            UnitChange.Stop => unit.IsActive && AddsUnits && host != Home,
+            UnitChange.Stop => unit.IsActive && Home is not null && host != Home,
             UnitChange.AddDropIn => unit is { IsActive: true, HasDropIn: false } && host == Home,
             _ => false,
         }
@@ -63,7 +63,9 @@ internal sealed record ProtectionPlan(
 
         foreach (var (unit, nodes) in ByUnit(UnitChange.Stop))
         {
-            yield return Message.Of("protect-plan-stop", $"Stop {unit:unit} on {nodes:nodes}. --from chooses the node that keeps it.");
+            yield return AddsUnits
+                ? Message.Of("protect-plan-stop", $"Stop {unit:unit} on {nodes:nodes}. --from chooses the node that keeps it.")
+                : Message.Of("protect-plan-stop-second", $"Stop {unit:unit} on {nodes:nodes}, where the cluster has not started it.");
         }
 
         foreach (var (unit, nodes) in ByUnit(UnitChange.Disable))

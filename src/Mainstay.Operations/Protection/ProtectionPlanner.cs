@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Hosts.Setup;
+using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Health.Readiness.Probes;
 using EffectiveResource = Mainstay.Cib.EffectiveResource;
 
@@ -29,7 +30,7 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
         var complete = wish.Disk is { Type: null } disk ? wish with { Disk = disk with { Type = hosts[0].Survey.Disk?.Type } } : wish;
         var members = ServiceGroup.MembersFor(name, complete, [.. Units.Select(WithLongestLimits)]);
         var plan = new ProtectionPlan(name, complete, hosts, members, CountPresent(cib, name, members), Home: null);
-        if (!plan.AddsUnits) return plan with { Home = hosts.FindAll(host => host.RunsUnit) is [var only] ? only : null };
+        if (!plan.AddsUnits) return plan with { Home = FindCopyOfCluster() };
         RefuseRivals(cib, plan);
         var home = ChooseHome();
         CheckStarters();
@@ -49,7 +50,7 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
         var hasUnits = present.Exists(member => member.Class == "systemd");
         var isBeginning = group.Name == "group" && CibTree.Parent(group) is null && present.Count <= members.Count
             && present.Zip(members).All(pair => IsSame(pair.First, pair.Second))
-            && ServiceGroup.NodesOf(cib, name).SetEquals(wish.Nodes)
+            && ProtectedUnits.NodesOf(cib, name).SetEquals(wish.Nodes)
             && !(hasUnits && members.Skip(present.Count).Any(member => member.Agent.Standard == AgentStandard.Systemd));
         return isBeginning ? present.Count : throw CommandFailure.Of(
             "protect-exists",
@@ -145,6 +146,14 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
             receiver.Emit(Report.Warning(
                 "protect-unit-one-shot", $"{unit.Name:unit} has Type=oneshot, so its monitor cannot notice that a process has died"));
         }
+    }
+
+    // A copy that a package or a boot has started lacks the cluster's drop-in.
+    private ServiceHost? FindCopyOfCluster()
+    {
+        var running = hosts.FindAll(host => host.RunsUnit);
+        if (running.Count > 1) running.RemoveAll(host => !host.Survey.Units.Any(unit => unit is { IsActive: true, HasDropIn: true }));
+        return running is [var only] ? only : null;
     }
 
     private ServiceHost? ChooseHome()

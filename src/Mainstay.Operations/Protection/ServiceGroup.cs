@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Hosts.Setup;
+using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Guided;
 using Mainstay.Operations.Resources;
 
@@ -13,16 +14,14 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
     public static readonly AgentId DiskAgent = new(AgentStandard.Ocf, "heartbeat", "Filesystem");
     public static readonly AgentId CheckAgent = new(AgentStandard.Ocf, "mainstay", "HttpCheck");
 
-    private const string NodesSuffix = "on-its-nodes";
     private const string PinSuffix = "being-adopted";
-    private const string ReleaseSuffix = "being-released";
     private const int LeastSeconds = 100;
     private const int UnlimitedSeconds = 1800;
 
     public XElement? Element => CibTree.FindResource(Cib, name);
 
     /// <summary>Whether <c>unprotect</c> has begun.</summary>
-    public bool IsBeingReleased => CibTree.FindById(Cib, $"{name}-{ReleaseSuffix}") is not null;
+    public bool IsBeingReleased => CibTree.FindById(Cib, $"{name}-{ProtectedUnits.ReleaseSuffix}") is not null;
 
     /// <summary>
     /// The members in their order. The address comes first, because a running service can then be added behind it without a restart.
@@ -61,10 +60,6 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
         return char.IsAsciiLetter(id[0]) ? id : $"unit-{id}";
     }
 
-    /// <summary>The nodes to which a group is limited. The set is empty if it may run on all members.</summary>
-    public static HashSet<string?> NodesOf(XDocument cib, string group) =>
-        [.. CibTree.FindById(cib, $"{group}-{NodesSuffix}")?.Descendants("expression").Select(test => test.Text("value")) ?? []];
-
     /// <summary>Adds those of some members that the group lacks. The first one creates the group.</summary>
     public ServiceGroup Extend(IEnumerable<NewPrimitive> members, IReadOnlyList<string> nodes)
     {
@@ -77,8 +72,8 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
         if (ServiceDefaults.MissingIn(Cib) is { Count: > 0 } defaults) ResourceEdits.SetMeta(this, Element!, defaults);
 
         // Nobody has checked the other nodes, and a unit of the same name may have another job there.
-        if (nodes.Count > 0) AddRule(Outside(nodes, NodesSuffix) with { Discovery = "never" });
-        else AddRule(Rule(name, "on-members", "#kind", "ne", "cluster") with { Discovery = "never" });
+        if (nodes.Count > 0) AddRule(Outside(nodes, ProtectedUnits.NodesSuffix) with { Discovery = "never" });
+        else AddRule(Rule(name, ProtectedUnits.MembersSuffix, "#kind", "ne", "cluster") with { Discovery = "never" });
         return this;
     }
 
@@ -98,7 +93,7 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
             ResourceEdits.SetMeta(this, resource, Pairs(("maintenance", "true")));
         }
 
-        AddRule(Rule(name, ReleaseSuffix, "defined", "#uname") with { Discovery = "never" });
+        AddRule(Rule(name, ProtectedUnits.ReleaseSuffix, "defined", "#uname") with { Discovery = "never" });
         return this;
     }
 
@@ -119,7 +114,7 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
             Operation("monitor", "10s", LeastSeconds),
         ];
 
-        // A new node often runs the unit since its installation. The cluster then stops only one of the two copies.
+        // A package can start the unit on a second node. The cluster then stops only one of the two copies.
         var meta = Pairs(("multiple-active", "stop_unexpected"));
         return new(IdOf(unit.Name), new AgentId(AgentStandard.Systemd, "", type), Pairs(), meta, operations);
 

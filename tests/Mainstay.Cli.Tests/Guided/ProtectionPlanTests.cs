@@ -42,6 +42,18 @@ public sealed class ProtectionPlanTests : IReportReceiver
     }
 
     [Fact]
+    public void A_repetition_stops_a_second_copy_only_if_it_knows_that_of_the_cluster()
+    {
+        _resources = """<group id="web"><primitive id="web-service" class="systemd" type="web"/></group>""";
+        var wish = s_wish with { Address = null };
+        var ofCluster = s_idle with { Units = [s_running with { HasDropIn = true }] };
+
+        Assert.Equal([("n1", "web.service")], Plan(wish, s_serving, ofCluster).Changes(UnitChange.Stop));
+        Assert.Empty(Plan(wish, s_serving, s_serving).Changes(UnitChange.Stop));
+        Assert.Empty(Plan(wish, ofCluster, ofCluster).Changes(UnitChange.Stop));
+    }
+
+    [Fact]
     public void Copies_on_other_nodes_need_a_choice() => AssertRefused("protect-runs-twice", s_wish, s_idle, s_serving, s_serving);
 
     [Fact]

@@ -24,6 +24,8 @@ internal static class ClusterNodeDeclarations
 
             More nodes need more votes, so the command refuses if the running nodes would lose quorum. Remember to give
             the new node a fence device.
+
+            If the host runs a second copy of a service of `mainstay protect`, the command stops and disables it.
             """,
         Options =
         [
