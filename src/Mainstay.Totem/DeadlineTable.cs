@@ -15,7 +15,7 @@ internal enum TotemTimer
     /// <summary>The next node may not have got the token: send it again.</summary>
     TokenRetransmit,
 
-    /// <summary>The representative of an idle ring lets the token go round again.</summary>
+    /// <summary>The representative of an idle ring lets the token go. Another member asks for it again.</summary>
     Hold,
 
     /// <summary>A delayed join message is due.</summary>

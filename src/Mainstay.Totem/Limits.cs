@@ -37,8 +37,8 @@ public static class Limits
     public const uint TimerMaxMs = 86_400_000;
 
     /// <summary>
-    /// How long a ring of Mainstay nodes keeps its token moving after the last message, in milliseconds. A node that
-    /// sends at shorter intervals never has to wake the ring.
+    /// How long a ring of Mainstay nodes keeps its token moving after a long burst, in milliseconds. A node that
+    /// keeps sending at shorter intervals does not have to wake the ring.
     /// </summary>
     public const uint StayAwakeMs = 20;
 

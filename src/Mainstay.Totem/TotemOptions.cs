@@ -81,9 +81,15 @@ public sealed record TotemOptions
     public required uint SequenceUnchangedLimit { get; init; }
 
     /// <summary>
-    /// The minimum time that the token circulates after the last message, if all members run Mainstay.
+    /// The minimum time that the token circulates after a long burst of messages, if all members run Mainstay.
     /// </summary>
     public TimeSpan StayAwake { get; init; }
+
+    /// <summary>
+    /// Whether this node lets the token rest as soon as all members have all messages. If one member does not, as in
+    /// releases up to 0.3.0, <see cref="StayAwake"/> applies after every message.
+    /// </summary>
+    public bool RestsEarly { get; init; }
 
     /// <summary>Messages per rotation of the whole ring.</summary>
     public required uint WindowSize { get; init; }
@@ -179,6 +185,7 @@ public sealed record TotemOptions
             FailReceiveLimit = Effective(settings.FailReceiveLimit, 2500),
             SequenceUnchangedLimit = Effective(settings.SequenceUnchangedLimit, 30),
             StayAwake = Ms(Limits.StayAwakeMs),
+            RestsEarly = true,
             WindowSize = window,
             MaxMessages = messages,
             MissCountLimit = Effective(settings.MissCountLimit, 5),

@@ -48,6 +48,7 @@ public sealed partial class TotemRing
         _originatedToken = false;
         _tokenHeld = false;
         _tokenParked = false;
+        _wasRestProposed = false;
         _procSet.Add(Self);
         _consensus.SetTo(Self);
         SetState(TotemState.Gather);

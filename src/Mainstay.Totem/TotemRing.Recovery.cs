@@ -143,6 +143,7 @@ public sealed partial class TotemRing
         token.Ring = _ring;
         token.FlowCount = 0;
         token.Backlog = 0;
+        token.ProposesRest = false;
         token.RetransmitFlag = _raisedRetransmitFlag = _retransmitQueue.Count > 0;
         if (token.RetransmitFlag)
         {

@@ -23,6 +23,10 @@ public sealed partial class TotemRing
             case TotemTimer.TokenRetransmit:
                 RetransmitToken();
                 break;
+            case TotemTimer.Hold when !IsRepresentative:
+                Rule(TotemRule.TokenRequestRepeated);
+                SendTokenRequest();
+                break;
             case TotemTimer.Hold:
                 Rule(TotemRule.HoldTimerReleasedToken);
                 ReleaseHeldToken();
@@ -71,6 +75,8 @@ public sealed partial class TotemRing
     /// Whether the short timers apply. A lone node does not use them, because it has no peer failure to detect.
     /// </summary>
     private bool HasShortTimers => _options.ShortHold is not null && RingMembers.Count > 1 && IsUniform;
+
+    private TimeSpan HoldTime => HasShortTimers ? _options.UniformHold : _options.Hold;
 
     private void WarnAboutToken()
     {
@@ -128,10 +134,17 @@ public sealed partial class TotemRing
     {
         if (State is TotemState.Operational or TotemState.Recovery)
         {
+            SendWithRestingToken();
             _tokenParked = false;
             Statistics.TokensSent++;
             Statistics.Tokens.NoteSent(_now);
             SendStoredToken();
+        }
+
+        if (State == TotemState.Operational)
+        {
+            SendBehindToken(_regular);
+            DeliverContiguous();
         }
     }
 

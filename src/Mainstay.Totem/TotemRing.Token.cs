@@ -122,6 +122,12 @@ public sealed partial class TotemRing
             AdvanceRecovery(token);
         }
 
+        if (NegotiateRest(token, orderedAtLastDeparture))
+        {
+            Rule(TotemRule.RestAgreed);
+            held = _tokenHeld = true;
+        }
+
         ForwardToken(token, isParked: held && IsRepresentative, IsIdle(token, orderedAtLastDeparture));
         SendBehindToken(window);
         if (State == TotemState.Operational)
@@ -210,14 +216,19 @@ public sealed partial class TotemRing
             held = _tokenHeld = false;
         }
 
-        allowed -= retransmitted;
+        return retransmitted + SendQueued(token, window, LimitToWindow(token, window, allowed - retransmitted));
+    }
+
+    /// <summary>Allows no new message if the window could overflow (spec/totem.md section 4.1 step 11).</summary>
+    private uint LimitToWindow(RegularToken token, MessageWindow window, uint allowed)
+    {
         if (new MessageSequence(window.Released.Value + Limits.WindowSlots - allowed - _options.WindowSize) < token.Sequence)
         {
             Rule(TotemRule.SendingStoppedByWindow);
-            allowed = 0;
+            return 0;
         }
 
-        return retransmitted + SendQueued(token, window, allowed);
+        return allowed;
     }
 
     /// <summary>
@@ -409,7 +420,7 @@ public sealed partial class TotemRing
         if (isParked)
         {
             Rule(TotemRule.TokenHeld);
-            _timers.Arm(TotemTimer.Hold, _now + (HasShortTimers ? _options.UniformHold : _options.Hold));
+            _timers.Arm(TotemTimer.Hold, _now + HoldTime);
         }
 
         if (_options.Heartbeat > TimeSpan.Zero && !isParked)
@@ -432,6 +443,12 @@ public sealed partial class TotemRing
 
         _tokenHeld = false;
         Rule(TotemRule.HoldCancelled);
+        if (_wasRestProposed)
+        {
+            RequestToken();
+            return;
+        }
+
         Statistics.HoldCancelsSent++;
         new HoldCancelPacket(HeaderTo(PacketType.HoldCancel, NodeId.None), _ring).Write(_scratch);
         Multicast(_scratch.AsSpan(0, HoldCancelPacket.Size));
@@ -452,13 +469,20 @@ public sealed partial class TotemRing
             return;
         }
 
-        _sequenceUnchangedCount = 0;
-        _completeVisits = 0;
+        if (IsRepresentative && packet.LastVisit is { } visit && HasLeftSince(visit)) return;
+        RestartIdleCount();
+        _isTokenRequested = IsRepresentative && !_tokenParked;
         if (IsRepresentative && _tokenParked)
         {
             Rule(TotemRule.HoldCancelReleasedToken);
             ReleaseHeldToken();
             ArmTokenRetransmit();
         }
+    }
+
+    private void RestartIdleCount()
+    {
+        _sequenceUnchangedCount = 0;
+        _completeVisits = 0;
     }
 }

@@ -259,4 +259,13 @@ public enum TotemRule : byte
 
     /// <summary>Departure: all hold-outs end because the ring has become too small.</summary>
     HoldOutsEnded,
+
+    /// <summary>Departure: a member that has every message and nothing to send agrees that the token rests.</summary>
+    RestAgreed,
+
+    /// <summary>Departure: the representative sends its messages with the token that rests there.</summary>
+    SentWithRestingToken,
+
+    /// <summary>Departure: a member asks again for a token that has not come.</summary>
+    TokenRequestRepeated,
 }

@@ -6,6 +6,9 @@ public sealed partial record RingScenario
     /// <summary>Whether every node knows that all others run this implementation; else none does, as in a ring with others.</summary>
     public bool IsUniform { get; init; }
 
+    /// <summary>The node that knows no proposal to rest, like releases up to 0.3.0; 0 = none.</summary>
+    public uint EarlierReleaseNode { get; init; }
+
     /// <summary>Mean time between pieces of evidence about some node, true or false; 0 = none.</summary>
     public long EvidenceEvery { get; init; }
 
@@ -49,6 +52,7 @@ public sealed partial record RingScenario
         {
             StallEvery = isUniform && stalls.Chance(250_000) ? stalls.Between(40, 600) * Millisecond : 0,
             IsUniform = isUniform,
+            EarlierReleaseNode = prng.Chance(250_000) ? (uint)prng.Between(1, scenario.NodeCount) : 0,
             EvidenceEvery = isEvery ? every : 0,
             EvidenceOfCrash = isOfCrash ? ofCrash : 0,
             Options = scenario.Options with

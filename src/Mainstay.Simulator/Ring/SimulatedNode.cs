@@ -116,7 +116,8 @@ internal sealed class SimulatedNode(uint id, int driftPpm)
     public void Boot(RingScenario scenario)
     {
         var configured = Enumerable.Range(1, scenario.NodeCount).Select(node => new NodeId((uint)node)).ToArray();
-        Engine = new TotemRing(scenario.Options, new NodeId(Id), configured, Stored);
+        var options = Id == scenario.EarlierReleaseNode ? scenario.Options with { RestsEarly = false } : scenario.Options;
+        Engine = new TotemRing(options, new NodeId(Id), configured, Stored);
         Engine.SetMainstayNodes(scenario.IsUniform ? configured : []);
         Assembler = new GroupAssembler();
         Incarnation++;

@@ -13,7 +13,7 @@ internal enum PacketType : byte
 
 /// <summary>The 13-byte header of every packet (spec/ring-wire.md section 2).</summary>
 /// <param name="Type">Packet type.</param>
-/// <param name="Encapsulation">Messages: <see cref="Encapsulated"/> or <see cref="Plain"/>; 0 for other types.</param>
+/// <param name="Encapsulation">Messages: <see cref="Encapsulated"/> or <see cref="Plain"/>. Tokens: a proposal.</param>
 /// <param name="Sender">Sender of this hop (none in a leave); for messages the originator.</param>
 /// <param name="Target">knet's destination, 0 for all; on udp and udpu without meaning.</param>
 /// <param name="Order">The sender's byte order, derived from the magic number.</param>

@@ -13,6 +13,9 @@ internal sealed class RegularToken
     public const int RequestSize = RingId.Size + 4;
     public const int MaxSize = MinSize + (RequestSize * Limits.RetransmitEntriesMax);
 
+    /// <summary>The value of the header's field <c>encapsulated</c> that proposes a rest. Corosync sends 0.</summary>
+    private const byte RestProposal = 0x52;
+
     private readonly RetransmitRequest[] _requests = new RetransmitRequest[Limits.RetransmitEntriesMax];
 
     public PacketHeader Header { get; set; }
@@ -37,6 +40,9 @@ internal sealed class RegularToken
 
     public bool RetransmitFlag { get; set; }
 
+    /// <summary>Whether all members so far in this rotation agree that the representative holds the token.</summary>
+    public bool ProposesRest { get; set; }
+
     public int RequestCount { get; private set; }
 
     public ReadOnlySpan<RetransmitRequest> Requests => _requests.AsSpan(0, RequestCount);
@@ -58,7 +64,8 @@ internal sealed class RegularToken
             return false;
         }
 
-        Header = header;
+        ProposesRest = header.Encapsulation == RestProposal;
+        Header = ProposesRest ? header with { Encapsulation = 0 } : header;
         Sequence = new(order.ReadUInt32(source[13..]));
         TokenSequence = new(order.ReadUInt32(source[17..]));
         Aru = new(order.ReadUInt32(source[21..]));
@@ -82,7 +89,8 @@ internal sealed class RegularToken
     public int Write(Span<byte> target)
     {
         var order = Header.Order;
-        Header.Write(target);
+        var header = ProposesRest ? Header with { Encapsulation = RestProposal } : Header;
+        header.Write(target);
         order.WriteUInt32(target[13..], Sequence.Value);
         order.WriteUInt32(target[17..], TokenSequence.Value);
         order.WriteUInt32(target[21..], Aru.Value);

@@ -26,9 +26,13 @@ internal readonly record struct MergeDetectPacket(PacketHeader Header, NodeId Se
 }
 
 /// <summary>A node with something to send wakes an idle ring (spec/ring-wire.md section 2.6).</summary>
-internal readonly record struct HoldCancelPacket(PacketHeader Header, RingId Ring)
+/// <param name="Header">The packet header.</param>
+/// <param name="Ring">The sender's ring.</param>
+/// <param name="LastVisit">The last token that the sender has received. Only a request for a resting token has it.</param>
+internal readonly record struct HoldCancelPacket(PacketHeader Header, RingId Ring, TokenSequence? LastVisit = null)
 {
     public const int Size = PacketHeader.Size + RingId.Size;
+    public const int RequestSize = Size + 4;
 
     public static bool TryRead(ReadOnlySpan<byte> source, in PacketHeader header, out HoldCancelPacket packet)
     {
@@ -38,7 +42,8 @@ internal readonly record struct HoldCancelPacket(PacketHeader Header, RingId Rin
             return false;
         }
 
-        packet = new(header, header.Order.ReadRingId(source[13..]));
+        TokenSequence? visit = source.Length < RequestSize ? null : new(header.Order.ReadUInt32(source[Size..]));
+        packet = new(header, header.Order.ReadRingId(source[13..]), visit);
         return true;
     }
 
@@ -46,5 +51,6 @@ internal readonly record struct HoldCancelPacket(PacketHeader Header, RingId Rin
     {
         Header.Write(target);
         Header.Order.WriteRingId(target[13..], Ring);
+        if (LastVisit is { } visit) Header.Order.WriteUInt32(target[Size..], visit.Value);
     }
 }
