@@ -155,8 +155,9 @@ public sealed partial class KnetTransport
     private void HandlePong(Instant now, in PingPacket pong, KnetHost host, KnetLink link, KnetOutbox outbox)
     {
         if (link.HandlePong(now, pong)) GoUp(now, host, link, outbox);
-        var silence = link.SilenceDeadline(now);
-        if (silence < _deadline) _deadline = silence;
+
+        // The answered ping need not be repeated, so the caller need not wake for that.
+        UpdateDeadline(now);
     }
 
     private void AnswerProbe(in PathMtuPacket probe, KnetLink link, KnetOutbox outbox)

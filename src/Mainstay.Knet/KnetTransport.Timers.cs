@@ -13,15 +13,12 @@ public sealed partial class KnetTransport
     {
         ArgumentNullException.ThrowIfNull(outbox);
         if (!_isStarted || _isStopped) return;
-        _deadline = Instant.Never;
         foreach (var host in _hosts)
         {
-            foreach (var link in host.Links)
-            {
-                Serve(now, host, link, outbox);
-                _deadline = Earliest(_deadline, link.NextPing, link.SilenceDeadline(now), link.Search.Deadline, link.NextSearch);
-            }
+            foreach (var link in host.Links) Serve(now, host, link, outbox);
         }
+
+        UpdateDeadline(now);
     }
 
     /// <summary>Sends an extra ping on every link to a host that may have failed.</summary>
@@ -63,6 +60,18 @@ public sealed partial class KnetTransport
     public void CountSendError(NodeId node, int link)
     {
         if (FindHost(node.Value)?.Find(link) is { } found) found.Statistics.SendErrors++;
+    }
+
+    private void UpdateDeadline(Instant now)
+    {
+        _deadline = Instant.Never;
+        foreach (var host in _hosts)
+        {
+            foreach (var link in host.Links)
+            {
+                _deadline = Earliest(_deadline, link.NextPing, link.SilenceDeadline(now), link.Search.Deadline, link.NextSearch);
+            }
+        }
     }
 
     private static Instant Earliest(Instant a, Instant b, Instant c, Instant d, Instant e)

@@ -180,6 +180,13 @@ public sealed partial class TotemRing
         }
     }
 
+    /// <summary>
+    /// Whether this node sends merge detections. A ring of all configured nodes has nobody to find. A member that has
+    /// left it unnoticed stops the token, and looks for the others itself.
+    /// </summary>
+    private bool LooksForOtherRings =>
+        IsRepresentative && !(_configured.Count > 0 && _configured.IsSubsetOf(RingMembers) && IsUniform);
+
     private void SendMergeDetect()
     {
         if (State != TotemState.Operational || !IsRepresentative)

@@ -151,7 +151,7 @@ public sealed partial class TotemRing
     private void ArmPause()
     {
         _lastAlive = _now;
-        _timers.Arm(TotemTimer.Pause, _now + (_options.Token / 5));
+        _timers.Arm(TotemTimer.Pause, _now + PausePeriod);
     }
 
     /// <summary>
@@ -169,6 +169,15 @@ public sealed partial class TotemRing
         _pausePending = wasPaused;
         ArmPause();
     }
+
+    /// <summary>Restarts the pause timer at a token's visit if it would wake the process before the next visit.</summary>
+    private void CheckPauseEarly()
+    {
+        var left = _lastAlive + PausePeriod - _now;
+        if (left > TimeSpan.Zero && left < _options.UniformHold && HasShortTimers) ArmPause();
+    }
+
+    private TimeSpan PausePeriod => _options.Token / 5;
 
     private bool IsOverdue => _now - _lastAlive > _options.Token / 2;
 

@@ -87,6 +87,7 @@ public sealed partial class TotemRing
         Statistics.LastTokenReceived = _now;
         Statistics.Tokens.NoteReceived(_now);
         _pausePending = false;
+        CheckPauseEarly();
         _orderedBefore = _lastTokenMessageSequence;
         NoteIdleness(token.Sequence);
         HoldEarly(token);
@@ -148,7 +149,7 @@ public sealed partial class TotemRing
     {
         if (sequence == _lastTokenMessageSequence)
         {
-            _timers.ArmIfIdle(TotemTimer.MergeDetect, _now + _options.Merge);
+            if (LooksForOtherRings) _timers.ArmIfIdle(TotemTimer.MergeDetect, _now + _options.Merge);
             if (_quietFrom.IsNever)
             {
                 _quietFrom = _now;

@@ -22,6 +22,24 @@ public sealed class LinkTests
     }
 
     [Fact]
+    public void A_healthy_link_wakes_its_node_once_for_each_ping()
+    {
+        var network = new VirtualNetwork(2, 1);
+        network.Start();
+        network.RunUntilUp();
+        network.RunFor(TimeSpan.FromMilliseconds(50));
+        var node = network.Nodes[1];
+        var before = node.StatusOf(Two, 0)!.Statistics.SentPings.Packets;
+
+        for (var wakeups = 0; wakeups < 10; wakeups++)
+        {
+            network.RunFor(node.NextDeadline - network.Now + TimeSpan.FromMilliseconds(5));
+        }
+
+        Assert.Equal(before + 10, node.StatusOf(Two, 0)!.Statistics.SentPings.Packets);
+    }
+
+    [Fact]
     public void A_link_is_coming_up_from_its_first_pong_until_it_is_up()
     {
         var network = new VirtualNetwork(2, 1);
