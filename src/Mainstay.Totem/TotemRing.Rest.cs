@@ -9,8 +9,8 @@ namespace Mainstay.Totem;
 /// </content>
 public sealed partial class TotemRing
 {
-    /// <summary>A burst of more packets than this for each member keeps the token of a small ring moving.</summary>
-    private const int BurstPacketsPerMember = 2;
+    /// <summary>A short burst has a packet of each member, and at most this many further packets.</summary>
+    private const int ShortBurstExtraPackets = 3;
 
     /// <summary>A member first repeats its request after this time for each hop of a rotation.</summary>
     private static readonly TimeSpan s_requestPatiencePerHop = TimeSpan.FromMilliseconds(1);
@@ -38,7 +38,7 @@ public sealed partial class TotemRing
     private bool IsBusy =>
         _now < _burstEnds
         && _members.Count <= Limits.SmallRingMax
-        && (_burstHadLoss || _burstPackets > BurstPacketsPerMember * _members.Count);
+        && (_burstHadLoss || _burstPackets > _members.Count + ShortBurstExtraPackets);
 
     /// <summary>Makes, passes on or removes the proposal at the end of a visit.</summary>
     /// <returns>Whether this node agrees to a proposal that has arrived.</returns>
