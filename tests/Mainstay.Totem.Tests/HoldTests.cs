@@ -8,11 +8,11 @@ public sealed class HoldTests
     [Theory]
     [InlineData(true, 0)]
     [InlineData(false, 1)]
-    public void The_token_of_a_fast_ring_of_this_implementation_alone_goes_round_for_longer_than_thirty_idle_rotations(
+    public void After_a_long_burst_the_token_of_a_Mainstay_ring_goes_round_for_longer_than_thirty_idle_rotations(
         bool isUniform, int heldAfterThirty)
     {
         var cluster = Form(2, isUniform);
-        Deliver(cluster, from: 2);
+        DeliverBurst(cluster);
         var before = Held(cluster);
         cluster.Run(s_thirtyRotations);
         Assert.Equal(heldAfterThirty, Held(cluster) - before);
@@ -24,7 +24,7 @@ public sealed class HoldTests
     public void Nobody_asks_for_a_token_that_goes_round()
     {
         var cluster = Form(2, isUniform: true);
-        Deliver(cluster, from: 2);
+        DeliverBurst(cluster);
         var asked = cluster[2].Ring.Statistics.HoldCancelsSent;
         for (var round = 0; round < 20; round++)
         {
@@ -49,6 +49,11 @@ public sealed class HoldTests
             cluster.Run(TimeSpan.FromMilliseconds(pause));
             Deliver(cluster, sender);
         }
+    }
+
+    private static void DeliverBurst(TestCluster cluster)
+    {
+        for (var count = 0; count < 6; count++) Deliver(cluster, from: 2);
     }
 
     private static long Held(TestCluster cluster) => cluster[1].Ring.Statistics.Applied(TotemRule.TokenHeld);

@@ -125,6 +125,9 @@ internal sealed class TestNode(TestCluster cluster, uint id)
 
     public bool IsRunning => _ring is not null;
 
+    /// <summary>How often a timer has woken it.</summary>
+    public int Ticks { get; private set; }
+
     public ulong Stored { get; set; }
 
     public ConfigurationChange? Last { get; private set; }
@@ -190,6 +193,7 @@ internal sealed class TestNode(TestCluster cluster, uint id)
 
     public void Tick()
     {
+        Ticks++;
         Ring.HandleTimeout(cluster.Now, Outbox);
         CarryOut();
     }
