@@ -94,6 +94,31 @@ public sealed class RestTests
     }
 
     [Theory]
+    [InlineData(3, 0)]
+    [InlineData(3, 3)]
+    [InlineData(6, 0)]
+    public void No_message_waits_for_the_hold_timer_if_packets_overtake_each_other(int size, uint earlier)
+    {
+        var random = new SplitMix(1);
+        var cluster = Form(size, id => id == earlier);
+        cluster.Delay = () => s_hop * (1 + random.Below(40)) / 10;
+        var count = 0;
+        for (var round = 0; round < 1000; round++)
+        {
+            cluster.Run(TimeSpan.FromMicroseconds(random.Below(1 << random.Below(24))));
+            for (var left = random.Below(4); left >= 0; left--)
+            {
+                cluster[(uint)(1 + random.Below(size))].Submit("message");
+                count++;
+                cluster.Run(TimeSpan.FromMicroseconds(random.Below(1000)));
+            }
+
+            cluster.RunUntil(
+                () => cluster.Nodes.Values.All(node => node.Messages.Count == count), $"round {round}", milliseconds: 10);
+        }
+    }
+
+    [Theory]
     [InlineData(2, 4)]
     [InlineData(3, 4)]
     [InlineData(3, 30)]

@@ -55,6 +55,9 @@ internal sealed class TestCluster
     /// <summary>Changes what is sent, in place, as somebody on the wire might.</summary>
     public Action<byte[]>? Forger { get; set; }
 
+    /// <summary>Gives the time that the next packet takes.</summary>
+    public Func<TimeSpan> Delay { get; set; } = () => s_delay;
+
     public void Send(uint source, uint target, byte[] bytes)
     {
         var type = (PacketType)bytes[3];
@@ -67,7 +70,7 @@ internal sealed class TestCluster
 
         if (source == target || (!_cut.Contains((source, target)) && !_deaf.Contains((target, type))))
         {
-            _wire.Enqueue((target, bytes), ((Now + s_delay).Nanoseconds, _order++));
+            _wire.Enqueue((target, bytes), ((Now + Delay()).Nanoseconds, _order++));
         }
     }
 
