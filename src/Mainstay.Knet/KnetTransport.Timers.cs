@@ -69,7 +69,8 @@ public sealed partial class KnetTransport
         {
             foreach (var link in host.Links)
             {
-                _deadline = Earliest(_deadline, link.NextPing, link.SilenceDeadline(now), link.Search.Deadline, link.NextSearch);
+                var silence = link.SilenceDeadline(now);
+                _deadline = Earliest(_deadline, link.NextPing, silence, link.Search.Deadline, link.NextSearch);
             }
         }
     }

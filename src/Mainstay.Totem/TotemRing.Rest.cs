@@ -112,7 +112,7 @@ public sealed partial class TotemRing
         _requestPatience *= 2;
     }
 
-    /// <summary>Whether the token has left this representative since a member's visit, and so reaches it again.</summary>
+    /// <summary>Whether the token has left this node since a member's visit, and so reaches it again.</summary>
     private bool HasLeftSince(TokenSequence visit)
     {
         var hopsSinceDeparture = _tokenParked ? (uint)_members.Count : 0;

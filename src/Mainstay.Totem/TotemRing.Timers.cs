@@ -170,7 +170,7 @@ public sealed partial class TotemRing
         ArmPause();
     }
 
-    /// <summary>Restarts the pause timer at a token's visit if it would wake the process before the next visit.</summary>
+    /// <summary>Restarts the pause timer at a visit if it would wake the process before the next visit.</summary>
     private void CheckPauseEarly()
     {
         var left = _lastAlive + PausePeriod - _now;

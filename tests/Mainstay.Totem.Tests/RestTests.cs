@@ -3,7 +3,7 @@ using Mainstay.Totem.Wire;
 
 namespace Mainstay.Totem.Tests;
 
-/// <summary>What a resting token saves, and that no message pays for it. A hop takes 0.2 ms, and the hold 180 ms.</summary>
+/// <summary>What a resting token saves and costs. A hop takes 0.2 ms, and the hold 180 ms.</summary>
 public sealed class RestTests
 {
     private static readonly TimeSpan s_hop = TimeSpan.FromMilliseconds(0.2);
@@ -114,7 +114,9 @@ public sealed class RestTests
             }
 
             cluster.RunUntil(
-                () => cluster.Nodes.Values.All(node => node.Messages.Count == count), $"round {round}", milliseconds: 10);
+                () => cluster.Nodes.Values.All(node => node.Messages.Count == count),
+                $"round {round}",
+                milliseconds: 10);
         }
     }
 

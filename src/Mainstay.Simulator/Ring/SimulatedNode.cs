@@ -116,7 +116,8 @@ internal sealed class SimulatedNode(uint id, int driftPpm)
     public void Boot(RingScenario scenario)
     {
         var configured = Enumerable.Range(1, scenario.NodeCount).Select(node => new NodeId((uint)node)).ToArray();
-        var options = Id == scenario.EarlierReleaseNode ? scenario.Options with { RestsEarly = false } : scenario.Options;
+        var options = scenario.Options;
+        if (Id == scenario.EarlierReleaseNode) options = options with { RestsEarly = false };
         Engine = new TotemRing(options, new NodeId(Id), configured, Stored);
         Engine.SetMainstayNodes(scenario.IsUniform ? configured : []);
         Assembler = new GroupAssembler();

@@ -28,7 +28,7 @@ internal readonly record struct MergeDetectPacket(PacketHeader Header, NodeId Se
 /// <summary>A node with something to send wakes an idle ring (spec/ring-wire.md section 2.6).</summary>
 /// <param name="Header">The packet header.</param>
 /// <param name="Ring">The sender's ring.</param>
-/// <param name="LastVisit">The last token that the sender has received. Only a request for a resting token has it.</param>
+/// <param name="LastVisit">The sender's last token. Only a request for a resting token has it.</param>
 internal readonly record struct HoldCancelPacket(PacketHeader Header, RingId Ring, TokenSequence? LastVisit = null)
 {
     public const int Size = PacketHeader.Size + RingId.Size;
