@@ -110,7 +110,9 @@ internal sealed partial class RingDaemon
         {
             _statisticsDeadline = now + RingStatisticsMap.Period;
             _node.RefreshMap();
-            Statistics();
+
+            // The manager always tracks settings, but hardly any client tracks the statistics.
+            if (_statistics.Keys.IsTracked) Statistics();
         }
 
         _clients.TellMapChanges(_statistics.Keys);
