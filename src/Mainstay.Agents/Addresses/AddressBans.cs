@@ -15,6 +15,7 @@ public sealed class AddressBans
     private readonly Lock _gate = new();
     private readonly AgentRuntime _runtime;
     private readonly ParameterStore _store;
+    private TaskCompletionSource? _added;
 
     private AddressBans(AgentRuntime runtime)
     {
@@ -34,6 +35,7 @@ public sealed class AddressBans
         List<string> readyBefore = [];
         while (true)
         {
+            if (readyBefore.Count == 0) await bans.WhenAny().WaitAsync(stopping);
             await Task.Delay(Poll, runtime.Time, stopping);
             var ready = bans.List().FindAll(IsReady);
 
@@ -60,6 +62,7 @@ public sealed class AddressBans
         {
             _store.Memory.Remember(failed.ResourceId, failed.Parameters);
             _store.SaveIfChanged();
+            _added?.TrySetResult();
         }
     }
 
@@ -82,6 +85,17 @@ public sealed class AddressBans
         catch (Exception error) when (error is Win32Exception or SocketException or FormatException || Shortage.Is(error))
         {
             return false;
+        }
+    }
+
+    /// <summary>Ends when there is a ban, so that a healthy node does not poll.</summary>
+    private Task WhenAny()
+    {
+        lock (_gate)
+        {
+            if (_store.Memory.Resources.Count > 0) return Task.CompletedTask;
+            _added = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            return _added.Task;
         }
     }
 

@@ -54,6 +54,15 @@ internal sealed partial class WatchdogKeeper(
         }
     }
 
+    /// <summary>Whether this manager has the device open, and has reported it as verified.</summary>
+    public bool IsArmed
+    {
+        get
+        {
+            lock (_gate) return _published is { State: WatchdogState.Armed, IsUnverified: false };
+        }
+    }
+
     private bool MayFeed =>
         _permit is { } permit && (permit.UntilMs > host.NowMs || (permit.IsIdle && _isPermitInherited));
 

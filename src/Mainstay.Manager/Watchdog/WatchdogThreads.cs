@@ -5,12 +5,15 @@ namespace Mainstay.Manager.Watchdog;
 /// </summary>
 internal sealed class WatchdogThreads : IDisposable
 {
+    /// <summary>An armed device needs fewer looks. Withdrawn evidence must still be noticed within 5 seconds.</summary>
+    private const int PeriodsPerLookWhileArmed = 2;
+
     private static readonly TimeSpan LookPeriod = TimeSpan.FromSeconds(2);
 
     private readonly WatchdogKeeper _keeper;
     private readonly FeedingPriority _priority;
     private readonly AutoResetEvent _ordered = new(initialState: false);
-    private readonly ManualResetEventSlim _ending = new();
+    private readonly ManualResetEventSlim _ending = new(initialState: false, spinCount: 0);
     private readonly Thread _feeding;
     private readonly Thread _looking;
 
@@ -50,8 +53,9 @@ internal sealed class WatchdogThreads : IDisposable
 
     private void Look()
     {
-        while (!_ending.Wait(LookPeriod))
+        for (var period = 0L; !_ending.Wait(LookPeriod); period++)
         {
+            if (_keeper.IsArmed && period % PeriodsPerLookWhileArmed != 0) continue;
             try
             {
                 _keeper.Look();
