@@ -4,6 +4,9 @@ using System.Text.Json;
 
 namespace Mainstay.Manager.Core;
 
+/// <summary>A place between two blocks of a segment, with the time of the step before it.</summary>
+public sealed record FlightPosition(long Offset, CoreTime Time);
+
 /// <summary>Reads one segment of a recording; treats the file as hostile input.</summary>
 public sealed class FlightReader
 {
@@ -20,6 +23,9 @@ public sealed class FlightReader
 
     /// <summary>Where and why reading ended before the end of the file; null while nothing is wrong.</summary>
     public FlightDamage? Damage { get; private set; }
+
+    /// <summary>The place after the step that was read last, if that step ends a block.</summary>
+    public FlightPosition? BlockEnd { get; private set; }
 
     /// <summary>Opens a segment. Returns null and reports the damage if its header is invalid.</summary>
     public static FlightReader? TryOpen(Stream stream, out FlightDamage? damage)
@@ -57,6 +63,14 @@ public sealed class FlightReader
         }
     }
 
+    /// <summary>Continues at a <see cref="BlockEnd"/> of the same segment.</summary>
+    public void Seek(FlightPosition position)
+    {
+        _stream.Position = position.Offset;
+        _last = position.Time;
+        Damage = null;
+    }
+
     /// <summary>The steps, in order; ends at the first damage.</summary>
     public IEnumerable<FlightStep> ReadSteps()
     {
@@ -70,6 +84,7 @@ public sealed class FlightReader
             while (source.Position < source.Length)
             {
                 if (TryReadStep(reader, offset) is not { } step) yield break;
+                BlockEnd = source.Position < source.Length ? null : new FlightPosition(_stream.Position, _last);
                 yield return step;
             }
         }
