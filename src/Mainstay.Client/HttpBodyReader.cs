@@ -44,7 +44,7 @@ internal sealed class HttpBodyReader(Socket socket)
     /// <summary>The rest of the body.</summary>
     public async Task<byte[]> ReadToEndAsync(CancellationToken cancellationToken)
     {
-        using var body = new MemoryStream();
+        using var body = new MemoryStream(_remaining is > 0 and <= BodySizeMax ? (int)_remaining : 0);
         while (await FillBodyAsync(cancellationToken).ConfigureAwait(false))
         {
             var count = (int)Math.Min(_end - _start, _remaining);
@@ -53,7 +53,7 @@ internal sealed class HttpBodyReader(Socket socket)
             if (body.Length > BodySizeMax) throw new InvalidDataException("the answer is too large");
         }
 
-        return body.ToArray();
+        return body.Length == body.Capacity ? body.GetBuffer() : body.ToArray();
     }
 
     /// <summary>The next line of the body without its end; null at the end of the body.</summary>
