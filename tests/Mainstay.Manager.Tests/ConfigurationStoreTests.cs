@@ -57,6 +57,21 @@ public sealed class ConfigurationStoreTests
     }
 
     [Fact]
+    public void A_list_reads_only_the_two_newest_files_and_those_that_have_changed()
+    {
+        using var folder = new TemporaryFolder();
+        var store = Open(folder);
+        for (var epoch = 1; epoch <= 20; epoch++) Assert.Null(store.Write(Revision(epoch)));
+        var first = store.List();
+
+        Assert.Equal(first, store.List());
+        Assert.Equal(20 + 2, store.Summaries.FilesRead);
+
+        File.WriteAllText(Path.Combine(folder.Path, "cib", "revision-00000005.cib"), "damaged");
+        Assert.Equal(first.Where(revision => revision.Number != 5), store.List());
+    }
+
+    [Fact]
     public void Every_document_is_kept_and_a_new_term_alone_is_no_new_revision()
     {
         using var folder = new TemporaryFolder();

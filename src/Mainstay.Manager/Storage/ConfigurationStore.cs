@@ -32,11 +32,14 @@ internal sealed class ConfigurationStore
         _logger = logger;
         PacemakerPath = stateDirectory == ManagerArguments.DefaultStateDirectory ? PacemakerCibCopy.UsualPath : null;
         Forks = new ForkBook(_directory, logger);
+        Summaries = new RevisionSummaries(PathOf, number => TryRead(number, out _));
         DurableFile.CreateDirectory(_directory);
         File.SetUnixFileMode(_directory, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
     }
 
     public ForkBook Forks { get; }
+
+    public RevisionSummaries Summaries { get; }
 
     /// <summary>Where <see cref="Export"/> puts a <see cref="PacemakerCibCopy"/>; null for nowhere.</summary>
     public string? PacemakerPath { get; init; }
@@ -184,26 +187,13 @@ internal sealed class ConfigurationStore
     {
         var revisions = new List<CibRevision>();
         Ancestry? later = null;
-        foreach (var number in Numbers().OrderDescending())
+        foreach (var summary in Summaries.Of(Numbers().OrderDescending()))
         {
-            if (TryRead(number, out _) is not { } revision || CibDocument.Parse(revision.Xml).Document is not { } document) continue;
-
-            // The file is written again whenever a node joins or leaves, so its time is only the last resort.
-            var written = LastWritten.Of(document.Root)
-                ?? new DateTimeOffset(File.GetLastWriteTimeUtc(PathOf(number)), TimeSpan.Zero);
-            var isGivenUp = AncestryOf(revision)?.Newest is { } change && later?.Excludes(change) == true;
-            var isDropped = isGivenUp || IsDropped(number);
-            if (!isDropped) later = AncestryOf(revision);
-            revisions.Add(new CibRevision(
-                number,
-                revision.Version,
-                written.ToUnixTimeSeconds(),
-                document.Root.Value("update-origin") ?? "",
-                document.Root.Value("update-client") ?? "",
-                document.Root.Value("update-user") ?? "")
-            {
-                IsDropped = isDropped,
-            });
+            var ancestry = WithCommit(summary.Ancestry);
+            var isGivenUp = ancestry?.Newest is { } change && later?.Excludes(change) == true;
+            var isDropped = isGivenUp || IsDropped(summary.Revision.Number);
+            if (!isDropped) later = ancestry;
+            revisions.Add(summary.Revision with { IsDropped = isDropped });
         }
 
         return revisions;
@@ -232,11 +222,9 @@ internal sealed class ConfigurationStore
         }
     }
 
-    private Ancestry? AncestryOf(RevisionFile revision)
-    {
-        var ancestry = Ancestry.TryParse(revision.Ancestry);
-        return ancestry?.Newest == _committed ? ancestry?.Commit() : ancestry;
-    }
+    private Ancestry? AncestryOf(RevisionFile revision) => WithCommit(Ancestry.TryParse(revision.Ancestry));
+
+    private Ancestry? WithCommit(Ancestry? ancestry) => ancestry?.Newest == _committed ? ancestry?.Commit() : ancestry;
 
     private bool IsDropped(long number) => Forks.All.Any(fork => fork.Drops(number));
 
