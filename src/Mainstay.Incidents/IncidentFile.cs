@@ -1,6 +1,6 @@
+using System.Buffers.Binary;
 using System.Globalization;
 using System.Numerics;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -20,24 +20,16 @@ public static class IncidentFile
     /// <summary>Reads the store. Until a manager has written one, the entries come from the flight recording.</summary>
     /// <param name="stateDirectory">The manager's state directory.</param>
     /// <param name="ownIncarnation">A manager whose recording is left out, because it reports its events itself.</param>
+    /// <param name="selection">The entries that the book must have; by default all.</param>
     /// <exception cref="IOException">The store cannot be read; so does <see cref="UnauthorizedAccessException"/>.</exception>
-    public static IncidentBook Read(string stateDirectory, string? ownIncarnation = null)
+    public static IncidentBook Read(string stateDirectory, string? ownIncarnation = null, IncidentSelection? selection = null)
     {
         var path = PathIn(stateDirectory);
-        var book = new IncidentBook();
-        var isDamaged = false;
-
-        // A last line without its end is being written, or was cut by a crash.
-        ReadOnlySpan<byte> rest = ReadBytes(path);
-        while (rest.IndexOf((byte)'\n') is >= 0 and var length)
-        {
-            if (TryDecode(rest[..length]) is { } entry) book.Put(entry);
-            else isDamaged = true;
-            rest = rest[(length + 1)..];
-        }
-
+        var reading = new IncidentReading(selection ?? IncidentSelection.All);
+        using (var file = Open(path)) reading.Read(file);
+        var book = reading.Book;
         if (book.Coverage is null) book = RecordingImport.Read(Path.Combine(stateDirectory, "flight"), ownIncarnation);
-        if (isDamaged) book.NoteDamage(path);
+        if (reading.IsDamaged) book.NoteDamage(path);
         return book;
     }
 
@@ -45,10 +37,12 @@ public static class IncidentFile
     public static byte[] Encode(IEnumerable<IncidentEntry> entries)
     {
         using var lines = new MemoryStream();
+        var prefix = new byte[PrefixLength];
         foreach (var entry in entries)
         {
             var json = ToJson(entry);
-            lines.Write(PrefixOf(json));
+            WritePrefix(json, prefix);
+            lines.Write(prefix);
             lines.Write(json);
             lines.WriteByte((byte)'\n');
         }
@@ -61,24 +55,23 @@ public static class IncidentFile
     private static byte[] ToJson(IncidentEntry entry) => JsonSerializer.SerializeToUtf8Bytes(entry, IncidentJson.Default.IncidentEntry);
 
     // File.Exists would take a failing disk for a missing store, which the manager would then replace.
-    private static byte[] ReadBytes(string path)
+    private static Stream Open(string path)
     {
         try
         {
-            return File.ReadAllBytes(path);
+            return new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read, bufferSize: 0);
         }
         catch (IOException error) when (error is FileNotFoundException or DirectoryNotFoundException)
         {
-            return [];
+            return Stream.Null;
         }
     }
 
-    private static IncidentEntry? TryDecode(ReadOnlySpan<byte> line)
+    internal static IncidentEntry? TryDecode(ReadOnlySpan<byte> json)
     {
-        if (line.Length <= PrefixLength || !line.StartsWith(PrefixOf(line[PrefixLength..]))) return null;
         try
         {
-            return JsonSerializer.Deserialize(line[PrefixLength..], IncidentJson.Default.IncidentEntry);
+            return JsonSerializer.Deserialize(json, IncidentJson.Default.IncidentEntry);
         }
         catch (JsonException)
         {
@@ -86,11 +79,26 @@ public static class IncidentFile
         }
     }
 
-    private static byte[] PrefixOf(ReadOnlySpan<byte> json)
+    /// <summary>The JSON of a line. It is empty if the checksum does not match.</summary>
+    internal static ReadOnlySpan<byte> CheckedJson(ReadOnlySpan<byte> line)
+    {
+        if (line.Length <= PrefixLength) return [];
+        Span<byte> expected = stackalloc byte[PrefixLength];
+        WritePrefix(line[PrefixLength..], expected);
+        return line.StartsWith(expected) ? line[PrefixLength..] : [];
+    }
+
+    private static void WritePrefix(ReadOnlySpan<byte> json, Span<byte> prefix)
     {
         var crc = uint.MaxValue;
+        for (; json.Length >= sizeof(ulong); json = json[sizeof(ulong)..])
+        {
+            crc = BitOperations.Crc32C(crc, BinaryPrimitives.ReadUInt64LittleEndian(json));
+        }
+
         foreach (var value in json) crc = BitOperations.Crc32C(crc, value);
-        return Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{~crc:x8} "));
+        _ = (~crc).TryFormat(prefix, out _, "x8", CultureInfo.InvariantCulture);
+        prefix[^1] = (byte)' ';
     }
 }
 

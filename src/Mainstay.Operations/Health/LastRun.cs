@@ -11,7 +11,8 @@ public sealed record LastRun(string Resource, string Node, long Time)
     {
         try
         {
-            var spans = IncidentFile.Read(paths.StateDir).Entries.Select(entry => entry.Placement).OfType<Mainstay.Api.PlacementSpan>();
+            var book = IncidentFile.Read(paths.StateDir, selection: IncidentSelection.Placements);
+            var spans = book.Entries.Select(entry => entry.Placement).OfType<Mainstay.Api.PlacementSpan>();
             return
             [
                 .. spans.GroupBy(span => (Resource: ResourceStatus.BaseId(span.Resource), span.Node), span => span.To)

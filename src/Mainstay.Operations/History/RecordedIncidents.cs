@@ -14,7 +14,7 @@ public static class RecordedIncidents
     {
         session.DemandNoAcls(Message.Of("incidents-subject", "the list of incidents"));
         var (begin, end) = Period(session, from, to, usualBegin: 0);
-        var (book, coverage) = Open(session);
+        var (book, coverage) = Open(session, new IncidentSelection(begin, end, HasPlacements: false));
         var incidents = book.Incidents.Where(incident => incident.Detected >= begin && incident.Detected <= end);
         var gaps = book.Gaps.Where(gap => gap.To >= begin).Select(gap => Describe(gap, coverage.Node));
         var losses = book.Losses.Where(loss => loss.Until >= begin).Select(loss => loss.Warning).OfType<Message>();
@@ -32,7 +32,7 @@ public static class RecordedIncidents
     {
         session.DemandNoAcls(Message.Of("history-subject", "the past"));
         var (begin, end) = Period(session, from, to, usualBegin: session.Now - TimeSpan.MillisecondsPerDay);
-        var (book, coverage) = Open(session);
+        var (book, coverage) = Open(session, IncidentSelection.Placements);
         end = Math.Min(end, session.Now);
         begin = Math.Min(end, Math.Max(begin, coverage.Since));
         return book.Placements(begin, end);
@@ -47,14 +47,14 @@ public static class RecordedIncidents
             "incidents-span-reversed", "'to' lies before 'from': swap the two times"));
     }
 
-    private static (IncidentBook Book, IncidentCoverage Coverage) Open(ApiSession session)
+    private static (IncidentBook Book, IncidentCoverage Coverage) Open(ApiSession session, IncidentSelection selection)
     {
         var state = session.Paths.StateDir;
         var path = IncidentFile.PathIn(state);
         IncidentBook book;
         try
         {
-            book = IncidentFile.Read(state);
+            book = IncidentFile.Read(state, selection: selection);
         }
         catch (UnauthorizedAccessException)
         {

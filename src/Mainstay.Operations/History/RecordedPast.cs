@@ -50,17 +50,10 @@ public sealed class RecordedPast(ApiSession session)
         session.DemandNoAcls(s_subject);
         var end = to is null ? long.MaxValue : TimeOf(session, to);
         var begin = from is null ? Math.Min(end, session.Now) - TimeSpan.MillisecondsPerDay : TimeOf(session, from);
-        var events = new Queue<EventView>();
-        var isCut = false;
-        foreach (var (time, trace) in (Recording?.Since(begin) ?? []).SelectMany(segment => ReadEvents(segment, end)))
-        {
-            if (time < begin) continue;
-            events.Enqueue(EventViews.Of(trace, time));
-            if (events.Count <= EventsMax) continue;
-            events.Dequeue();
-            isCut = true;
-        }
-
+        var reader = session.Context.StandIn<RecordedEvents>() ?? new RecordedEvents();
+        var found = reader.Read(Recording?.Since(begin) ?? [], begin, end, EventsMax + 1);
+        var events = found.TakeLast(EventsMax).Select(item => EventViews.Of(item.Event, item.Time));
+        var isCut = found.Count > EventsMax;
         return new HistoryView(Recording?.Segments[0].Start.WallMs ?? session.Now, isCut, [.. events]);
     }
 
@@ -78,17 +71,6 @@ public sealed class RecordedPast(ApiSession session)
             Message.Of(
                 "history-time-invalid",
                 $"'{moment:value}' is not a valid time: give milliseconds since 1970 or an ISO 8601 time"));
-    }
-
-    private static IEnumerable<(long Time, Trace Event)> ReadEvents(Segment segment, long end)
-    {
-        using var stream = File.OpenRead(segment.Path);
-        if (FlightReader.TryOpen(stream, out _) is not { } reader) yield break;
-        var replay = reader.IsTextOnly ? new FlightReplay(reader.Start, new DirectPlanner()) : null;
-        foreach (var step in reader.ReadSteps().TakeWhile(step => step.Now.WallMs <= end))
-        {
-            foreach (var trace in replay?.Replay(step).Events ?? step.Events) yield return (step.Now.WallMs, trace);
-        }
     }
 
     private static IEnumerable<(IManagerViews Views, ReplayedStep Step)> Play(Segment segment, long end)
