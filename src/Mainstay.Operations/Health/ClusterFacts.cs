@@ -14,8 +14,6 @@ namespace Mainstay.Operations.Health;
 /// <param name="time">The moment, in milliseconds since 1970.</param>
 public sealed class ClusterFacts(CibDocument cib, long time)
 {
-    private static readonly TimeSpan s_managerTimeout = TimeSpan.FromSeconds(5);
-
     private readonly Dictionary<string, List<EnabledFenceDevice>> _devices = new(StringComparer.Ordinal);
 
     /// <summary>The CIB.</summary>
@@ -76,36 +74,24 @@ public sealed class ClusterFacts(CibDocument cib, long time)
 
     /// <summary>Asks the daemons of this host.</summary>
     /// <exception cref="CommandFailure">The manager does not answer.</exception>
-    public static ClusterFacts ReadLive(OperationContext context, bool isBrief)
+    public static ClusterFacts ReadLive(OperationContext context, bool isBrief, ManagerReading? manager = null)
     {
-        try
-        {
-            // A manager that hangs must not hang the check that is to say so.
-            var status = Ask(static (client, token) => client.GetStatusAsync(token).WaitAsync(s_managerTimeout, token));
-            var fencing = Ask(static (client, token) => client.GetFencingHistoryAsync(token));
-            var source = new CibLiveSource(context, user: null);
-            var document = isBrief ? source.ReadBrief() : source.ReadForPlanning();
-            var upgraded = CibUpgrade.UpgradeInPlace(document).Document;
-            return new ClusterFacts(upgraded, context.Now.ToUnixTimeMilliseconds())
-            {
-                Status = status,
-                Fencing = fencing,
-                Databases = DatabaseFacts.ReadAll(context, upgraded),
-                IsBrief = isBrief,
-                Ring = RingFacts.Read(context),
-                HasQuorumDevice = LiveVotes.IsDeviceConfigured(context),
-                IsLimitedByAcls = UserAcls.ApplyTo(context, context.Environment("CIB_user")),
-            };
-        }
-        catch (TimeoutException)
-        {
-            throw CommandFailure.Of(
-                "health-manager-silent",
-                $"mainstay-manager has not answered within {s_managerTimeout.TotalSeconds:seconds} s",
-                exitCode: NativeExit.Disconnected);
-        }
+        manager ??= new ManagerReading(context, isBrief);
 
-        T Ask<T>(Func<ManagerClient, CancellationToken, Task<T>> request) => LocalManager.Ask(context, request);
+        // The status comes first, because only that request has a time limit.
+        var status = manager.Status;
+        var fencing = manager.Fencing;
+        var upgraded = CibUpgrade.UpgradeInPlace(manager.ParseCib()).Document;
+        return new ClusterFacts(upgraded, context.Now.ToUnixTimeMilliseconds())
+        {
+            Status = status,
+            Fencing = fencing,
+            Databases = DatabaseFacts.ReadAll(context, upgraded),
+            IsBrief = isBrief,
+            Ring = RingFacts.Read(context),
+            HasQuorumDevice = LiveVotes.IsDeviceConfigured(context),
+            IsLimitedByAcls = UserAcls.ApplyTo(context, context.Environment("CIB_user")),
+        };
     }
 
     /// <summary>The devices with which a node may have to fence another node.</summary>

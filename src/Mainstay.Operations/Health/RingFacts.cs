@@ -20,33 +20,40 @@ public sealed record RingFacts(PresentVotes? Votes, IReadOnlyList<BrokenLink>? B
     public IReadOnlyList<RingHoldOut> HeldOut { get; init; } = [];
 
     /// <summary>Asks the daemon.</summary>
-    public static RingFacts Read(OperationContext context)
+    public static RingFacts Read(OperationContext context) => ReadAsync(context).GetAwaiter().GetResult();
+
+    private static async Task<RingFacts> ReadAsync(OperationContext context)
     {
-        var live = LiveVotes.Read(context);
-        if (live.Votes is not { } votes) return new RingFacts(Votes: null, BrokenLinks: null, live.VotesProblem);
+        PresentVotes? votes = null;
         try
         {
-            return ReadAsync(context, votes).GetAwaiter().GetResult();
+            using var timeout = new CancellationTokenSource(s_timeout);
+            await using var ring = await RingClient.ConnectAsync(LocalRing.SocketPath(context, option: null), timeout.Token);
+            var facts = await QuorumFacts.ReadAsync(ring, timeout.Token);
+            votes = await LiveVotes.CountAsync(context, ring, facts, timeout.Token);
+
+            // A silent quorum device may have used up the first limit.
+            using var linkTimeout = new CancellationTokenSource(s_timeout);
+            return await AddLinksAsync(ring, facts, votes, linkTimeout.Token);
         }
-        catch (Exception error) when (error is RingException or IOException or OperationCanceledException)
+        catch (Exception error)
+            when (error is RingException or IOException or UnauthorizedAccessException or OperationCanceledException)
         {
-            return new RingFacts(votes, BrokenLinks: null, Message.Verbatim(ErrorText.Of(error)));
+            var problem = votes is null ? LiveVotes.ProblemOf(error) : Message.Verbatim(ErrorText.Of(error));
+            return new RingFacts(votes, BrokenLinks: null, problem);
         }
     }
 
-    private static async Task<RingFacts> ReadAsync(OperationContext context, PresentVotes votes)
+    private static async Task<RingFacts> AddLinksAsync(RingClient ring, QuorumFacts facts, PresentVotes votes, CancellationToken limit)
     {
-        using var timeout = new CancellationTokenSource(s_timeout);
-        await using var ring = await RingClient.ConnectAsync(LocalRing.SocketPath(context, option: null), timeout.Token);
-        var facts = await QuorumFacts.ReadAsync(ring, timeout.Token);
-        var links = await ring.Administration.GetLinksAsync(timeout.Token);
+        var links = await ring.Administration.GetLinksAsync(limit);
 
         // A node that is off is no fault of a link. A node can join through one link while its other links are coming up.
         var broken = links.Links
             .Where(link => !link.IsConnected && !link.IsComingUp && link.NodeId != facts.Identity.LocalNodeId)
             .Where(link => facts.Quorum.Members.Contains(link.NodeId))
             .Select(link => new BrokenLink(link.Link, facts.NameOf(link.NodeId), link.RemoteAddress));
-        var heldOut = (await ring.GetStatusAsync(timeout.Token)).HeldOut
+        var heldOut = (await ring.GetStatusAsync(limit)).HeldOut
             .Where(held => !facts.Quorum.Members.Contains(held.NodeId))
             .Select(held => new RingHoldOut(facts.NameOf(held.NodeId), (held.MillisecondsLeft + 999) / 1000));
         return new RingFacts(votes, [.. broken], Problem: null) { HeldOut = [.. heldOut] };

@@ -23,9 +23,7 @@ public static class LiveVotes
         catch (Exception error)
             when (error is RingException or IOException or UnauthorizedAccessException or OperationCanceledException)
         {
-            var problem = Message.Of(
-                "loss-votes-unknown", $"the ring daemon cannot be asked for the votes: {ErrorText.Of(error):reason}");
-            return new LiveFacts { VotesProblem = problem };
+            return new LiveFacts { VotesProblem = ProblemOf(error) };
         }
     }
 
@@ -54,11 +52,20 @@ public static class LiveVotes
         using var limit = new CancellationTokenSource(s_patience);
         await using var ring = await RingClient.ConnectAsync(LocalRing.SocketPath(context, option: null), limit.Token);
         var facts = await QuorumFacts.ReadAsync(ring, limit.Token);
+        return new LiveFacts { Votes = await CountAsync(context, ring, facts, limit.Token) };
+    }
+
+    internal static Message ProblemOf(Exception error) => Message.Of(
+        "loss-votes-unknown", $"the ring daemon cannot be asked for the votes: {ErrorText.Of(error):reason}");
+
+    internal static async Task<PresentVotes> CountAsync(
+        OperationContext context, RingClient ring, QuorumFacts facts, CancellationToken limit)
+    {
         if (facts.Own is not { } own)
         {
             // Without a provider of quorum every partition has it.
             var all = facts.Quorum.Members.ToDictionary(facts.NameOf, _ => 1, StringComparer.Ordinal);
-            return new LiveFacts { Votes = new PresentVotes(all, all.Count, Needed: 1) };
+            return new PresentVotes(all, all.Count, Needed: 1);
         }
 
         var members = facts.Members.ToDictionary(
@@ -71,16 +78,15 @@ public static class LiveVotes
 
         // The other nodes cannot be asked from here, so an arbiter that this node has lost is counted for nobody.
         if (isConnected == false) voting.Clear();
-        var votes = new PresentVotes(members, (int)own.HighestExpected, (int)own.Quorum)
+        return new PresentVotes(members, (int)own.HighestExpected, (int)own.Quorum)
         {
             DeviceVotes = (int)own.DeviceVotes,
             DeviceVotesFor = [.. voting.Select(facts.NameOf)],
             DeviceDoubt = isConnected is null
                 ? Message.Of("loss-arbiter-unknown", "mainstay-qdevice does not say whether it reaches the arbiter")
                 : null,
-            TieBreaker = hasTieBreaker ? await TieBreakerAsync(ring, facts, limit.Token) : null,
+            TieBreaker = hasTieBreaker ? await TieBreakerAsync(ring, facts, limit) : null,
         };
-        return new LiveFacts { Votes = votes };
     }
 
     private static async Task<string?> TieBreakerAsync(RingClient ring, QuorumFacts facts, CancellationToken limit)
