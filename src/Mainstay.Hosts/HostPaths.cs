@@ -48,6 +48,9 @@ public sealed record HostPaths(string CorosyncConf, string StateDir, string RunD
     /// <summary>The manager's socket.</summary>
     public string ManagerSocket => Path.Combine(RunDir, "manager.sock");
 
+    /// <summary>The result of the latest health inspection.</summary>
+    public string HealthFile => Path.Combine(RunDir, "health.json");
+
     /// <summary>Where the node agent serves its API without TLS, to who has a token.</summary>
     public string ApiSocket => Path.Combine(RunDir, "api.sock");
 

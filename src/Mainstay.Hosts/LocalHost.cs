@@ -140,6 +140,9 @@ public sealed class LocalHost(HostPaths paths)
         }
     }
 
+    /// <summary>Renews the stored health inspection if it is old, or if the cluster has changed.</summary>
+    public void RefreshHealth() => ToolWithin(TimeSpan.FromMinutes(10), "health", "refresh").OrFail("'mainstay health refresh'");
+
     /// <summary>Runs one of Mainstay's tools on this host.</summary>
     public HostProgram Tool(params string[] words) => HostProgram.Run("mainstay", words, paths);
 

@@ -73,11 +73,8 @@ internal static class NodeUpkeep
         using var minutes = new PeriodicTimer(TimeSpan.FromMinutes(1));
         while (await minutes.WaitForNextTickAsync())
         {
-            if (host.Manager.IsAnswering) await Background.RunAsync(() => Try(Refresh, log));
+            if (host.Manager.IsAnswering) await Background.RunAsync(() => Try(host.RefreshHealth, log));
         }
-
-        void Refresh() =>
-            host.ToolWithin(TimeSpan.FromMinutes(10), "health", "refresh").OrFail("'mainstay health refresh'");
     }
 
     private static async Task TendCertificateDailyAsync(HostCertificate certificate, TextWriter log)

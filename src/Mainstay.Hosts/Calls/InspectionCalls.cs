@@ -57,6 +57,7 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
         Reading(OwnCalls.Facts, Full, Facts),
         Forwarding(OwnCalls.Health, Full, Inspect),
         Forwarding(OwnCalls.Readiness, Full, CheckReadiness),
+        Forwarding(OwnCalls.Survey, Full, ReadSurvey),
         Forwarding(OwnCalls.Ring, Full, _ => RingStatus()),
         Coordinating(OwnCalls.Probe, Full, request => [.. LinkProbe.Unheard(request.Own, request.Peers)]),
     ];
@@ -91,6 +92,12 @@ public sealed class InspectionCalls(LocalHost host, AgentSettings settings, Time
     private string CheckReadiness(string request) =>
         HostProgram.Run("mainstay", ["health", "probe"], host.Paths, input: request, limit: s_readinessTimeout)
             .OrFail("'mainstay health probe'");
+
+    private string ReadSurvey(bool refreshes)
+    {
+        if (refreshes) host.RefreshHealth();
+        return HostFile.ReadText(host.Paths.HealthFile) ?? "{}";
+    }
 
     private string RingStatus()
     {

@@ -30,6 +30,10 @@ public static class OwnCalls
     public static OwnCall<string, string> Readiness =>
         new("mainstay_get_readiness", RequestFormats.Required("request"), AnswerFormats.Text);
 
+    /// <summary>Returns the JSON of the host's <c>HealthMemory</c>. With true, the host first renews it if that is due.</summary>
+    public static OwnCall<bool, string> Survey =>
+        new("mainstay_get_survey", RequestFormats.Switch("refresh"), AnswerFormats.Text);
+
     /// <summary>Inspects, prepares or releases a database server. The node agent passes the JSON on in both directions.</summary>
     public static OwnCall<string, string> Database =>
         new("mainstay_database", RequestFormats.Required("request"), AnswerFormats.Text);

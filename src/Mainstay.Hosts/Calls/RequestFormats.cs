@@ -66,6 +66,8 @@ internal static class RequestFormats
 
     public static RequestFormat<string> Optional(string name) => new(value => [(name, value)], call => call[name] ?? "");
 
+    public static RequestFormat<bool> Switch(string name) => new(isOn => [(name, isOn ? "1" : "")], call => call[name] == "1");
+
     public static RequestFormat<IReadOnlyList<string>> List(string name) => new(
         items => [Data(new() { [name] = items.ToJson() })],
         call => call.Data.TextsAt(name));

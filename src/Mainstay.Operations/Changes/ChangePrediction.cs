@@ -61,6 +61,7 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request, 
         _crm.Append(ChangeWords.Crm(session, worded, after));
         if (session.Source is CibLiveSource live) live.Try(before, PlannedFuture.WithStatusOf(draft.Cib, before));
         var moves = future.Finish(future.StopRemoved(beforeRemovals, draft.Cib));
+        if (moves.Count > 0 || request.CompareSafety) future.NameAgeOfFacts();
         var deletesResources = StopBeforeRemoval.Removed(before, draft.Cib).Count > 0;
         return new ChangePreview(
             ApiSession.VersionOf(before.Root!),

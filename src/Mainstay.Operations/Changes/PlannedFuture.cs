@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Agents;
 using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.Operations.Explain;
@@ -17,6 +18,8 @@ namespace Mainstay.Operations.Changes;
 /// </summary>
 internal sealed class PlannedFuture
 {
+    private static readonly TimeSpan s_answerLimit = TimeSpan.FromSeconds(5);
+
     private readonly ApiSession _session;
     private readonly PreviewWarnings _warnings;
     private readonly MoveList _moves = new();
@@ -75,6 +78,12 @@ internal sealed class PlannedFuture
 
     /// <summary>Says why the preview may be wrong.</summary>
     public void Doubt(Message reason) => _warnings.Doubt(reason);
+
+    /// <summary>Says how old the facts about the hosts are, unless the hosts were asked just now.</summary>
+    public void NameAgeOfFacts()
+    {
+        if (_hosts?.AgeSeconds is { } seconds) _warnings.NameAgeOfFacts(seconds);
+    }
 
     /// <summary>Adds the fencing of a node that runs nothing, which the scheduler does not plan.</summary>
     public void FenceDrained(string node) => _moves.Moves.Add(new PlannedMove("fence", node, From: null, To: null, IsBlocked: false, []));
@@ -166,7 +175,8 @@ internal sealed class PlannedFuture
         var before = PlanningInput.Prepare(CibDocument.FromRoot(new XElement(_present.Root!)), out _);
         if (before is null) return new SafetyComparison([], [], IsComplete: false);
         var after = _end!.Cib;
-        return new SafetyCheck(before, after, _options).Compare(() => _hosts?.For(before), () => FactsFor(after));
+        var safety = new SafetyCheck(before, after, _options).Compare(() => _hosts?.For(before), () => FactsFor(after));
+        return _hosts is { CoversMembers: false } ? safety with { IsComplete = false } : safety;
     }
 
     private static ApiException NotFound(string id) =>
@@ -256,14 +266,18 @@ internal sealed class PlannedFuture
         throw new ApiException("value-invalid", PlanningInput.NoDate(date!).Message);
     }
 
+    private List<InspectedHost> Inspect(ClusterFacts cluster, IReadOnlyList<AgentId> agents) =>
+        new MemberInspections(_session.Context, cluster) { FurtherAgents = agents, AnswerLimit = s_answerLimit }
+            .Collect(DeviceCheckScope.None);
+
     // 'apply' makes a preview first. Facts that cannot be read must not keep it from the change.
     private PreviewFacts? OpenHosts()
     {
         try
         {
             var cluster = ClusterFacts.ReadLive(_session.Context, isBrief: true);
-            return new PreviewFacts(
-                cluster, agents => ClusterHealth.Inspect(_session.Context, cluster, DeviceCheckScope.None, agents))
+            var stored = new StoredEvidence(cluster, HealthMemory.Load(_session.Paths).Survey);
+            return new PreviewFacts(cluster, stored, agents => Inspect(cluster, agents))
             {
                 Readiness = Health.Readiness.ReadinessSurvey.Of(_session.Context, cluster),
             };

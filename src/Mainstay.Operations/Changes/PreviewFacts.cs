@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Cib;
 using Mainstay.Operations.Health;
@@ -8,21 +9,32 @@ using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Changes;
 
-/// <summary>What the hosts have and lack for a draft, which may need more than the present configuration.</summary>
+/// <summary>
+/// What the hosts have and lack for a draft. The facts come from the last survey. The hosts are asked only if the draft
+/// needs more than the present configuration, because no survey can have checked that.
+/// </summary>
 /// <param name="present">The running cluster.</param>
+/// <param name="stored">The last survey.</param>
 /// <param name="inspect">Has the members inspect their hosts, and look for further agents.</param>
-public sealed class PreviewFacts(ClusterFacts present, Func<IReadOnlyList<AgentId>, List<InspectedHost>> inspect)
+public sealed class PreviewFacts(ClusterFacts present, StoredEvidence stored, Func<IReadOnlyList<AgentId>, List<InspectedHost>> inspect)
 {
     private readonly List<AgentId> _furtherAgents = [];
-    private List<InspectedHost>? _hosts;
+    private readonly List<ClusterFacts> _drafts = [present];
+    private List<InspectedHost>? _asked;
 
     /// <summary>Asks the nodes whether they could run the services of a draft; null if they are not asked.</summary>
     public ReadinessSurvey? Readiness { get; init; }
 
+    /// <summary>The age of the survey in seconds, if the facts have come from one.</summary>
+    public long? AgeSeconds => _asked is null ? stored.AgeSeconds : null;
+
+    /// <summary>Whether each member that is online has an inspection.</summary>
+    public bool CoversMembers => (_asked ?? stored.Hosts).TrueForAll(host => host.Inspection is not null);
+
     /// <summary>The facts for planning a draft.</summary>
     public LiveFacts For(CibDocument cib)
     {
-        var draft = new ClusterFacts(cib, present.Time) { Ring = present.Ring };
+        var draft = DraftOf(cib);
         var hosts = HostsFor(draft);
         var facts = PredictionFacts.Of(draft, hosts);
 
@@ -30,13 +42,14 @@ public sealed class PreviewFacts(ClusterFacts present, Func<IReadOnlyList<AgentI
         var wanted = draft.Prerequisites.Select(needed => needed.Resource).ToHashSet(StringComparer.Ordinal);
         var leaving = PredictionFacts.Of(present, hosts).Unrunnable.Where(defect => !wanted.Contains(defect.Resource));
         facts = facts with { Unrunnable = [.. facts.Unrunnable, .. leaving] };
-        return Readiness?.Run(draft, hosts).AddTo(facts, draft) ?? facts;
+        var readiness = _asked is null ? stored.ReadinessFor(draft) : Readiness?.Run(draft, hosts);
+        return readiness?.AddTo(facts, draft) ?? facts;
     }
 
     /// <summary>What the nodes lack for the resources that a draft creates or enables, and what is unknown.</summary>
     public (List<UnrunnableResource> Missing, List<Message> Doubts) NewNeeds(CibDocument cib)
     {
-        var draft = new ClusterFacts(cib, present.Time);
+        var draft = DraftOf(cib);
         var hosts = HostsFor(draft);
         var known = present.Prerequisites.Select(needed => (needed.Resource, needed.Key)).ToHashSet();
         var missing = new List<UnrunnableResource>();
@@ -69,23 +82,29 @@ public sealed class PreviewFacts(ClusterFacts present, Func<IReadOnlyList<AgentI
     private static IEnumerable<AgentId> AgentsOf(ClusterFacts cluster) =>
         cluster.Prerequisites.Select(needed => needed.Agent);
 
-    private static InspectedHost WithChecksOf(HashSet<string> devices, InspectedHost host)
+    // The steps of a preview often differ only in what runs where. That changes nothing in what the hosts need.
+    private ClusterFacts DraftOf(CibDocument cib)
     {
-        if (host.Inspection is not { } inspection) return host;
-        var checks = inspection.Devices.Where(check => devices.Contains(check.Device));
-        return host with { Inspection = inspection with { Devices = [.. checks] } };
+        var configuration = cib.PackedRoot.Element("configuration");
+        var known = _drafts.Find(draft => XNode.DeepEquals(draft.Cib.PackedRoot.Element("configuration"), configuration));
+        if (known is not null) return known;
+        _drafts.Add(new ClusterFacts(cib, present.Time) { Ring = present.Ring });
+        return _drafts[^1];
     }
 
     private List<InspectedHost> HostsFor(ClusterFacts draft)
     {
         var unasked = AgentsOf(draft).Except(AgentsOf(present)).Except(_furtherAgents).ToList();
         _furtherAgents.AddRange(unasked);
-        if (_hosts is null || unasked.Count > 0) _hosts = inspect(_furtherAgents);
+
+        // The way out of an emergency waits for nobody.
+        var mayAsk = stored.SeesHosts && !present.IsFencingNeeded;
+        if (mayAsk && (unasked.Count > 0 || (_asked is null && stored.HasNewServices(draft)))) _asked = inspect(_furtherAgents);
 
         // The check of a fence device says nothing about other settings.
         var devices = draft.Means.Devices.Where(IsUnchanged).Select(device => device.Id)
             .ToHashSet(StringComparer.Ordinal);
-        var hosts = _hosts.ConvertAll(host => WithChecksOf(devices, host));
+        var hosts = (_asked ?? stored.Hosts).ConvertAll(host => host.WithChecksOf(devices));
         var offline = Message.Of("preview-node-offline", "the node is not online");
         foreach (var node in draft.State.Nodes.Where(node => node.Kind == NodeKind.Cluster))
         {

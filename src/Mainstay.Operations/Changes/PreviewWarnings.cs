@@ -14,6 +14,10 @@ internal sealed class PreviewWarnings(List<ApiReport> reports)
     public void Doubt(Message reason) => Warn(
         "outcome-unknown", Message.Of("preview-outcome-unknown", $"The outcome is not certain: {reason:reason}"));
 
+    /// <summary>Says that the preview rests on a stored inspection.</summary>
+    public void NameAgeOfFacts(long seconds) => reports.Add(ApiReport.Of("info", "remark", Message.Of(
+        "preview-inspection-age", $"The hosts were last inspected {seconds:seconds} s ago.")));
+
     /// <summary>Reports what would not run without the nodes that go.</summary>
     public void Add(ScenarioOutcome outcome)
     {

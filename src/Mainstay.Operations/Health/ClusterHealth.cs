@@ -1,4 +1,3 @@
-using Mainstay.Agents;
 using Mainstay.Api;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Health.Readiness;
@@ -11,6 +10,8 @@ namespace Mainstay.Operations.Health;
 /// <summary>Gathers the facts for <see cref="HealthRules"/>. Every tool gets the cluster's health here.</summary>
 public static class ClusterHealth
 {
+    private static readonly TimeSpan s_turnTimeout = TimeSpan.FromSeconds(45);
+
     /// <summary>Inspects all members now, and simulates the loss of each node.</summary>
     public static HealthReport Check(OperationContext context, DeviceCheckScope devices = DeviceCheckScope.Due) =>
         OfRunningCluster(context, () =>
@@ -20,18 +21,28 @@ public static class ClusterHealth
             return Judge(context, cluster, Survey(context, cluster, devices));
         });
 
-    /// <summary>Like <see cref="Check"/>, but it keeps a recent survey of an unchanged cluster.</summary>
+    /// <summary>Like <see cref="Check"/>, but a recent survey of the same situation will do, also another member's.</summary>
     public static HealthReport Refresh(OperationContext context) => OfRunningCluster(context, () =>
     {
         var cluster = ClusterFacts.ReadLive(context, isBrief: true);
-        return RecentSurvey(context, cluster) is { } survey ? Judge(context, cluster, survey) : Check(context);
+        if (cluster.IsSeenFromRemoteNode || cluster.IsLimitedByAcls) return Check(context);
+        var paths = HostPaths.Of(context.Environment);
+        var sharing = SurveySharing.Of(context, cluster);
+        var known = HealthMemory.Load(paths).Survey;
+        if (sharing.KeepIfRecent(known) is { } recent) return Judge(context, cluster, recent);
+
+        using var turn = TryAwaitTurn(paths);
+        var latest = HealthMemory.Load(paths).Survey;
+        if (latest?.Situation == cluster.Situation && latest.Time != known?.Time) return Judge(context, cluster, latest);
+        if (sharing.Fetch(latest) is not { } shared) return Check(context);
+        return Judge(context, cluster, shared with { LastRuns = LastRun.ReadAll(paths, cluster.Time) });
     });
 
     /// <summary>Judges the present state together with the last survey. It asks no other host.</summary>
-    public static HealthReport Read(OperationContext context) =>
-        OfRunningCluster(context, () => Read(context, ClusterFacts.ReadLive(context, isBrief: true)));
+    public static HealthReport Read(OperationContext context, ManagerReading? manager = null) =>
+        OfRunningCluster(context, () => Read(context, ClusterFacts.ReadLive(context, isBrief: true, manager)));
 
-    /// <inheritdoc cref="Read(OperationContext)"/>
+    /// <inheritdoc cref="Read(OperationContext, ManagerReading)"/>
     public static HealthReport Read(OperationContext context, ClusterFacts cluster) =>
         HealthRules.Evaluate(cluster, MemoryFor(context, cluster));
 
@@ -97,39 +108,29 @@ public static class ClusterHealth
         }
     }
 
-    internal static List<InspectedHost> Inspect(
-        OperationContext context,
-        ClusterFacts cluster,
-        DeviceCheckScope devices,
-        params IReadOnlyList<AgentId> furtherAgents)
+    internal static List<InspectedHost> Inspect(OperationContext context, ClusterFacts cluster, DeviceCheckScope devices)
     {
         if (cluster.IsSeenFromRemoteNode) return Uninspected(HealthRules.NeedsMember);
 
         // An inspection names resources and devices that the access control lists may hide.
         if (cluster.IsLimitedByAcls) return Uninspected(HealthRules.HiddenByAcls);
-        return new MemberInspections(context, cluster) { FurtherAgents = furtherAgents }.Collect(devices);
+        return new MemberInspections(context, cluster).Collect(devices);
 
         List<InspectedHost> Uninspected(Message reason) =>
             cluster.Members.ConvertAll(node => new InspectedHost(node.Name, Inspection: null, reason, SkewMs: 0));
     }
 
-    private static HealthSurvey? RecentSurvey(OperationContext context, ClusterFacts cluster)
+    // Members that ask at the same time get the same survey. A full folder or a hanging survey must not stop this one.
+    private static IDisposable? TryAwaitTurn(HostPaths paths)
     {
-        if (MemoryFor(context, cluster).Survey is not { } survey) return null;
-
-        // During a recovery, the processors belong to the recovery.
-        var isBusy = cluster.Status is { Transition.IsRunning: true };
-        if (!survey.IsYoungerThan(HealthSurvey.RefreshAge * (isBusy ? 2 : 1), cluster.Time)) return null;
-        if (isBusy) return survey;
-        if (survey.Situation != cluster.Situation) return null;
-
-        // The death of a routine's driver changes nothing in the cluster, so only an inspection finds it.
-        if (UnfinishedWorkRules.DriverOf(cluster) is not null) return null;
-
-        // Hosts, links and arbiters often come back by themselves, so their faults are checked again each time.
-        var isSettled = survey.Hosts.All(
-            host => host.Inspection is { IsDeviceCheckDue: false, HasLostArbiter: false, BrokenLinks: [] });
-        return isSettled ? survey : null;
+        try
+        {
+            return HostFile.Lock(paths.HealthFile + ".refresh", s_turnTimeout);
+        }
+        catch (HostException)
+        {
+            return null;
+        }
     }
 
     private static HealthMemory MemoryFor(OperationContext context, ClusterFacts cluster) =>

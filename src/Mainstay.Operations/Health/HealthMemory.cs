@@ -18,7 +18,7 @@ public sealed record HealthMemory(HealthSurvey? Survey, IReadOnlyDictionary<stri
     {
         try
         {
-            return HealthJson.TryRead<HealthMemory>(HostFile.ReadText(FileOf(paths))) ?? Empty;
+            return HealthJson.TryRead<HealthMemory>(HostFile.ReadText(paths.HealthFile)) ?? Empty;
         }
         catch (HostException)
         {
@@ -43,11 +43,9 @@ public sealed record HealthMemory(HealthSurvey? Survey, IReadOnlyDictionary<stri
     /// <exception cref="HostException">The file cannot be written.</exception>
     public void Save(HostPaths paths, long now)
     {
-        using var held = HostFile.Lock(FileOf(paths));
+        using var held = HostFile.Lock(paths.HealthFile);
         var storedTime = Load(paths).Survey?.Time;
         if (storedTime > Survey?.Time && storedTime <= now) return;
-        HostFile.Write(FileOf(paths), HealthJson.Write(this));
+        HostFile.Write(paths.HealthFile, HealthJson.Write(this));
     }
-
-    private static string FileOf(HostPaths paths) => Path.Combine(paths.RunDir, "health.json");
 }

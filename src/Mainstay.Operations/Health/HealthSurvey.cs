@@ -2,6 +2,7 @@ using Mainstay.Api;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Health.Rules;
+using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Health;
 
@@ -28,6 +29,12 @@ public sealed record HealthSurvey(
     /// <summary>When the services last ran on each node.</summary>
     public IReadOnlyList<LastRun>? LastRuns { get; init; }
 
+    /// <summary>A digest of the settings that each fence device had. An earlier release did not store them.</summary>
+    public IReadOnlyList<string>? DeviceSettings { get; init; }
+
+    /// <summary>The member that has made the survey; null for this node.</summary>
+    public string? MadeBy { get; init; }
+
     /// <summary>Simulates the losses on the basis of the inspections.</summary>
     public static HealthSurvey Of(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts, ClusterReadiness? readiness = null)
     {
@@ -35,10 +42,29 @@ public sealed record HealthSurvey(
         return new HealthSurvey(cluster.Time, cluster.Situation, hosts, LossRules.Find(cluster, live))
         {
             Readiness = readiness,
+            DeviceSettings = [.. cluster.Means.Devices.Select(device => SettingsOf(device, cluster))],
             Operations = cluster.IsLimitedByAcls ? [] : OperationRules.Find(cluster),
         };
     }
 
     /// <summary>Whether it is younger than an age. A clock that was set back does not keep it young.</summary>
     public bool IsYoungerThan(TimeSpan age, long now) => TimeSpan.FromMilliseconds(Math.Abs(now - Time)) < age;
+
+    /// <summary>Whether the survey needs no repetition before its <see cref="RefreshAge"/>.</summary>
+    internal bool IsSettled(ClusterFacts cluster)
+    {
+        // The death of a routine's driver changes nothing in the cluster, so only an inspection finds it.
+        if (UnfinishedWorkRules.DriverOf(cluster) is not null) return false;
+
+        // Hosts, links and arbiters often come back by themselves, so their faults are checked again each time.
+        return Hosts.All(host => host.Inspection is { IsDeviceCheckDue: false, HasLostArbiter: false, BrokenLinks: [] });
+    }
+
+    internal static string SettingsOf(EnabledFenceDevice device, ClusterFacts cluster)
+    {
+        var parameters = device.Parameters.Select(pair => $"{pair.Key}={pair.Value}").Order(StringComparer.Ordinal);
+        var targets = cluster.State.Nodes.Where(node => !node.IsGuest).Select(node => node.Name);
+        string[] parts = [device.Id, device.Agent, .. parameters, .. targets];
+        return HostInspector.DigestOf(string.Join('\0', parts));
+    }
 }

@@ -58,9 +58,11 @@ internal sealed class SampleCluster
 
     public Dictionary<string, InspectedHost> Hosts { get; }
 
-    public ClusterFacts Facts => new(CibDocument.FromRoot(new XElement(Cib)), Now)
+    public ClusterFacts Facts => SeenFrom("n1");
+
+    public ClusterFacts SeenFrom(string node) => new(CibDocument.FromRoot(new XElement(Cib)), Now)
     {
-        Status = new ManagerStatus { Node = "n1", Replica = "member", CibVersion = "0.1.0", FencingProblems = FencingProblems },
+        Status = new ManagerStatus { Node = node, Replica = "member", CibVersion = "0.1.0", FencingProblems = FencingProblems },
         Ring = new RingFacts(Votes, BrokenLinks, null),
         HasQuorumDevice = HasQuorumDevice,
         Fencing = Fencing,

@@ -13,6 +13,7 @@ public sealed class OwnCallTests
     {
         Check(OwnCalls.Facts, ["a"], """mainstay_get_facts data_json={"names":["a"]}""");
         Check(OwnCalls.Probe, new("a", ["b"]), """mainstay_probe data_json={"own":"a","peers":["b"]}""");
+        Check(OwnCalls.Survey, true, "mainstay_get_survey refresh=1");
         Check(OwnCalls.Health, new("due", ["a", "b"]), "mainstay_get_health devices=due&agents=a\nb");
         Check(OwnCalls.ReportPart, new("a", "b", KeepsSecrets: true), "mainstay_get_report from=a&to=b&secrets=1");
         Check(OwnCalls.Run, "true", "mainstay_run command=true");

@@ -94,4 +94,13 @@ public sealed record DeviceCheck(
 /// <param name="Inspection">Null if the host has not answered.</param>
 /// <param name="Problem">Why the host has not answered.</param>
 /// <param name="SkewMs">By how much its clock differs at least from that of the host that has asked.</param>
-public sealed record InspectedHost(string Node, HostInspection? Inspection, Message? Problem, long SkewMs);
+public sealed record InspectedHost(string Node, HostInspection? Inspection, Message? Problem, long SkewMs)
+{
+    /// <summary>The entry with only the checks of these fence devices.</summary>
+    internal InspectedHost WithChecksOf(HashSet<string> devices)
+    {
+        if (Inspection is not { } inspection) return this;
+        var checks = inspection.Devices.Where(check => devices.Contains(check.Device));
+        return this with { Inspection = inspection with { Devices = [.. checks] } };
+    }
+}

@@ -7,11 +7,13 @@ namespace Mainstay.Operations.Health.Inspection;
 /// <summary>Has each member that is online inspect its host.</summary>
 internal sealed class MemberInspections(OperationContext context, ClusterFacts cluster)
 {
-    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan s_deviceTimeout = TimeSpan.FromMinutes(5);
 
     /// <summary>Agents to look for besides those of the configuration.</summary>
     public IReadOnlyList<AgentId> FurtherAgents { get; init; } = [];
+
+    /// <summary>The time for an inspection that checks no fence device.</summary>
+    public TimeSpan AnswerLimit { get; init; } = TimeSpan.FromSeconds(20);
 
     /// <summary>Returns an entry for each member.</summary>
     public List<InspectedHost> Collect(DeviceCheckScope devices)
@@ -79,7 +81,7 @@ internal sealed class MemberInspections(OperationContext context, ClusterFacts c
 
     private HostInspection Call(string node, DeviceCheckScope devices, List<string> spared)
     {
-        var timeout = devices == DeviceCheckScope.None ? s_timeout : s_deviceTimeout;
+        var timeout = devices == DeviceCheckScope.None ? AnswerLimit : s_deviceTimeout;
         using var session = new HostSession(context, new HostOptions { RequestTimeout = timeout });
         var agents = FurtherAgents.Select(agent => agent.ToString()).ToList();
         var call = OwnCalls.Health.With(new InspectionRequest(devices.ToString().ToLowerInvariant(), agents)

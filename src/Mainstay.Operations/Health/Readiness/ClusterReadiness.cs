@@ -40,7 +40,7 @@ public enum ReadinessIssueKind
 public sealed record ReadinessIssue(
     ReadinessIssueKind Kind, string? Resource, string Node, string? Subject, Message Reason, string Command);
 
-/// <summary>The result of asking the nodes whether they could run their services. It holds no digests.</summary>
+/// <summary>The result of asking the nodes whether they could run their services. It holds no digests of files.</summary>
 /// <param name="Services">For each node, the primitives that it may have to run.</param>
 /// <param name="Checked">The nodes that have answered.</param>
 /// <param name="Issues">What they have found.</param>
@@ -54,6 +54,9 @@ public sealed record ClusterReadiness(
     /// <summary>The result if no node was asked.</summary>
     public static ClusterReadiness None { get; } =
         new(new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal), [], [], []);
+
+    /// <summary>For each node that was asked, the digests of its services' settings. An earlier release has none.</summary>
+    public IReadOnlyDictionary<string, Dictionary<string, string>>? Settings { get; init; }
 
     /// <summary>Gives a prediction the starts that would fail or are in doubt, except for accepted findings.</summary>
     public LiveFacts AddTo(LiveFacts facts, ClusterFacts cluster)

@@ -1,6 +1,7 @@
 using System.Net;
 using Mainstay.Agents;
 using Mainstay.Cib.Secrets;
+using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Health.Readiness.Probes;
 using Mainstay.Scheduler;
 
@@ -26,6 +27,7 @@ internal sealed class ReadinessQuestions
         _present = present;
         _primitives = [.. PrimitivesOf(wanted.State).DistinctBy(ResourceFamily.ConfiguredId, StringComparer.Ordinal)];
         _instances = PrimitivesOf(present.State).ToLookup(ResourceFamily.ConfiguredId, StringComparer.Ordinal);
+        ManagesFirewall = _primitives.Exists(primitive => primitive.AgentType == "portblock");
         Relations = new ServiceRelations(wanted);
         var unknown = _primitives.Where(primitive => !IsAddress(primitive) && primitive.AgentType is not ("Filesystem" or "Dummy"));
         _afterUnknownProvider = Relations.After(unknown.Select(ResourceFamily.ConfiguredId));
@@ -34,7 +36,7 @@ internal sealed class ReadinessQuestions
     public ServiceRelations Relations { get; }
 
     /// <summary>Whether a resource closes ports on purpose while its service runs elsewhere.</summary>
-    public bool ManagesFirewall => _primitives.Exists(primitive => primitive.AgentType == "portblock");
+    public bool ManagesFirewall { get; }
 
     /// <summary>Whether actions are under way, during which a service may be anywhere.</summary>
     public bool IsClusterBusy => _present.Status is { Transition.IsRunning: true };
@@ -75,6 +77,29 @@ internal sealed class ReadinessQuestions
             [.. possible.SelectMany(entry => ProvisionsOf(entry.Primitive, entry.Question))],
             [.. (alerts ?? []).Select(alert => alert.Text("path")).OfType<string>()],
             ChecksBoot: includesHost);
+    }
+
+    /// <summary>For each service of a request, a digest of the settings on which its answer depends.</summary>
+    public Dictionary<string, string> DigestsOf(ReadinessRequest request)
+    {
+        const int DigestLength = 16;
+        var provided = request.Provisions.Select(provision => $"{provision.Resource} {provision.Name}");
+        var provisions = HostInspector.DigestOf(string.Join('\0', provided));
+        return request.Services.ToDictionary(service => service.Resource, DigestOf, StringComparer.Ordinal);
+
+        string DigestOf(ServiceQuestion service)
+        {
+            string[] parts =
+            [
+                service.Agent,
+                provisions,
+                $"{service.IsPlainClone} {service.IsGuestConnection} {ManagesFirewall}",
+                $"{service.FollowsUnknownProvider} {service.FollowsNetworkProvider}",
+                .. service.Parameters.Select(pair => $"{pair.Key}={pair.Value}").Order(StringComparer.Ordinal),
+                .. Relations.RivalsOf(service.Resource).Order(StringComparer.Ordinal),
+            ];
+            return HostInspector.DigestOf(string.Join('\0', parts))[..DigestLength];
+        }
     }
 
     private static bool IsAddress(ClusterResource primitive) =>

@@ -47,7 +47,11 @@ public sealed class ReadinessSurvey(ClusterFacts present, Func<string, Readiness
             requests.ToDictionary(pair => pair.Key, pair => NamesOf(pair.Value), StringComparer.Ordinal),
             [.. answers.Where(answer => answer.Value is not null).Select(answer => answer.Name)],
             [.. issues, .. answers.Where(answer => answer.Value is null).Select(OfSilence)],
-            gaps);
+            gaps)
+        {
+            Settings = answers.ToDictionary(
+                answer => answer.Name, answer => questions.DigestsOf(requests[answer.Name]), StringComparer.Ordinal),
+        };
     }
 
     private static IReadOnlyList<string> NamesOf(ReadinessRequest request) =>

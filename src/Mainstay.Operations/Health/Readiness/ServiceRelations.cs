@@ -58,6 +58,10 @@ internal sealed class ServiceRelations
     public bool AreKeptApart(string one, string other) =>
         _exclusions.Exists(members => members.Contains(one) && members.Contains(other));
 
+    /// <summary>The primitives of the constraints that keep this one apart from others.</summary>
+    public IEnumerable<string> RivalsOf(string primitive) =>
+        _exclusions.Where(members => members.Contains(primitive)).SelectMany(members => members);
+
     private static HashSet<string> Reach(ILookup<string, string> edges, IEnumerable<string> starts)
     {
         var reached = new HashSet<string>(StringComparer.Ordinal);
