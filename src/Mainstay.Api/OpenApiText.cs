@@ -92,6 +92,11 @@ public static class OpenApiText
             responses["201"] = created;
         }
 
+        if (operation is { Method: "GET", HasETag: true })
+        {
+            responses["304"] = new JsonObject { ["description"] = "The object has the version in If-None-Match" };
+        }
+
         var refusals = ApiCodes.OfRefusals.Where(code => CanRefuse(operation, code)).GroupBy(operation.StatusOf);
         foreach (var codes in refusals.OrderBy(codes => codes.Key))
         {

@@ -23,6 +23,15 @@ public sealed record WorkOrder(
     /// <summary>The word before a task that has only the reports and the output since the last line.</summary>
     public const string Progress = "progress";
 
+    /// <summary>The operation that returns the text of <c>/metrics</c>.</summary>
+    public const string Metrics = "metrics";
+
+    /// <summary>The word with which a worker that has stayed confirms each further order, before it begins.</summary>
+    public const string Accepted = "accepted";
+
+    /// <summary>Whether the worker waits for another order after a result.</summary>
+    public bool KeepsWorker { get; init; }
+
     /// <summary>Whether the agent knows <see cref="Progress"/>. An earlier one may run on after an upgrade.</summary>
     public bool WantsProgress { get; init; }
 

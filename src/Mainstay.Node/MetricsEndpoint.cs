@@ -1,3 +1,4 @@
+using Mainstay.Api;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
 using Mainstay.Node.Api;
@@ -9,7 +10,7 @@ namespace Mainstay.Node;
 /// Serves <c>/metrics</c>. The command-line tool collects the metrics, so that this daemon stays small and needs no
 /// scheduler.
 /// </summary>
-internal sealed class MetricsEndpoint(LocalHost host, Gate gate, TimeProvider clock)
+internal sealed class MetricsEndpoint(LocalHost host, WorkerPool workers, Gate gate, TimeProvider clock)
 {
     private readonly IssuedTokens _tokens = new(host.Paths, clock);
 
@@ -26,8 +27,20 @@ internal sealed class MetricsEndpoint(LocalHost host, Gate gate, TimeProvider cl
             return (401, "Metrics require the token that 'mainstay metrics enable FOLDER' creates on a node\n");
         }
 
-        var text = await Background.RunAsync(() => host.Tool("metrics").OrFail("Reading the metrics"));
+        var text = await ReadAsync();
         context.Response.ContentType = "application/openmetrics-text; version=1.0.0; charset=utf-8";
         return (200, text);
+    }
+
+    private async Task<string> ReadAsync()
+    {
+        try
+        {
+            return await workers.ReadMetricsAsync();
+        }
+        catch (ApiException failure)
+        {
+            throw new HostException($"Reading the metrics failed: {failure.Message}");
+        }
     }
 }

@@ -105,7 +105,7 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
             CaughtUp = Background.RunAsync(() => NodeUpkeep.Try(() => new AccessBook(host.Paths, clock).Share(), log)),
         };
         var feeds = new EventFeeds(host.Paths, clock);
-        _workers = new WorkerPool(PrepareWorker);
+        _workers = new WorkerPool(PrepareWorker, clock);
         var tasks = new TaskBoard(host.Paths, _workers, auditor, clock);
         var others = new OtherClusters(host.Paths, _workers, clock);
         var own = new AgentOperations(host.Paths, callers, tasks, others, IsUnderAcls, clock);
@@ -117,7 +117,7 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
             new CallTable(host, settings, clock),
             new PcsdCallers(host.Paths, users, IsUnderAcls, clock) { CaughtUp = callers.CaughtUp },
             new PcsdLogins(host.Paths, users, throttle, auditor, clock),
-            new MetricsEndpoint(host, gate, clock),
+            new MetricsEndpoint(host, _workers, gate, clock),
             gate,
             auditor);
         Routes = [.. ApiOperation.All.Select(ApiEndpoint.RouteOf), .. WebProxyEndpoint.Routes, .. pcsd.Routes];

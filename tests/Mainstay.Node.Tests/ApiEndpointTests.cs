@@ -99,6 +99,19 @@ public sealed class ApiEndpointTests : IAsyncLifetime
         Assert.Equal(TaskStates.Failed, ContractJson.Read<TaskView>(answer.Body).State);
     }
 
+    [Theory]
+    [InlineData("\"7\"", HttpStatusCode.NotModified)]
+    [InlineData("\"6\", W/\"7\"", HttpStatusCode.NotModified)]
+    [InlineData("*", HttpStatusCode.NotModified)]
+    [InlineData("\"6\"", HttpStatusCode.OK)]
+    public async Task An_object_that_the_caller_has_is_not_sent_again(string known, HttpStatusCode status)
+    {
+        var answer = await _node.SendAsync("GET", "/api/v1/configuration/resources/a", null, Bearer, ("If-None-Match", known));
+
+        Assert.Equal((status, "\"7\""), (answer.Status, answer.Headers["ETag"]));
+        Assert.Equal(status == HttpStatusCode.OK, answer.Body.Length > 0);
+    }
+
     [Fact]
     public async Task An_object_answers_to_HEAD_and_names_its_methods()
     {

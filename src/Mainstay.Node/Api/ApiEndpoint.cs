@@ -179,7 +179,7 @@ internal sealed class ApiEndpoint(
 
     private async Task<ApiAnswer> AskWorkerAsync(ApiRequest request)
     {
-        var order = request.Order;
+        var order = request.Order with { KeepsWorker = !request.Operation.IsChange };
         if (request.Operation.Body == typeof(ChangeRequest))
         {
             order = order with { Change = await request.ReadAsync<ChangeRequest>() };
@@ -192,8 +192,12 @@ internal sealed class ApiEndpoint(
         // Reading the history replays the recording, which takes as long as a plan.
         var execution = request.Arguments.ContainsKey("at") ? ApiExecution.Plan : request.Operation.Execution;
         var json = await workers.AskAsync(execution, order, request.Aborted);
-        if (request.Operation.HasETag) request.SetETag((string?)JsonNode.Parse(json)!["version"]);
-        return new ApiAnswer(json);
+        if (!request.Operation.HasETag) return new ApiAnswer(json);
+        var version = (string?)JsonNode.Parse(json)!["version"];
+        request.SetETag(version);
+        if (!request.HasVersion(version)) return new ApiAnswer(json);
+        request.Context.Response.StatusCode = StatusCodes.Status304NotModified;
+        return new ApiAnswer(Json: null);
     }
 
     private async Task<ApiAnswer> WriteObjectAsync(ApiRequest request)

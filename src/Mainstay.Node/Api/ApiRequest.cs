@@ -2,6 +2,7 @@ using System.Text;
 using Mainstay.Api;
 using Mainstay.Reports;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Net.Http.Headers;
 
 namespace Mainstay.Node.Api;
 
@@ -54,6 +55,11 @@ internal sealed class ApiRequest(HttpContext context, ApiOperation operation, Ca
     {
         if (version is not null) context.Response.Headers.ETag = $"\"{version}\"";
     }
+
+    /// <summary>Whether <c>If-None-Match</c> says that the caller has this version of an object.</summary>
+    public bool HasVersion(string? version) =>
+        EntityTagHeaderValue.TryParseList(context.Request.Headers.IfNoneMatch, out var known)
+        && known.Any(entry => entry.Tag == "*" || entry.Tag == $"\"{version}\"");
 
     /// <summary>Reads the body as text.</summary>
     public async Task<string> ReadTextAsync()

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using Mainstay.Api;
 using Mainstay.Hosts;
 using Mainstay.Reports;
@@ -8,14 +9,48 @@ namespace Mainstay.Node.Api;
 /// <summary>A <c>mainstay api serve</c> process that executes a <see cref="WorkOrder"/>.</summary>
 internal sealed class Worker : IDisposable
 {
+    private const string TimeZoneFile = "/etc/localtime";
+
+    private readonly DateTime _timeZoneSetAt = File.GetLastWriteTimeUtc(TimeZoneFile);
     private readonly Process _process;
+    private readonly StreamWriter _input;
+    private readonly StreamReader _output;
 
     /// <summary>Starts a worker process and sends it the order.</summary>
     public Worker(ProcessStartInfo start, WorkOrder order)
     {
         start.RedirectStandardError = false;
         _process = ProcessRunner.StartWithoutLimit(start);
+        _input = _process.StandardInput;
+        _output = _process.StandardOutput;
         Send(ContractJson.Write(order));
+    }
+
+    /// <summary>The time in which a worker that has stayed must confirm an order.</summary>
+    public static TimeSpan AcceptanceLimit { get; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>Whether the worker has ended, or its program or the host's time zone has changed since its start.</summary>
+    public bool IsOutdated => new FileInfo($"/proc/{_process.Id}/exe").LinkTarget is not { } program
+        || program.EndsWith(" (deleted)", StringComparison.Ordinal)
+        || File.GetLastWriteTimeUtc(TimeZoneFile) != _timeZoneSetAt;
+
+    /// <summary>The resident memory that no file backs, in bytes. It is 0 after the worker's end.</summary>
+    public long PrivateBytes
+    {
+        get
+        {
+            try
+            {
+                var pages = File.ReadAllText($"/proc/{_process.Id}/statm").Split(' ');
+                var resident = long.Parse(pages[1], CultureInfo.InvariantCulture);
+                var shared = long.Parse(pages[2], CultureInfo.InvariantCulture);
+                return (resident - shared) * Environment.SystemPageSize;
+            }
+            catch (IOException)
+            {
+                return 0;
+            }
+        }
     }
 
     /// <summary>How a worker is started on a host.</summary>
@@ -46,8 +81,23 @@ internal sealed class Worker : IDisposable
     /// <exception cref="ApiException">The worker has reported an error.</exception>
     public async Task<(string Word, string Json)?> ReadAsync(CancellationToken cancellation)
     {
-        if ((await _process.StandardOutput.ReadLineAsync(cancellation))?.Split(' ', 2) is not [var word, var json]) return null;
+        if ((await _output.ReadLineAsync(cancellation))?.Split(' ', 2) is not [var word, var json]) return null;
         return word == "problem" ? throw new ApiException(ContractJson.Read<ApiProblem>(json)) : (word, json);
+    }
+
+    /// <summary>Gives a further order to a worker that has stayed. Returns false if it has ended or hangs.</summary>
+    public async Task<bool> TryResumeAsync(WorkOrder order, TimeProvider clock)
+    {
+        using var limit = new CancellationTokenSource(AcceptanceLimit, clock);
+        try
+        {
+            await _input.WriteLineAsync(ContractJson.Write(order).AsMemory(), limit.Token);
+            return await ReadAsync(limit.Token) is { Word: WorkOrder.Accepted };
+        }
+        catch (Exception error) when (error is IOException or OperationCanceledException or ApiException)
+        {
+            return false;
+        }
     }
 
     /// <summary>Writes a line to the worker's standard input.</summary>
@@ -55,9 +105,9 @@ internal sealed class Worker : IDisposable
     {
         try
         {
-            _process.StandardInput.WriteLine(line);
+            _input.WriteLine(line);
         }
-        catch (IOException)
+        catch (Exception error) when (error is IOException or ObjectDisposedException)
         {
             // The worker has exited. The code that reads its output detects this.
         }
@@ -67,6 +117,10 @@ internal sealed class Worker : IDisposable
     public void Dispose()
     {
         _process.Kill();
+
+        // A process leaves the streams that were used to the garbage collector.
+        _input.BaseStream.Dispose();
+        _output.BaseStream.Dispose();
         _process.Dispose();
     }
 }

@@ -9,13 +9,17 @@ namespace Mainstay.Node.Api;
 /// <summary>
 /// Limits the workers, because the node has services to run. Reads, plans and writes have separate slots and queues.
 /// </summary>
-internal sealed class WorkerPool(Func<ProcessStartInfo> prepare) : IDisposable
+internal sealed class WorkerPool(Func<ProcessStartInfo> prepare, TimeProvider clock) : IDisposable
 {
     private static readonly TimeSpan s_timeout = TimeSpan.FromMinutes(5);
 
     // A write waits up to 30 minutes for the resources that it deletes to stop.
     private static readonly TimeSpan s_writeTimeout = TimeSpan.FromMinutes(35);
 
+    // A worker gives a silent daemon up after 5 s at the earliest. That may leave a blocked thread or a socket behind.
+    private static readonly TimeSpan s_soundAnswerTime = TimeSpan.FromSeconds(4);
+
+    private readonly IdleWorkers _idle = new(clock);
     private readonly ConcurrencyLimiter _reads = Slots(running: 4, waiting: 32);
     private readonly ConcurrencyLimiter _plans = Slots(running: 2, waiting: 16);
     private readonly ConcurrencyLimiter _writes = Slots(running: 4, waiting: 32);
@@ -54,8 +58,7 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> prepare) : IDisposable
     /// <summary>Whether ACLs restrict a user now. Returns true if the check fails.</summary>
     public async Task<bool> IsUnderAclsAsync(string user)
     {
-        var order =
-            new WorkOrder(WorkOrder.IsUnderAcls, new Dictionary<string, string>(StringComparer.Ordinal), user, []);
+        var order = OwnOrder(WorkOrder.IsUnderAcls, user);
         try
         {
             using var lease = await _accessChecks.AcquireAsync();
@@ -67,14 +70,27 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> prepare) : IDisposable
         }
     }
 
+    /// <summary>The text of the metrics. A scrape takes no slot, so that slow requests cannot make it fail.</summary>
+    /// <exception cref="ApiException">The worker has failed.</exception>
+    public async Task<string> ReadMetricsAsync()
+    {
+        // The worker ends the programs that hang on a dead disk, so it goes on after its caller has given up.
+        var json = await RunAsync(OwnOrder(WorkOrder.Metrics, user: ""), s_timeout, CancellationToken.None);
+        return ContractJson.Read<string>(json);
+    }
+
     /// <inheritdoc/>
     public void Dispose()
     {
+        _idle.Dispose();
         _reads.Dispose();
         _plans.Dispose();
         _writes.Dispose();
         _accessChecks.Dispose();
     }
+
+    private static WorkOrder OwnOrder(string operation, string user) =>
+        new(operation, new Dictionary<string, string>(StringComparer.Ordinal), user, Scopes: []) { KeepsWorker = true };
 
     private static ConcurrencyLimiter Slots(int running, int waiting) =>
         new(new ConcurrencyLimiterOptions { PermitLimit = running, QueueLimit = waiting });
@@ -96,7 +112,25 @@ internal sealed class WorkerPool(Func<ProcessStartInfo> prepare) : IDisposable
 
     private async Task<string> RunAsync(WorkOrder order, TimeSpan timeout, CancellationToken cancellation)
     {
-        using var worker = Start(order);
+        var resumed = order.KeepsWorker ? await _idle.TryResumeAsync(order) : null;
+        var worker = resumed ?? Start(order);
+        var begun = clock.GetTimestamp();
+        var isReusable = false;
+        try
+        {
+            var json = await ReadResultAsync(worker, timeout, cancellation);
+            isReusable = order.KeepsWorker && clock.GetElapsedTime(begun) < s_soundAnswerTime;
+            return json;
+        }
+        finally
+        {
+            if (isReusable) _idle.Keep(worker, order);
+            else worker.Dispose();
+        }
+    }
+
+    private static async Task<string> ReadResultAsync(Worker worker, TimeSpan timeout, CancellationToken cancellation)
+    {
         ApiReport? aftermath = null;
         try
         {

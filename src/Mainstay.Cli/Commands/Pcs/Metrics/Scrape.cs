@@ -1,3 +1,4 @@
+using Mainstay.Cib.Secrets;
 using Mainstay.Cli.Text.Metrics;
 using Mainstay.Hosts;
 using Mainstay.Operations.Health;
@@ -16,6 +17,7 @@ internal sealed class Scrape(PcsSession session)
     // Prometheus waits ten seconds.
     private static readonly TimeSpan s_limit = TimeSpan.FromSeconds(5);
     private readonly ToolContext _context = session.Context;
+    private readonly ManagerReading _manager = new(session.Context, isBrief: false);
 
     /// <summary>Prints the values; the reasons of failures go to standard error.</summary>
     public int Run()
@@ -50,9 +52,17 @@ internal sealed class Scrape(PcsSession session)
 
     private void AddResources(MetricSet set)
     {
-        var snapshot = SnapshotSource.Read(
-            _context, session.Options.CibFile, _context.Now, withConstraints: false, hidesSecrets: true);
+        var snapshot = session.IsLive
+            ? ReadLiveSnapshot()
+            : SnapshotSource.Read(_context, session.Options.CibFile, _context.Now, withConstraints: false, hidesSecrets: true);
         ResourceMetrics.Collect(set, snapshot, _context.Now);
+    }
+
+    private ClusterSnapshot ReadLiveSnapshot()
+    {
+        var cib = SecretMask.WithoutSecretAttributes(_manager.ParseCib().Xml);
+        return ClusterSnapshot.Read(
+            cib, _context.Now.ToUnixTimeSeconds(), isLive: true, _manager.Fencing, _manager.Status, withConstraints: false);
     }
 
     private IEnumerable<(string Name, Action<MetricSet> Collect)> Sources(CancellationToken end)
@@ -60,7 +70,7 @@ internal sealed class Scrape(PcsSession session)
         yield return ("pacemaker", AddResources);
         if (!session.IsLive) yield break;
         yield return ("manager", AddManager);
-        yield return ("health", set => HealthMetrics.Collect(set, ClusterHealth.Read(_context)));
+        yield return ("health", set => HealthMetrics.Collect(set, ClusterHealth.Read(_context, _manager)));
         yield return ("corosync", set =>
             RingMetrics.CollectAsync(set, LocalRing.SocketPath(_context, null), _context.Cancellation).GetAwaiter().GetResult());
         if (File.Exists(session.Paths.SbdConf) && HostProgram.Find("sbd") is not null) yield return ("sbd", set => AddSbd(set, end));
@@ -86,7 +96,7 @@ internal sealed class Scrape(PcsSession session)
 
     private void AddManager(MetricSet set)
     {
-        var status = LocalManager.Ask(_context, static (client, token) => client.GetStatusAsync(token));
+        var status = _manager.Status;
         set.Family(MetricCatalog.ManagerJoined).Add(status.Replica == "member");
         set.Family(MetricCatalog.StorageFailed).Add(status.StorageError is not null);
         set.Family(MetricCatalog.PlanningFailures).Add(status.PlanningProblem?.Failures ?? 0);
