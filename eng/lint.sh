@@ -33,7 +33,7 @@ check_types() {
     for file in "$@"; do files_by_root[$(import_root_of "$file")]+=$file$'\n'; done
     for root in "${!files_by_root[@]}"; do
         mapfile -t files < <(printf '%s' "${files_by_root[$root]}")
-        MYPYPATH=lab mypy --strict --scripts-are-modules --follow-imports=silent --no-error-summary \
+        MYPYPATH=lab:bench mypy --strict --scripts-are-modules --follow-imports=silent --no-error-summary \
             --cache-dir=artifacts/mypy "${files[@]}" || failed=1
     done
     return "$failed"
