@@ -1,3 +1,5 @@
+using System.Globalization;
+using System.Security;
 using System.Text;
 using System.Xml.Linq;
 
@@ -136,7 +138,12 @@ public sealed class ObjectSyntax(Func<IReadOnlyList<string>> nodes, Func<string,
         var attributes = element.Attributes()
             .Where(attribute => (isNamed || attribute.Name != "id") && !IsDefault(attribute))
             .OrderBy(attribute => attribute.Name.LocalName, StringComparer.Ordinal);
-        foreach (var attribute in attributes) text.Append(' ').Append(attribute);
+
+        // An attribute's own ToString would create an XML writer each time.
+        foreach (var attribute in attributes)
+        {
+            text.Append(CultureInfo.InvariantCulture, $" {attribute.Name}=\"{SecurityElement.Escape(attribute.Value)}\"");
+        }
 
         var children = element.Elements()
             .Where(child => child.Name != "operations" || child.HasElements || child.HasAttributes)
