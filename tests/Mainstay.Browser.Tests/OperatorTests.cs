@@ -50,6 +50,9 @@ public sealed class OperatorTests(Demo demo) : IAsyncLifetime
     {
         var page = await demo.SignInAsync();
         await page.EvaluateAsync("window.isSamePage = true");
+
+        // A what-if rests on the last inspection, which the open page has just requested.
+        await Expect(page.Answer("resilience")).ToContainTextAsync(new Regex("Yes|At risk"));
         await page.PressAsync("What if it dies?: node1");
         await Expect(page.Modal().Locator(".verdict")).ToContainTextAsync("Everything would run again.");
         var planned = page.Locator("[data-plan=web] summary");
