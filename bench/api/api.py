@@ -29,7 +29,7 @@ SESSION = "`GET /session`"
 class Figures:
     """What one package has cost."""
 
-    scrape_mib: float
+    scrape_mib: dict[str, float]
     reads: dict[str, Cost]
     reads_on_one_connection: dict[str, Cost]
     previews: dict[str, Cost]
@@ -56,11 +56,11 @@ def default_cluster(package: Path) -> Iterator[Lab]:
         lab.down()
 
 
-def memory_of_scrapes(lab: Lab, meter: Meter) -> float:
+def memory_of_scrapes(lab: Lab, meter: Meter) -> dict[str, float]:
     meter.send(["/metrics"] * 20)
     workers = [pid for pid, name in processes.names(lab, "n1").items()
                if name == "mainstay" and b"api\0serve" in Path(f"/proc/{pid}/cmdline").read_bytes()]
-    return sum(processes.memory_kib(pid)["Pss"] for pid in workers) / 1024
+    return {kind: sum(processes.memory_kib(pid)[kind] for pid in workers) / 1024 for kind in ("Pss", "Anonymous")}
 
 
 def measure_reads(meter: Meter, keeps_connection: bool) -> dict[str, Cost]:
@@ -165,7 +165,8 @@ def describe(earlier: Figures, new: Figures, young: dict[str, Cost], old: dict[s
     return [
         table(["processor time", "earlier", "now", "earlier, on one connection", "now, on one connection"],
               *([name, *(against_session(column, name) for column in reads)] for name in new.reads)),
-        f"The worker that stays for a Prometheus has a PSS of {new.scrape_mib:.0f} MiB.",
+        f"The worker that stays for a Prometheus has a PSS of {new.scrape_mib['Pss']:.0f} MiB. "
+        f"All but {new.scrape_mib['Anonymous']:.0f} MiB are pages of files, which the kernel can reclaim.",
         table(["preview", "processor time, earlier", "now", "ratio", "waiting time, earlier", "now", "ratio"],
               *([name, *compared(earlier.previews[name].processor, cost.processor),
                  *compared(earlier.previews[name].elapsed, cost.elapsed)] for name, cost in new.previews.items())),
