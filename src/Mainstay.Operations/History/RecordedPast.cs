@@ -78,8 +78,16 @@ public sealed class RecordedPast(ApiSession session)
         using var stream = File.OpenRead(segment.Path);
         if (FlightReader.TryOpen(stream, out _) is not { } reader) yield break;
         var replay = new FlightReplay(reader.Start, new DirectPlanner());
-        foreach (var step in reader.ReadSteps().TakeWhile(step => step.Now.WallMs <= end))
+        foreach (var step in reader.ReadSteps())
         {
+            if (step.Now.WallMs > end)
+            {
+                // The moment lies in an idle stretch, so the state still held then.
+                var idle = new ReplayedStep(step with { Now = step.Now with { WallMs = end } }, [], Difference: null);
+                if (step.Input is SkippedStepsInput) yield return (replay.Views, idle);
+                yield break;
+            }
+
             var replayed = replay.Replay(step);
             yield return (replay.Views, replayed);
         }
