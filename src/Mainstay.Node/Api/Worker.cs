@@ -11,6 +11,10 @@ internal sealed class Worker : IDisposable
 {
     private const string TimeZoneFile = "/etc/localtime";
 
+    // A process keeps what it has learnt about its host, such as a failed look-up of its own name.
+    private static readonly TimeSpan s_ageMax = TimeSpan.FromMinutes(15);
+
+    private readonly long _startedAt = Stopwatch.GetTimestamp();
     private readonly DateTime _timeZoneSetAt = File.GetLastWriteTimeUtc(TimeZoneFile);
     private readonly Process _process;
     private readonly StreamWriter _input;
@@ -29,10 +33,11 @@ internal sealed class Worker : IDisposable
     /// <summary>The time in which a worker that has stayed must confirm an order.</summary>
     public static TimeSpan AcceptanceLimit { get; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>Whether the worker has ended, or its program or the host's time zone has changed since its start.</summary>
+    /// <summary>Whether the worker has ended or is old, or its program or the host's time zone has changed since its start.</summary>
     public bool IsOutdated => new FileInfo($"/proc/{_process.Id}/exe").LinkTarget is not { } program
         || program.EndsWith(" (deleted)", StringComparison.Ordinal)
-        || File.GetLastWriteTimeUtc(TimeZoneFile) != _timeZoneSetAt;
+        || File.GetLastWriteTimeUtc(TimeZoneFile) != _timeZoneSetAt
+        || Stopwatch.GetElapsedTime(_startedAt) > s_ageMax;
 
     /// <summary>The resident memory that no file backs, in bytes. It is 0 after the worker's end.</summary>
     public long PrivateBytes
