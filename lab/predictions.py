@@ -60,7 +60,7 @@ def comparable(calls: list[str]) -> list[str]:
 
 
 def play_change(case: Case) -> str:
-    lab.run("n1", "mainstay health refresh")
+    lab.run("n1", "mainstay health", check=False)
     predicted = comparable(agent_calls(lab.run("n1", f"{USE_API}mainstay api preview {case.command}")))
     from_all_hosts("rm -f /run/witness.log")
     task = lab.try_run("n1", f"{USE_API}mainstay api run {case.command}", 200)

@@ -59,7 +59,13 @@ class Administrator:
     def preview(self, step: Step, way: Way) -> list[previews.Move] | None:
         if not way.preview or step.refusal:
             return None
-        return previews.parse(self._send(self._host(step), Way("preview", way.preview)))
+        host = self._host(step)
+        answer = self._send(host, Way("preview", way.preview))
+        if "preview-inspection-outdated" in answer:
+            # An administrator follows the preview's advice. Otherwise few previews could be judged.
+            self._shell.run(host, "mainstay health >/dev/null || true")
+            answer = self._send(host, Way("preview", way.preview))
+        return previews.parse(answer)
 
     def ask(self, step: Step, way: Way, may_be_interrupted: bool = False) -> str:
         """Runs the command, and checks the configuration. Returns the output."""

@@ -276,7 +276,10 @@ internal sealed class PlannedFuture
         try
         {
             var cluster = ClusterFacts.ReadLive(_session.Context, isBrief: true);
-            var stored = new StoredEvidence(cluster, HealthMemory.Load(_session.Paths).Survey);
+
+            // With lms, a node keeps the device's vote after it has lost the arbiter. Only that node knows it.
+            var survey = LiveVotes.UsesLms(_session.Context) ? null : HealthMemory.Load(_session.Paths).Survey;
+            var stored = new StoredEvidence(cluster, survey);
             return new PreviewFacts(cluster, stored, agents => Inspect(cluster, agents))
             {
                 Readiness = Health.Readiness.ReadinessSurvey.Of(_session.Context, cluster),

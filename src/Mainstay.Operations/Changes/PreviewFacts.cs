@@ -10,8 +10,8 @@ using Mainstay.Scheduler;
 namespace Mainstay.Operations.Changes;
 
 /// <summary>
-/// What the hosts have and lack for a draft. The facts come from the last survey. The hosts are asked only if the draft
-/// needs more than the present configuration, because no survey can have checked that.
+/// What the hosts have and lack for a draft. The facts come from the last survey. The hosts are asked only if there is
+/// none, or if the draft needs more than the present configuration, because no survey can have checked that.
 /// </summary>
 /// <param name="present">The running cluster.</param>
 /// <param name="stored">The last survey.</param>
@@ -82,11 +82,14 @@ public sealed class PreviewFacts(ClusterFacts present, StoredEvidence stored, Fu
     private static IEnumerable<AgentId> AgentsOf(ClusterFacts cluster) =>
         cluster.Prerequisites.Select(needed => needed.Agent);
 
+    // Rules can allow a service on a node by its transient attributes.
+    private static IEnumerable<XElement> SettingsOf(CibDocument cib) => cib.PackedRoot.Elements("configuration")
+        .Concat(cib.PackedRoot.Elements("status").Elements("node_state").Elements("transient_attributes"));
+
     // The steps of a preview often differ only in what runs where. That changes nothing in what the hosts need.
     private ClusterFacts DraftOf(CibDocument cib)
     {
-        var configuration = cib.PackedRoot.Element("configuration");
-        var known = _drafts.Find(draft => XNode.DeepEquals(draft.Cib.PackedRoot.Element("configuration"), configuration));
+        var known = _drafts.Find(draft => SettingsOf(draft.Cib).SequenceEqual<XNode>(SettingsOf(cib), XNode.EqualityComparer));
         if (known is not null) return known;
         _drafts.Add(new ClusterFacts(cib, present.Time) { Ring = present.Ring });
         return _drafts[^1];
@@ -99,7 +102,8 @@ public sealed class PreviewFacts(ClusterFacts present, StoredEvidence stored, Fu
 
         // The way out of an emergency waits for nobody.
         var mayAsk = stored.SeesHosts && !present.IsFencingNeeded;
-        if (mayAsk && (unasked.Count > 0 || (_asked is null && stored.HasNewServices(draft)))) _asked = inspect(_furtherAgents);
+        var lacksEvidence = _asked is null && (stored.AgeSeconds is null || stored.HasNewServices(draft));
+        if (mayAsk && (unasked.Count > 0 || lacksEvidence)) _asked = inspect(_furtherAgents);
 
         // The check of a fence device says nothing about other settings.
         var devices = draft.Means.Devices.Where(IsUnchanged).Select(device => device.Id)

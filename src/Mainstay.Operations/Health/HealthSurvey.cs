@@ -32,6 +32,9 @@ public sealed record HealthSurvey(
     /// <summary>A digest of the settings that each fence device had. An earlier release did not store them.</summary>
     public IReadOnlyList<string>? DeviceSettings { get; init; }
 
+    /// <summary>Whether actions were under way, so that the checks of stopped services were skipped.</summary>
+    public bool WasClusterBusy { get; init; }
+
     /// <summary>The member that has made the survey; null for this node.</summary>
     public string? MadeBy { get; init; }
 
@@ -42,6 +45,7 @@ public sealed record HealthSurvey(
         return new HealthSurvey(cluster.Time, cluster.Situation, hosts, LossRules.Find(cluster, live))
         {
             Readiness = readiness,
+            WasClusterBusy = cluster.Status is { Transition.IsRunning: true },
             DeviceSettings = [.. cluster.Means.Devices.Select(device => SettingsOf(device, cluster))],
             Operations = cluster.IsLimitedByAcls ? [] : OperationRules.Find(cluster),
         };
@@ -53,6 +57,8 @@ public sealed record HealthSurvey(
     /// <summary>Whether the survey needs no repetition before its <see cref="RefreshAge"/>.</summary>
     internal bool IsSettled(ClusterFacts cluster)
     {
+        if (WasClusterBusy) return false;
+
         // The death of a routine's driver changes nothing in the cluster, so only an inspection finds it.
         if (UnfinishedWorkRules.DriverOf(cluster) is not null) return false;
 

@@ -11,7 +11,7 @@ public sealed class StoredEvidence
     private readonly ClusterFacts _present;
     private readonly HealthSurvey? _survey;
     private readonly Message _whyUnknown;
-    private readonly Dictionary<ClusterFacts, Dictionary<string, ServiceSettings>> _settings = [];
+    private readonly Dictionary<ClusterFacts, Dictionary<string, NodeSettings>> _settings = [];
 
     /// <summary>Takes the survey that this node has stored, if there is one.</summary>
     public StoredEvidence(ClusterFacts present, HealthSurvey? survey)
@@ -44,7 +44,7 @@ public sealed class StoredEvidence
 
     /// <summary>Whether a draft has services or settings on a node that the present configuration lacks there.</summary>
     public bool HasNewServices(ClusterFacts draft) => SettingsOf(draft).Any(
-        node => node.Value.Except(SettingsOf(_present).GetValueOrDefault(node.Key) ?? []).Any());
+        node => node.Value.IfStopped.Except(SettingsOf(_present).GetValueOrDefault(node.Key)?.IfStopped ?? []).Any());
 
     /// <summary>The stored issues that hold for a draft, and a doubt for each service that was not checked like that.</summary>
     public ClusterReadiness ReadinessFor(ClusterFacts draft)
@@ -55,12 +55,14 @@ public sealed class StoredEvidence
         var issues = new List<ReadinessIssue>();
         foreach (var (node, wanted) in SettingsOf(draft))
         {
-            services[node] = [.. wanted.Keys];
+            services[node] = [.. wanted.Present.Keys];
             var asked = stored.Settings?.GetValueOrDefault(node) ?? [];
-            var covered = wanted.Intersect(asked).Select(service => service.Key).ToHashSet(StringComparer.Ordinal);
+            var covered = wanted.Present.Concat(wanted.IfStopped).Intersect(asked)
+                .Select(service => service.Key)
+                .ToHashSet(StringComparer.Ordinal);
             issues.AddRange(stored.Issues.Where(
                 issue => issue.Node == node && (issue.Resource is null || covered.Contains(issue.Resource))));
-            issues.AddRange(wanted.Keys.Except(covered, StringComparer.Ordinal).Select(resource => Unknown(resource, node)));
+            issues.AddRange(wanted.Present.Keys.Except(covered, StringComparer.Ordinal).Select(resource => Unknown(resource, node)));
         }
 
         return stored with { Services = services, Issues = issues };
@@ -71,14 +73,14 @@ public sealed class StoredEvidence
 
     private long AgeOf(HealthSurvey survey) => Math.Abs(_present.Time - survey.Time) / 1000;
 
-    private Dictionary<string, ServiceSettings> SettingsOf(ClusterFacts draft)
+    private Dictionary<string, NodeSettings> SettingsOf(ClusterFacts draft)
     {
         if (_settings.TryGetValue(draft, out var known)) return known;
         var questions = new ReadinessQuestions(draft, _present);
         var online = draft.State.Nodes.Where(
             node => !node.IsBundleNode && _present.State.FindNode(node.Name) is { Online: true, Unclean: false });
         var settings = online.ToDictionary(
-            node => node.Name, node => questions.DigestsOf(questions.For(node, includesHost: false)), StringComparer.Ordinal);
+            node => node.Name, node => NodeSettings.Of(questions, questions.For(node, includesHost: false)), StringComparer.Ordinal);
         _settings[draft] = settings;
         return settings;
     }
@@ -99,5 +101,18 @@ public sealed class StoredEvidence
         var isIncomplete = host?.Inspection is { } inspection
             && _present.Prerequisites.Exists(needed => !inspection.Digests.ContainsKey(needed.Key));
         return host is null || isIncomplete ? new InspectedHost(node, Inspection: null, _whyUnknown, SkewMs: 0) : host;
+    }
+
+    /// <summary>
+    /// The digests of a node's services. A survey skips some checks where a service may be active, such as that of its
+    /// port. So the survey of a stopped service also covers the running one, but not the other way round.
+    /// </summary>
+    private sealed record NodeSettings(ServiceSettings Present, ServiceSettings IfStopped)
+    {
+        public static NodeSettings Of(ReadinessQuestions questions, ReadinessRequest request)
+        {
+            var stopped = request with { Services = [.. request.Services.Select(service => service with { MayBeActive = false })] };
+            return new NodeSettings(questions.DigestsOf(request), questions.DigestsOf(stopped));
+        }
     }
 }

@@ -34,16 +34,21 @@ public static class LiveVotes
             : [];
 
     /// <summary>Whether this host's corosync.conf has a quorum device.</summary>
-    public static bool IsDeviceConfigured(OperationContext context)
+    public static bool IsDeviceConfigured(OperationContext context) => DeviceOf(context) is not null;
+
+    /// <summary>Whether this host's quorum device has the algorithm <c>lms</c>.</summary>
+    public static bool UsesLms(OperationContext context) => DeviceOf(context)?.Find("net")?["algorithm"] == "lms";
+
+    private static CorosyncConf? DeviceOf(OperationContext context)
     {
         try
         {
-            return HostPaths.Of(context.Environment).ReadConf()?.Device is not null;
+            return HostPaths.Of(context.Environment).ReadConf()?.Device;
         }
         catch (HostException)
         {
             // The status of the cluster is shown also where the file is broken.
-            return false;
+            return null;
         }
     }
 

@@ -124,6 +124,7 @@ internal sealed class ObjectWrite<T>(
         var reports = result.Reports.ToList();
         var future = new PlannedFuture(session, reports, before, assumptions: []);
         var moves = future.Finish(future.StopRemoved(before, after));
+        if (moves.Count > 0) future.NameAgeOfFacts();
         return result with { Moves = moves, Reports = [.. reports.DistinctBy(report => report.Message, StringComparer.Ordinal)] };
     }
 

@@ -81,17 +81,20 @@ public sealed class PreviewFactsTests
     [Theory]
     [InlineData(false, "has no inspection")]
     [InlineData(true, "is 15 minutes old")]
-    public void A_missing_or_old_survey_is_named_and_proves_nothing(bool hasSurvey, string reason)
+    public void A_missing_or_old_survey_makes_a_preview_ask_unless_a_node_has_to_be_fenced(bool hasSurvey, string reason)
     {
         var survey = hasSurvey ? Survey() : null;
         _cluster.Now += 15 * TimeSpan.MillisecondsPerMinute;
+        Assert.Empty(Open(survey).For(_cluster.Facts.Cib).UncheckedNodes);
+        Assert.Equal(1, _inspections);
+        _cluster.Cib.Descendants("node_state").Last().SetAttributeValue("in_ccm", "false");
         var facts = Open(survey);
 
         var reasons = facts.For(_cluster.Facts.Cib).UncheckedNodes.Values;
 
-        Assert.Equal(3, reasons.Count(message => message.Text.Contains(reason, StringComparison.Ordinal)));
+        Assert.Equal(2, reasons.Count(message => message.Text.Contains(reason, StringComparison.Ordinal)));
         Assert.False(facts.CoversMembers);
-        Assert.Equal(0, _inspections);
+        Assert.Equal(1, _inspections);
     }
 
     [Fact]
@@ -124,6 +127,18 @@ public sealed class PreviewFactsTests
 
         Assert.Equal(inspections, _inspections);
         Assert.Equal(isNodeLost, live.Doubtful.Count > 0);
+    }
+
+    [Fact]
+    public void The_survey_of_a_running_service_does_not_cover_its_next_start_on_that_node()
+    {
+        var whileRunning = Survey();
+        _cluster.Record("stop", result: 0);
+        var whileStopped = Survey();
+
+        Assert.Equal("n1", Assert.Single(Open(whileRunning).For(_cluster.Facts.Cib).Doubtful).Node);
+        _cluster.Record("start", result: 0);
+        Assert.Empty(Open(whileStopped).For(_cluster.Facts.Cib).Doubtful);
     }
 
     private HealthSurvey? Survey(string? lacksFile = null)

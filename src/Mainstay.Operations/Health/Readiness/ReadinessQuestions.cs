@@ -93,7 +93,7 @@ internal sealed class ReadinessQuestions
             [
                 service.Agent,
                 provisions,
-                $"{service.IsPlainClone} {service.IsGuestConnection} {ManagesFirewall}",
+                $"{service.IsPlainClone} {service.IsGuestConnection} {ManagesFirewall} {service.MayBeActive}",
                 $"{service.FollowsUnknownProvider} {service.FollowsNetworkProvider}",
                 .. service.Parameters.Select(pair => $"{pair.Key}={pair.Value}").Order(StringComparer.Ordinal),
                 .. Relations.RivalsOf(service.Resource).Order(StringComparer.Ordinal),
