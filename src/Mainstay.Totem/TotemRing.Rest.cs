@@ -23,6 +23,9 @@ public sealed partial class TotemRing
 
     private TimeSpan _requestPatience;
 
+    /// <summary>When the token last left this node. Its return proves contact only as of that time.</summary>
+    private Instant _tokenLeftAt;
+
     // A burst is a series of packets with gaps shorter than StayAwake. Only the representative follows it.
     private long _burstPackets;
     private bool _burstHadLoss;
@@ -120,13 +123,22 @@ public sealed partial class TotemRing
     }
 
     /// <summary>
+    /// Whether the resting token shows that the ring is still there. Clients take the delivery of their own message as
+    /// a sign of contact, and two such deliveries as proof of a rotation. A token that has waited in the socket of a
+    /// paused host looks new, so the start of its rotation counts too.
+    /// </summary>
+    private bool IsRestingTokenFresh =>
+        _sentLastVisit == 0
+        && _now - Statistics.LastTokenReceived <= HoldTime
+        && Statistics.LastTokenReceived - _tokenLeftAt <= HoldTime;
+
+    /// <summary>
     /// Sends the representative's own messages before the resting token leaves. To the other members, this looks like a
-    /// token that has arrived only now. After a pause beyond the hold, the ring may be gone, so the messages wait.
+    /// token that has arrived only now.
     /// </summary>
     private void SendWithRestingToken()
     {
-        if (!_tokenParked || !_wasRestProposed || !Lane.HasPending) return;
-        if (_now - Statistics.LastTokenReceived > HoldTime) return;
+        if (!_tokenParked || !_wasRestProposed || !Lane.HasPending || !IsRestingTokenFresh) return;
         var token = _token;
         var stored = _storedToken.AsSpan(0, _storedTokenLength);
         var isRead = PacketHeader.TryRead(stored, out var header) && token.TryRead(stored, header);

@@ -136,6 +136,7 @@ public sealed partial class TotemRing
         {
             SendWithRestingToken();
             _tokenParked = false;
+            _tokenLeftAt = _now;
             Statistics.TokensSent++;
             Statistics.Tokens.NoteSent(_now);
             SendStoredToken();

@@ -412,6 +412,7 @@ public sealed partial class TotemRing
         _tokenParked = isParked;
         if (!isParked)
         {
+            _tokenLeftAt = _now;
             Statistics.TokensSent++;
             Statistics.Tokens.NoteSent(_now);
             SendStoredToken(isIdle);

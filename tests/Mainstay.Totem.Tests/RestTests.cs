@@ -178,6 +178,7 @@ public sealed class RestTests
     [Theory]
     [InlineData(10, 1)]
     [InlineData(200, 0)]
+    [InlineData(20_000, 0)]
     public void The_representative_sends_with_a_resting_token_only_within_the_hold(int pauseMs, int sent)
     {
         var cluster = Form(3);
@@ -189,6 +190,56 @@ public sealed class RestTests
         ring.HandleTimeout(now, cluster[1].Outbox);
 
         Assert.Equal(sent, ring.Statistics.MessagesSent - before);
+    }
+
+    [Theory]
+    [InlineData(1, 1)]
+    [InlineData(20_000, 0)]
+    public void A_token_that_has_waited_in_the_socket_of_a_frozen_host_delivers_no_later_message(int pauseMs, int count)
+    {
+        var cluster = Form(3);
+        List<byte[]> tokens = [];
+        cluster.Forger = tokens.Add;
+        cluster.RunUntil(() => tokens.Count == 3, "the token's last hop");
+        var ring = cluster[1].Ring;
+        var before = ring.Statistics.MessagesDelivered;
+        var now = cluster.Now + TimeSpan.FromMilliseconds(pauseMs);
+
+        ring.HandleDatagram(now, tokens[^1], cluster[1].Outbox);
+        ring.Submit(now, MessageGroup.Services, "echo"u8, [], DeliveryGuarantee.Agreed, cluster[1].Outbox);
+        ring.HandleTimeout(now, cluster[1].Outbox);
+
+        Assert.Equal(count, ring.Statistics.MessagesDelivered - before);
+    }
+
+    [Theory]
+    [InlineData(3, 30)]
+    [InlineData(3, 1)]
+    [InlineData(6, 30)]
+    [InlineData(6, 1)]
+    public void A_rotation_lies_between_an_own_delivery_and_that_of_the_next_message(int size, uint idleRotations)
+    {
+        var cluster = Form(size);
+        var options = cluster.Options with { SequenceUnchangedLimit = idleRotations, StayAwake = 10 * s_hop };
+        foreach (var node in cluster.Nodes.Values) node.Ring.Reconfigure(options, cluster.Configured);
+        var random = new SplitMix(1);
+        for (var round = 0; round < 300; round++)
+        {
+            cluster[1 + (uint)random.Below(size)].Submit("other");
+            cluster.Run(s_hop * random.Below(40));
+
+            var first = VisitsAtOwnDelivery($"first {round}");
+            var second = VisitsAtOwnDelivery($"second {round}");
+
+            Assert.True(second > first, $"round {round}");
+        }
+
+        long VisitsAtOwnDelivery(string text)
+        {
+            cluster[1].Submit(text);
+            cluster.RunUntil(() => cluster[1].Messages.Contains(text), "the own delivery");
+            return cluster[1].Ring.Statistics.TokensReceived;
+        }
     }
 
     [Fact]
