@@ -62,6 +62,8 @@ internal sealed class DeadlineTable
 
     public bool IsArmed(TotemTimer timer) => !_deadlines[(int)timer].IsNever;
 
+    public Instant DeadlineOf(TotemTimer timer) => _deadlines[(int)timer];
+
     public void Arm(TotemTimer timer, Instant deadline) => _deadlines[(int)timer] = deadline;
 
     public void ArmIfIdle(TotemTimer timer, Instant deadline)

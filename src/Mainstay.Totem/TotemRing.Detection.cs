@@ -130,7 +130,7 @@ public sealed partial class TotemRing
             || node == Self
             || !_procSet.Contains(node)
             || _failSet.Contains(node)
-            || !IsUniformWithout(node))
+            || !TakesEvidenceAbout(node))
         {
             Rule(TotemRule.EvidenceIgnored);
             return false;
@@ -152,11 +152,27 @@ public sealed partial class TotemRing
         EnterGather(reason, node);
     }
 
-    private bool IsUniformWithout(NodeId gone)
+    /// <summary>
+    /// A node that returns can announce Mainstay only in the next ring. Until then, it counts as what it ran before.
+    /// </summary>
+    private bool TakesEvidenceAbout(NodeId gone)
     {
         foreach (var node in _procSet.Nodes)
         {
-            if (node != Self && node != gone && !_failSet.Contains(node) && !_mainstayNodes.Contains(node))
+            var known = _members.Contains(node) ? _mainstayNodes : _everMainstay;
+            if (node != Self && node != gone && !_failSet.Contains(node) && !known.Contains(node)) return false;
+        }
+
+        return true;
+    }
+
+    private bool IsUniformWithout(NodeId gone) => AreAttendantsIn(_mainstayNodes, except: gone);
+
+    private bool AreAttendantsIn(NodeSet nodes, NodeId except)
+    {
+        foreach (var node in _procSet.Nodes)
+        {
+            if (node != Self && node != except && !_failSet.Contains(node) && !nodes.Contains(node))
             {
                 return false;
             }

@@ -152,6 +152,7 @@ public sealed partial class TotemRing
         }
 
         Load(join);
+        if (_everMainstay.Contains(join.Sender)) _lastJoins[join.Sender] = _now;
         if (join.IsLeave)
         {
             _leavers.Add(join.Sender);
@@ -165,6 +166,10 @@ public sealed partial class TotemRing
                 Rule(TotemRule.OutsiderWaitsForInstallation);
                 Drop(DropReason.StaleJoin, join.Sender);
                 break;
+            case TotemState.Operational when WaitsForRespite(join.Sender):
+                Rule(TotemRule.DroppedNodeWaitsForRespite);
+                Drop(DropReason.StaleJoin, join.Sender);
+                break;
             case TotemState.Operational:
                 JoinInOperational(join);
                 break;
@@ -173,6 +178,9 @@ public sealed partial class TotemRing
                 break;
             case TotemState.Commit when IsFreshFromNewMember(join):
                 JoinWhileForming(join, GatherReason.JoinInCommit);
+                break;
+            case TotemState.Commit when WithdrawsAgreement(join):
+                AbandonCommit(join);
                 break;
             case TotemState.Recovery when IsFreshFromNewMember(join):
                 JoinWhileForming(join, GatherReason.JoinInRecovery);
@@ -328,12 +336,16 @@ public sealed partial class TotemRing
         }
         else if (!_joinFailed.IsSubsetOf(_failSet))
         {
-            // Failed nodes are adopted only from a member of the installed ring.
+            // Failed nodes are adopted unchecked only from a member of the installed ring.
             var isMember = _members.Contains(join.Sender);
             Rule(isMember ? TotemRule.FailedTakenFromMember : TotemRule.FailedOfStrangerIgnored);
             if (isMember)
             {
                 _failSet.AddAll(_joinFailed);
+            }
+            else
+            {
+                AdoptSilentStrangers();
             }
         }
 

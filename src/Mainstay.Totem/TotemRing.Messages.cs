@@ -158,6 +158,10 @@ public sealed partial class TotemRing
                 Rule(TotemRule.OutsiderWaitsForInstallation);
                 Drop(DropReason.OtherRing, sender);
                 break;
+            case TotemState.Operational when WaitsForRespite(sender):
+                Rule(TotemRule.DroppedNodeWaitsForRespite);
+                Drop(DropReason.OtherRing, sender);
+                break;
 
             // A late packet from a member's earlier ring is ignored, like an old join (spec/totem.md section 5.3).
             case TotemState.Operational when _members.Contains(sender) && ring.Sequence < _ring.Sequence:

@@ -216,6 +216,7 @@ public sealed partial class TotemRing
         _synchronisationLane.Discard();
         IsSynchronising = true;
         _visitsSinceSynchronised = 0;
+        BeginRespite();
         NoteDisturbers();
         _members.SetTo(_newMembers);
         Membership = installed;

@@ -247,7 +247,8 @@ public sealed partial class TotemRing
             {
                 if (count == 0) wantsSmallFragments = _retransmitStreak.CountTry(request.Sequence);
                 MulticastMessage(window.Memory(request.Sequence), wantsSmallFragments);
-                token.RemoveRequestAt(index);
+                if (NeedsRelay(request.Sequence, token)) index++;
+                else token.RemoveRequestAt(index);
                 Rule(TotemRule.RetransmitAnswered);
                 count++;
             }

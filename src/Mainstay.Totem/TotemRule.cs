@@ -104,6 +104,15 @@ public enum TotemRule : byte
     /// </summary>
     OutsiderWaitsForInstallation,
 
+    /// <summary>Departure (docs/internals/totem.md): a new ring briefly ignores a node that it has dropped.</summary>
+    DroppedNodeWaitsForRespite,
+
+    /// <summary>Departure (docs/internals/totem.md): a non-member is believed about a silent non-member.</summary>
+    SilentStrangerGivenUp,
+
+    /// <summary>Departure (docs/internals/totem.md): Commit ends when a member names a further failed node.</summary>
+    AgreementWithdrawn,
+
     /// <summary>Section 4.10, 9.2: in Gather, a foreign packet from a known participant is ignored.</summary>
     ForeignKnownSenderIgnored,
 

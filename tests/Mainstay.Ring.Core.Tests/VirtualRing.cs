@@ -22,11 +22,17 @@ internal sealed class VirtualRing
     private readonly Func<uint, QuorumSettings> _quorum;
     private readonly uint[] _ids;
     private readonly Predicate<uint> _announces;
+    private readonly bool _hasDefaultTimers;
     private long _now = 1_000_000_000;
     private long _order;
 
-    public VirtualRing(uint[] ids, Func<uint, QuorumSettings>? quorum = null, Predicate<uint>? announces = null)
+    public VirtualRing(
+        uint[] ids,
+        Func<uint, QuorumSettings>? quorum = null,
+        Predicate<uint>? announces = null,
+        bool hasDefaultTimers = false)
     {
+        _hasDefaultTimers = hasDefaultTimers;
         _ids = ids;
         _announces = announces ?? (_ => false);
         _quorum = quorum ?? (_ => Majority((uint)ids.Length));
@@ -59,19 +65,21 @@ internal sealed class VirtualRing
     {
         var stored = _members.TryGetValue(id, out var before) ? before.StoredSequence : 0;
         var problems = new List<TotemProblem>();
-        var totem = TotemOptions.TryCreate(new TotemSettings { Token = 300, Consensus = 400 }, 2, isKnet: false, problems);
+        var settings = _hasDefaultTimers ? new TotemSettings() : new TotemSettings { Token = 300, Consensus = 400 };
+        var patience = TimeSpan.FromMilliseconds(settings.Token ?? 3000);
+        var totem = TotemOptions.TryCreate(settings, _hasDefaultTimers ? _ids.Length : 2, isKnet: false, problems);
         Assert.Empty(problems);
         var options = new RingNodeOptions
         {
-            Totem = totem!.WithPatience(TimeSpan.FromMilliseconds(300)),
+            Totem = totem!.WithPatience(patience),
             Self = new NodeId(id),
             Nodes = [.. _ids.Select(i => new NodeId(i))],
             Quorum = _quorum(id),
             StoredRingSequence = stored,
             ConfigVersion = configVersion,
             ProcessId = _announces(id) ? 1000 + id : 0,
-            PeerPatience = TimeSpan.FromMilliseconds(300),
-            LeastJudgedPatience = TimeSpan.FromMilliseconds(300),
+            PeerPatience = patience,
+            LeastJudgedPatience = patience,
             Addresses = new SortedDictionary<uint,
                 IReadOnlyList<string>>(_ids.ToDictionary(i => i, i => (IReadOnlyList<string>)[$"10.0.0.{i}"])),
         };
@@ -127,6 +135,12 @@ internal sealed class VirtualRing
             }
         }
     }
+
+    /// <summary>Loses all packets from one node to another.</summary>
+    public void Cut(uint source, uint target) => _cut.Add((source, target));
+
+    /// <summary>Gives the nanoseconds that a packet takes from one node to another.</summary>
+    public Func<uint, uint, long> Delay { get; set; } = (_, _) => HopNanoseconds;
 
     public void Heal() => _cut.Clear();
 
@@ -275,7 +289,8 @@ internal sealed class VirtualRing
 
     private void Fly(uint source, uint target, ReadOnlyMemory<byte> bytes, Flight kind = Flight.Packet)
     {
-        if (_members.ContainsKey(target)) _flying.Enqueue((target, source, bytes.ToArray(), kind), (_now + HopNanoseconds, _order++));
+        if (!_members.ContainsKey(target)) return;
+        _flying.Enqueue((target, source, bytes.ToArray(), kind), (_now + Delay(source, target), _order++));
     }
 
     private enum Flight

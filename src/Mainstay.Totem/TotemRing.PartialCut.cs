@@ -1,0 +1,86 @@
+using Mainstay.Totem.Wire;
+
+namespace Mainstay.Totem;
+
+/// <content>
+/// Keeps a ring of Mainstay nodes delivering while some of them cannot reach each other (docs/internals/totem.md,
+/// "A partial cut"). Otherwise the silences of several attempts add up, and watchdogs reset healthy nodes.
+/// </content>
+public sealed partial class TotemRing
+{
+    /// <summary>The visits without progress, beyond those before a request, after which all holders answer.</summary>
+    private const int VisitsBeforeRelay = 5;
+
+    private readonly SortedDictionary<NodeId, Instant> _lastJoins = [];
+
+    /// <summary>The nodes that the installed ring has left out as failed.</summary>
+    private readonly NodeSet _justDropped = new();
+    private Instant _respiteEnds;
+
+    /// <summary>Whether all nodes that take part ran Mainstay when they last were members.</summary>
+    private bool WasUniform => AreAttendantsIn(_everMainstay, except: NodeId.None);
+
+    /// <summary>
+    /// Lets a new ring deliver messages before a node that it has dropped can break it up. A minority gets no such
+    /// respite, because it needs the others.
+    /// </summary>
+    private void BeginRespite()
+    {
+        var isLargeEnough = _newMembers.Count > 1 && 2 * _newMembers.Count >= _configured.Count;
+        _justDropped.SetToDifference(_failSet, _leavers);
+        var usualEnd = _now + (_options.Token / 4);
+        if (!isLargeEnough) _respiteEnds = _now;
+        else if (_respiteEnds < usualEnd) _respiteEnds = usualEnd;
+    }
+
+    private bool WaitsForRespite(NodeId node) =>
+        _now < _respiteEnds && _justDropped.Contains(node) && _everMainstay.Contains(node) && WasUniform;
+
+    /// <summary>
+    /// Whether a member that the commit token has not reached has given up another future member meanwhile. It would
+    /// refuse that token, so waiting for the token timeout only prolongs the silence.
+    /// </summary>
+    private bool WithdrawsAgreement(in JoinPacket join)
+    {
+        if (!_members.Contains(join.Sender) || !_newMembers.Contains(join.Sender)) return false;
+        if (join.RingSequence < InstalledRing.Sequence || _joinFailed.Contains(Self) || join.IsLeave) return false;
+        return _failSet.IsSubsetOf(_joinFailed) && !_joinFailed.IsSubsetOf(_failSet) && WasUniform;
+    }
+
+    /// <summary>The saved time goes to the respite, so that the dropped node collects its strikes no faster.</summary>
+    private void AbandonCommit(in JoinPacket join)
+    {
+        Rule(TotemRule.AgreementWithdrawn);
+        _respiteEnds = _timers.DeadlineOf(TotemTimer.TokenLoss) + (_options.Token / 4);
+        JoinWhileForming(join, GatherReason.JoinInCommit);
+    }
+
+    /// <summary>
+    /// Believes a non-member that another non-member has failed, if this node misses that node's joins too. Otherwise
+    /// the two survivors would disagree until the consensus timeout, and then exclude each other.
+    /// </summary>
+    private void AdoptSilentStrangers()
+    {
+        var patience = _options.Token / 2;
+        if (Statistics.LastTokenReceived.IsNever || _now - Statistics.LastTokenReceived < patience) return;
+        if (!WasUniform) return;
+        foreach (var node in _joinFailed.Nodes)
+        {
+            if (_members.Contains(node) || _failSet.Contains(node)) continue;
+            if (_lastJoins.TryGetValue(node, out var heard) && _now - heard < patience) continue;
+            Rule(TotemRule.SilentStrangerGivenUp);
+            _failSet.Add(node);
+        }
+    }
+
+    /// <summary>
+    /// Whether an answered request stays in the token, so that the next holder of the message answers too. The
+    /// requester may be unable to hear this node, and a new ring serves no client until all members have caught up.
+    /// </summary>
+    private bool NeedsRelay(MessageSequence requested, RegularToken token) =>
+        (IsSynchronising || State == TotemState.Recovery)
+        && requested > token.Aru
+        && token.AruNode != Self
+        && _aruUnchangedCount >= _options.MissCountLimit + VisitsBeforeRelay
+        && WasUniform;
+}

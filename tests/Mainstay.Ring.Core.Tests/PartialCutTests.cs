@@ -1,0 +1,62 @@
+using Mainstay.Totem;
+
+namespace Mainstay.Ring.Core.Tests;
+
+/// <summary>Self-fencing resets healthy nodes if a ring of three is silent for more than 12.4 s.</summary>
+public sealed class PartialCutTests
+{
+    [Theory]
+    [InlineData(false, 4_800, 12_500)]
+    [InlineData(true, 6_500, 10_000)]
+    public void The_majority_delivers_between_the_attempts_to_merge(bool isOneWay, int silenceMs, int heldOutFromMs)
+    {
+        for (var seed = 0u; seed < 6; seed++)
+        {
+            var cut = new PartialCut(seed, isOneWay);
+
+            cut.Run(60_000);
+
+            Assert.InRange(cut.LongestSilenceMs, 0, silenceMs);
+            Assert.InRange(cut.HeldOutAtMs ?? 0, heldOutFromMs, 60_000);
+        }
+    }
+
+    [Theory]
+    [InlineData(false, new uint[] { 51, 114, 233, 265, 465 })]
+    [InlineData(true, new uint[] { 60, 114, 204, 468, 494 })]
+    public void The_loss_of_an_end_of_the_cut_stays_within_the_pause_of_self_fencing(bool isOneWay, uint[] seeds)
+    {
+        foreach (var seed in seeds)
+        {
+            var cut = new PartialCut(seed, isOneWay);
+
+            cut.LoseAnEnd(withinMs: 20_000);
+            cut.Run(20_000);
+
+            Assert.InRange(cut.LongestSilenceMs, 3_000, 10_000);
+        }
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public void The_rules_for_a_partial_cut_do_not_apply_beside_corosync(uint corosync)
+    {
+        uint[] ids = [1, 2, 3];
+        var ring = new VirtualRing(ids, announces: id => id != corosync);
+        ring.RunUntilFormed(ids);
+        ring.Run(500);
+
+        ring.Cut(2, 3);
+        ring.Cut(3, 2);
+        ring.Run(5_000);
+
+        foreach (var statistics in ids.Select(id => ring[id].Statistics))
+        {
+            Assert.Equal(0, statistics.Applied(TotemRule.DroppedNodeWaitsForRespite));
+            Assert.Equal(0, statistics.Applied(TotemRule.AgreementWithdrawn));
+            Assert.Equal(0, statistics.Applied(TotemRule.SilentStrangerGivenUp));
+        }
+    }
+}
