@@ -214,9 +214,9 @@ public sealed class RestTests
 
     [Theory]
     [InlineData(3, 30)]
-    [InlineData(3, 1)]
+    [InlineData(3, 5)]
+    [InlineData(3, 6)]
     [InlineData(6, 30)]
-    [InlineData(6, 1)]
     public void A_rotation_lies_between_an_own_delivery_and_that_of_the_next_message(int size, uint idleRotations)
     {
         var cluster = Form(size);
@@ -225,8 +225,10 @@ public sealed class RestTests
         var random = new SplitMix(1);
         for (var round = 0; round < 300; round++)
         {
+            cluster.Run(100 * s_hop);
+            cluster.DropNext(PacketType.Message, random.Below(2));
             cluster[1 + (uint)random.Below(size)].Submit("other");
-            cluster.Run(s_hop * random.Below(40));
+            cluster.Run(s_hop * random.Below(12 * size));
 
             var first = VisitsAtOwnDelivery($"first {round}");
             var second = VisitsAtOwnDelivery($"second {round}");

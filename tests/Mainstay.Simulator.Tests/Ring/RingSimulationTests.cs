@@ -104,6 +104,18 @@ public sealed class RingSimulationTests(ITestOutputHelper output)
         // A new ring is demanded again and again, in every state.
         yield return calm with { ForceEvery = 8_000_000, UndeliveredMax = 40 };
 
+        // False evidence gets nodes held out, and then shrinks the ring that holds them out.
+        yield return calm with
+        {
+            IsUniform = true,
+            FaultPhase = 30_000_000_000,
+            EvidenceEvery = 200_000_000,
+            SubmitEvery = 50_000_000,
+            MessageSizeMax = 200,
+            UndeliveredMax = 40,
+            Options = calm.Options with { HoldOut = TimeSpan.FromSeconds(2), HoldOutMax = TimeSpan.FromSeconds(8) },
+        };
+
         // All agree, and no commit token ever comes: Gather by timeout, time after time.
         yield return calm with
         {
