@@ -32,7 +32,7 @@ parts=(
     vm-database-postgresql vm-database-mariadb vm-database-mysql
     vm-tutorial-nfs vm-tutorial-drbd-mariadb vm-tutorial-gfs2 vm-tutorial-sbd
     database-postgresql-15 database-postgresql-18 database-mariadb database-mysql database-forms
-    nemesis-life nemesis-scripts nemesis-databases
+    nemesis-life nemesis-mixed nemesis-scripts nemesis-databases
     sim-database sim-cluster sim-ring sim-quorum sim-predictions
 )
 
@@ -233,6 +233,9 @@ run_part() {
     vm-database-*) build_package && bash "$root/eng/install-databases.sh" debian mysql && vm_fixture vm-database "${1##*-}" ;;
     vm-*) build_package && vm_fixture "$1" ;;
     nemesis-life) build_package && build_earlier_package 8adc3c2 && nemesis_life ;;
+    nemesis-mixed)
+        build_package && build_earlier_package 8adc3c2 &&
+            nemesis "$1" --upgrade-from "$earlier_package" --origin mixed --clusters 2 --minutes 30 ;;
     nemesis-scripts) build_package && nemesis_scripts ;;
     nemesis-databases) build_package && nemesis_databases ;;
     database-postgresql-15) build_package && database postgresql ;;

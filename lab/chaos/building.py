@@ -55,6 +55,9 @@ def opening(world: World) -> list[Event]:
     if layout.origin is Origin.PACEMAKER:
         return [TakeOver(via, Tool.MAINSTAY)]
     others: list[Event] = [UpgradeOtherHost(host) for host in layout.hosts if host not in layout.nodes]
+    if layout.origin is Origin.MIXED:
+        upgraded = tuple(sorted(chance.sample(layout.nodes, len(layout.nodes) - 1)))
+        return [UpgradeInPlace(upgraded), RollingRestart(upgraded[0], Tool.MAINSTAY, upgraded), *others]
     if chance.random() < 0.5:
         return [RollingUpgrade(via, Tool.MAINSTAY, layout.nodes), *others]
     # The package leaves the old ring daemons running, with the faults of their release.
@@ -62,7 +65,7 @@ def opening(world: World) -> list[Event]:
 
 
 def _first_package(world: World) -> Path:
-    if world.layout.origin is not Origin.EARLIER:
+    if not world.layout.origin.is_earlier_release:
         return world.package
     if world.earlier_package is None:
         raise LabError("this cluster begins as an earlier release, so name the package of that release too")

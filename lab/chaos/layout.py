@@ -16,6 +16,11 @@ class Origin(Enum):
     NEW = "new"
     EARLIER = "earlier"     # An earlier release, which is upgraded later.
     PACEMAKER = "pacemaker"
+    MIXED = "mixed"         # An earlier release, which one node keeps.
+
+    @property
+    def is_earlier_release(self) -> bool:
+        return self in (Origin.EARLIER, Origin.MIXED)
 
 
 @dataclass(frozen=True)

@@ -55,7 +55,7 @@ class LayoutTests(unittest.TestCase):
     def test_each_origin_leads_to_the_package_under_test(self) -> None:
         firsts = {(layout.origin, event.kind) for layout in DRAWN for event in building.opening(world_of(layout))[:1]}
         self.assertEqual({(Origin.PACEMAKER, "takeover"), (Origin.EARLIER, "rolling-upgrade"),
-                          (Origin.EARLIER, "upgrade-in-place")}, firsts)
+                          (Origin.EARLIER, "upgrade-in-place"), (Origin.MIXED, "upgrade-in-place")}, firsts)
 
 
 class WorkTests(unittest.TestCase):
