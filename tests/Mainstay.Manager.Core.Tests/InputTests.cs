@@ -12,9 +12,9 @@ public sealed class InputTests
             .Where(method => method.Name != nameof(ManagerCore.Handle) && method.GetParameters().Any(p => p.ParameterType == typeof(CoreOutbox)))
             .Select(method => method.Name.Replace("Handle", "", StringComparison.Ordinal) + "Input");
 
-        // An unreadable input only stands in a recording, and never reaches the core.
+        // Two inputs only stand in recordings, and never reach a live core.
         var records = typeof(CoreInput).Assembly.GetTypes()
-            .Where(type => type.BaseType == typeof(CoreInput) && type != typeof(UnreadableInput))
+            .Where(type => type.BaseType == typeof(CoreInput) && type != typeof(UnreadableInput) && type != typeof(SkippedStepsInput))
             .Select(type => type.Name);
 
         Assert.Equal(records.Order(StringComparer.Ordinal), methods.Order(StringComparer.Ordinal));
