@@ -54,15 +54,20 @@ internal static class SelfFencing
     /// </summary>
     public static long? WaitFor(ReplicatedState state, PromiseBook promises, string target)
     {
-        if (!IsInForce(state) || !IsListed(state.Configuration, target)) return null;
+        if (!IsInForce(state) || !IsListed(state, target)) return null;
         if (state.FindRemote(target)?.Remote is { } remote) return RemoteResets.WaitMs(remote);
         var promise = promises.Find(target);
         return promise is { Status: WatchdogStatus.Armed } ? SelfFencingBounds.WaitMs(promise.DownWithinMs) : null;
     }
 
     /// <summary>Whether the configuration lets the others count on this node's watchdog.</summary>
-    public static bool IsListed(CibDocument configuration, string target) =>
-        Lists(FindDevice(configuration)?.FencingParameter("pcmk_host_list"), target);
+    public static bool IsListed(CibDocument configuration, string target) => Lists(HostList(configuration), target);
+
+    /// <summary>The same for the configuration in force, without a search through its resources.</summary>
+    public static bool IsListed(ReplicatedState state, string target) => Lists(state.WatchdogHosts, target);
+
+    /// <summary>The nodes to which the device <c>watchdog</c> limits self-fencing; null for all.</summary>
+    public static string? HostList(CibDocument configuration) => FindDevice(configuration)?.FencingParameter("pcmk_host_list");
 
     /// <summary>The answer of a member of release 0.3.0, which follows no template and no reference.</summary>
     public static bool IsListedLiterally(CibDocument configuration, string target)

@@ -12,6 +12,7 @@ namespace Mainstay.Manager.Core;
 internal sealed partial class ReplicatedState
 {
     private CibDocument? _optionsOf;
+    private CibDocument? _watchdogHostsOf;
     private ClusterOptionValues? _options;
     private CibDocument _configuration;
     private (PreparedChange? Change, CibDocument? Document) _lastPrepared;
@@ -53,6 +54,17 @@ internal sealed partial class ReplicatedState
             if (_options is not null && ReferenceEquals(_optionsOf, _configuration)) return _options;
             _optionsOf = _configuration;
             return _options = ClusterOptions.Read(_configuration, new CibDateTime(0));
+        }
+    }
+
+    /// <inheritdoc cref="SelfFencing.HostList"/>
+    public string? WatchdogHosts
+    {
+        get
+        {
+            if (!ReferenceEquals(_watchdogHostsOf, _configuration)) field = SelfFencing.HostList(_configuration);
+            _watchdogHostsOf = _configuration;
+            return field;
         }
     }
 

@@ -75,6 +75,16 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
 
     private static bool IsMigration(string operation) => operation is "migrate_to" or "migrate_from";
 
+    private static bool HasMigration(ResourceHistory history)
+    {
+        for (var index = 0; index < history.Entries.Count; index++)
+        {
+            if (IsMigration(history.Entries.GetValueAtIndex(index).Operation)) return true;
+        }
+
+        return false;
+    }
+
     private bool IsWanted(string id) => Only is null || Only.Contains(id) || Only.Contains(InstanceName.Base(id));
 
     private bool IsShown(string id, ResourceHistory history) =>
@@ -109,7 +119,7 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
     private bool HasMigrated(string id)
     {
         _migrated ??= state.Data.Nodes.Values.SelectMany(node => node.History)
-            .Where(pair => pair.Value.Entries.Values.Any(record => IsMigration(record.Operation)))
+            .Where(pair => HasMigration(pair.Value))
             .Select(pair => pair.Key)
             .Concat(state.Data.InFlight.Values.Where(action => IsMigration(action.Task)).Select(action => action.ResourceId))
             .ToHashSet(StringComparer.Ordinal);

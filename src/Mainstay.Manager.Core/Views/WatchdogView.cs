@@ -49,7 +49,7 @@ internal static class WatchdogView
         var reason = SelfFencing.ReasonOf(promise);
         if (promise.Status != WatchdogStatus.Armed) return (promise.Status, reason);
         if (!SelfFencing.IsInForce(state)) return (WatchdogStatus.Unsafe, SelfFencing.NoMajority);
-        if (SelfFencing.IsListed(state.Configuration, node)) return (promise.Status, reason);
+        if (SelfFencing.IsListed(state, node)) return (promise.Status, reason);
         var unlisted = Message.Of(
             "watchdog-node-unlisted", "the node is not in pcmk_host_list of the device 'watchdog'");
         return (WatchdogStatus.Off, unlisted);
