@@ -46,10 +46,6 @@ public sealed class CibLiveSource(OperationContext context, string? user) : CibS
     public CibDocument ReadBrief() =>
         ParseForPlanning(LocalManager.Ask(context, static (client, token) => client.GetBriefCibAsync(token)));
 
-    /// <inheritdoc cref="ReadBrief"/>
-    public XDocument ReadBriefXml() =>
-        CibXml.Parse(LocalManager.Ask(context, static (client, token) => client.GetBriefCibAsync(token)), "the running cluster");
-
     /// <inheritdoc/>
     public override void Write(XDocument original, XDocument changed) => Replace(original, changed, isDryRun: false);
 

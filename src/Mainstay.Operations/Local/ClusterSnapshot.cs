@@ -60,6 +60,26 @@ public sealed class ClusterSnapshot
     {
         var document = CibDocument.FromRoot(new XElement(cib.Root!));
         var upgraded = CibUpgrade.Upgrade(document).Document;
+        return Read(cib, upgraded, now, isLive, fencing, status, withConstraints);
+    }
+
+    /// <summary>Reads the state of a running cluster. The snapshot's <see cref="Cib"/> may lack the operations.</summary>
+    internal static ClusterSnapshot ReadPacked(
+        CibDocument packed, long now, IReadOnlyList<Client.FencingEvent> fencing, Client.ManagerStatus? status, bool withConstraints)
+    {
+        var cib = new XDocument(new XElement(packed.PackedRoot));
+        return Read(cib, CibUpgrade.UpgradeInPlace(packed).Document, now, isLive: true, fencing, status, withConstraints);
+    }
+
+    private static ClusterSnapshot Read(
+        XDocument cib,
+        CibDocument upgraded,
+        long now,
+        bool isLive,
+        IReadOnlyList<Client.FencingEvent>? fencing,
+        Client.ManagerStatus? status,
+        bool withConstraints)
+    {
         var state = Planner.ReadState(upgraded, new PlannerOptions { Now = now, ReadsConstraints = withConstraints });
         return new ClusterSnapshot(cib, state)
         {

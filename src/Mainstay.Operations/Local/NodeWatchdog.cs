@@ -28,7 +28,7 @@ public sealed record NodeWatchdog(string Node, string Status, Message? Reason, l
         if (!timeout.StartsWith('-') && !(Interval.Parse(timeout) > 0)) return [];
 
         // A CIB that Pacemaker has written does not say what each node can promise.
-        var entries = cib.Status?.Elements("node_state")
+        var entries = cib.PackedRoot.Element("status")?.Elements("node_state")
             .Where(entry => entry.Attribute("watchdog") is not null).ToList();
         if (entries is not { Count: > 0 }) return [];
 

@@ -18,8 +18,10 @@ public static class SnapshotSource
         bool isBrief = false)
     {
         var store = CibSource.Of(context, file);
-        var cib = isBrief && store is CibLiveSource live ? live.ReadBriefXml() : store.Read();
-        if (hidesSecrets || context.HidesSecrets) cib = SecretMask.WithoutSecretAttributes(cib);
+        var isMasked = hidesSecrets || context.HidesSecrets;
+        if (isBrief && !isMasked && store is CibLiveSource live) return ReadBrief(context, live, now, withConstraints);
+        var cib = store.Read();
+        if (isMasked) cib = SecretMask.WithoutSecretAttributes(cib);
         if (!store.IsLive)
         {
             return ClusterSnapshot.Read(cib, now.ToUnixTimeSeconds(), withConstraints: withConstraints);
@@ -28,6 +30,15 @@ public static class SnapshotSource
         var (history, status) = RunTime(context);
         var snapshot = ClusterSnapshot.Read(
             cib, now.ToUnixTimeSeconds(), isLive: true, history, status, withConstraints);
+        snapshot.WithoutDeviceVote = LiveVotes.WithoutDeviceVote(context);
+        return snapshot;
+    }
+
+    private static ClusterSnapshot ReadBrief(OperationContext context, CibLiveSource live, DateTimeOffset now, bool withConstraints)
+    {
+        var cib = live.ReadBrief();
+        var (history, status) = RunTime(context);
+        var snapshot = ClusterSnapshot.ReadPacked(cib, now.ToUnixTimeSeconds(), history, status, withConstraints);
         snapshot.WithoutDeviceVote = LiveVotes.WithoutDeviceVote(context);
         return snapshot;
     }

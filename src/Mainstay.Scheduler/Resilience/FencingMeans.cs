@@ -62,7 +62,7 @@ public sealed class FencingMeans
         var devices = DeviceCatalog.For(cib, node: null, now);
         _watchdogList = devices.Find(device => device is { Id: Watchdog, Agent: "fence_watchdog" });
         Devices = devices.FindAll(device => device.Agent != "fence_watchdog");
-        foreach (var node in cib.Status?.Elements("node_state") ?? [])
+        foreach (var node in cib.PackedRoot.Element("status")?.Elements("node_state") ?? [])
         {
             if (node.Value("uname") is { } name && node.Value("watchdog") is { } state) _watchdogs[name] = state;
         }

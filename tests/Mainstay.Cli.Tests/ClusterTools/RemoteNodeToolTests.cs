@@ -26,12 +26,15 @@ public sealed class RemoteNodeToolTests
     [Fact]
     public void A_running_cluster_shows_owners_and_calls_nothing_unsupported()
     {
-        using var manager = new FakeManager().Answer("GET /v1/cib", File.ReadAllText(RecordedPath));
+        using var manager = new FakeManager().Answer("GET /v1/cib?brief", File.ReadAllText(RecordedPath));
         using var run = ToolRun.OnSocket(manager.SocketPath);
         Assert.Equal(0, run.Run("crm_mon", "-1", "-r"));
         Assert.DoesNotContain("supported", run.Out, StringComparison.OrdinalIgnoreCase);
 
         run.With("CIB_file", RecordedPath);
+        var fromBrief = run.Out.Split("Node List:")[1];
+        Assert.Equal(0, run.Run("crm_mon", "-1", "-r"));
+        Assert.Equal(run.Out.Split("Node List:")[1], fromBrief);
         Assert.Equal(0, run.Run("mainstay", "status", "--output-format=json"));
         var status = JsonNode.Parse(run.Out)!;
         Assert.Empty(status["unsupported"]!.AsArray());
