@@ -90,6 +90,9 @@ class Run:
         self.results["all_started"] = self._start_resources("r", self._resources)
         for part, seconds in processor_seconds(self._lab).items():
             self.results["cpu_" + part.value] = seconds - before[part]
+
+        # A manager returns the memory of a burst after some quiet seconds.
+        time.sleep(6)
         memory = [daemon_memory_mib(self._lab, host) for host in self._lab.hosts]
         self.results["median_memory"] = statistics.median(memory)
         self.results["largest_memory"] = max(memory)
