@@ -113,7 +113,14 @@ class Split(Healed):
         return cls(tuple(chance.sample(nodes, (len(nodes) - 1) // 2))) if len(nodes) > 2 else None
 
     def impact(self, world: World) -> Impact:
-        return Impact(Harm.FAILS, self.minority)
+        # An owner without quorum still reaches its remote node, and stops the services there by no-quorum-policy.
+        remote = world.layout.remote
+        licences = (Licence(host=remote),) if remote and self._owns_remote(world) else ()
+        return Impact(Harm.FAILS, self.minority, licences)
+
+    def _owns_remote(self, world: World) -> bool:
+        connections = f"ss -Htn state established dst {world.layout.remote} dport = :3121"
+        return any(world.lab.try_run(node, connections, limit=5).output for node in self.minority)
 
     def play(self, world: World, shell: Shell) -> None:
         shell.lab("cut", ",".join(self.minority), other_nodes(world, *self.minority))
