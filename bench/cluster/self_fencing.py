@@ -70,10 +70,10 @@ def has_address(lab: Lab, host: str) -> bool:
 
 
 def restore(lab: Lab) -> None:
+    """Boots all hosts, because a ring would hold a node out after its third fault."""
+    lab.power_off("all")
     lab.heal()
-    for host in lab.hosts:
-        if lab.process_of(host) is None:
-            lab.power_on(host)
+    lab.power_on("all")
     await_online(lab, lab.hosts, limit=600)
     await_idle(lab)
 
@@ -91,7 +91,6 @@ def measure_takeover(lab: Lab, fault: Fault) -> Takeover:
     poll(lambda: not has_address(lab, lost), OVERLAP_LIMIT_SECONDS, LOOK_SECONDS)
     takeover = Takeover(taken - began, time.monotonic() - taken)
     print(lab.folder.name, fault.__name__, takeover, file=sys.stderr, flush=True)
-    lab.try_command("poweroff", lost)
     restore(lab)
     return takeover
 
@@ -99,6 +98,9 @@ def measure_takeover(lab: Lab, fault: Fault) -> Takeover:
 def measure_losses(lab: Lab, repeat: int) -> list[str]:
     """Returns the cells of one stack, for each loss."""
     settings.add_address(lab, settings.IPADDR2, has_device=False)
+
+    # Pacemaker writes its configuration a moment after the change.
+    time.sleep(3)
     restore(lab)
     cells = []
     for fault in LOSSES.values():
