@@ -9,7 +9,6 @@ A row is one of these:
   pacemaker,MS                 the token timeout; the agent is IPaddr2
   mainstay,SETTING[,AGENT]     token=MS or goal=TIME; the default agent is ocf:mainstay:Address
 """
-import datetime
 import random
 import statistics
 import sys
@@ -21,7 +20,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
 import settings  # noqa: E402
-from figures import ring_log, spread  # noqa: E402
+from figures import spread  # noqa: E402
 from labkit import Hardware, Lab, manual, peer, scenario, wait_for  # noqa: E402
 from labkit.status import await_idle, await_online, holders_of  # noqa: E402
 from settings import ADDRESS, IPADDR2  # noqa: E402
@@ -137,7 +136,8 @@ class Race:
 
     def _parts(self, lost: str, gap: Gap) -> list[float]:
         survivor = next(host for host in self._lab.hosts if host != lost)
-        rings = [_time_of(line) for line in ring_log(self._lab, survivor) if "A new membership" in line]
+        journal = self._lab.run(survivor, "journalctl --boot --unit mainstay-ring --output short-unix").splitlines()
+        rings = [float(line.split()[0]) for line in journal if "A new membership" in line]
         fencing = [event.time for event in self._lab.events() if event.text.startswith(f"fence reboot {lost} ")]
         moments = [gap.began, min(time for time in rings if time > gap.began), *fencing[-2:], gap.ended]
         return [later - earlier for earlier, later in zip(moments, moments[1:])]
@@ -146,11 +146,6 @@ class Race:
 def _has_outage(client: Client, earlier: int) -> Callable[[], bool]:
     # A busy machine can delay the client itself for some milliseconds.
     return lambda: any(gap.length > 0.15 for gap in client.gaps[earlier:])
-
-
-def _time_of(log_line: str) -> float:
-    stamp = " ".join(log_line.split()[:3])
-    return datetime.datetime.strptime(f"{datetime.date.today().year} {stamp}", "%Y %b %d %H:%M:%S.%f").timestamp()
 
 
 def main() -> None:
