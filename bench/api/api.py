@@ -18,7 +18,8 @@ from meter import Cost, Meter  # noqa: E402
 
 SERVICES = 26
 CHANGES_PER_ROUND = 30
-FAILURES_PER_ROUND = 5
+FAILURES_PER_ROUND = 20
+OVERVIEW_MS = 90 * 24 * 3600 * 1000
 SURVEY = "/run/mainstay/health.json"
 WHAT_IF = "/nodes/n2/what-if"
 STANDBY = json.dumps({"steps": [{"command": "node standby", "arguments": ["n2"]}]})
@@ -141,6 +142,8 @@ def measure_last_round(lab: Lab, meter: Meter) -> dict[str, Cost]:
         "`mainstay incidents --from`": meter.command(incidents),
         "`mainstay history`": meter.command("mainstay history"),
         "the overview's requests": meter.requests("/state", f"/incidents?from={since}", "/revisions?limit=10", count=4),
+        "the same at a session's start, for 90 days":
+            meter.requests("/state", f"/incidents?from={since - OVERVIEW_MS}", "/revisions?limit=10", count=4),
         "`GET /history?from=`": meter.requests(f"/history?from={since}", count=4),
         "`GET /history?from=`, a caller's first request": meter.first_request(f"/history?from={since}"),
         "`mainstay incidents`, which lists all": meter.command("mainstay incidents"),

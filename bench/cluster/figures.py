@@ -1,5 +1,6 @@
 """Figures that several benchmarks take from a lab. Reading them starts no program in a host."""
 import os
+import re
 import statistics
 import time
 from collections import defaultdict
@@ -59,6 +60,26 @@ def daemon_memory_mib(lab: Lab, host: str, kinds: Sequence[str] = ("Pss",)) -> f
     return total / 1024
 
 
+def program_memory_mib(lab: Lab, host: str) -> float:
+    """The PSS that no heap setting changes: the pages of files, and the type tables that follow each program."""
+    total = daemon_memory_mib(lab, host, ("Pss_File",))
+    for pid in daemons(lab, host):
+        try:
+            mappings = Path(f"/proc/{pid}/smaps").read_text()
+        except OSError:
+            # A worker has ended meanwhile.
+            continue
+        first_unnamed = re.search(r" 00:00 0 *\n(?:.*\n)*?Pss: +(\d+) kB", mappings)
+        total += int(first_unnamed[1]) / 1024 if first_unnamed else 0
+    return total
+
+
+def kernel_seconds(lab: Lab) -> float:
+    """The part of the managers' and the rings' own processor time that they have spent in the kernel."""
+    pids = [pid for host in lab.hosts for pid, part in daemons(lab, host).items() if part in (Part.MANAGER, Part.RING)]
+    return sum(int(_status_fields(pid)[12]) for pid in pids) / os.sysconf("SC_CLK_TCK")
+
+
 def processor_seconds(lab: Lab) -> dict[Part, float]:
     """The processor time of the daemons and of their ended children, summed over all hosts."""
     seconds: dict[Part, float] = defaultdict(float)
@@ -78,6 +99,10 @@ def _own_seconds(pid: int) -> float:
     return time.clock_gettime((~pid << 3) | 2)
 
 
+def _status_fields(pid: int) -> list[str]:
+    return Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
+
+
 def _children_seconds(pid: int) -> float:
-    fields = Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
+    fields = _status_fields(pid)
     return (int(fields[13]) + int(fields[14])) / os.sysconf("SC_CLK_TCK")

@@ -16,7 +16,7 @@ from pathlib import Path
 sys.path += [str(Path(__file__).resolve().parents[2] / folder) for folder in ("lab", "bench")]
 import document  # noqa: E402
 import settings  # noqa: E402
-from figures import Part, daemon_memory_mib, processor_seconds  # noqa: E402
+from figures import Part, daemon_memory_mib, processor_seconds, program_memory_mib  # noqa: E402
 from labkit import Lab, expect, packaged, peer, scenario  # noqa: E402
 
 TOOLS = ("crm_attribute -N n1 -l reboot -n x -G -d none", "cibadmin -Q", "crm_mon -1")
@@ -28,6 +28,9 @@ UPDATES_PER_SECOND = 5
 # A full recording of 64 MiB loses its oldest eighth.
 KEPT_RECORDING_BYTES = 56 << 20
 
+IDLE = "idle ring and manager: processor time, ms/s"
+MEMORY = "memory (PSS) of all daemons, MiB"
+
 # Each node inspects itself every five minutes, so a median of shorter samples could leave that work out.
 ALL_PROCESSES = "idle, all daemons with their children and agents: processor time, ms/s (mean)"
 
@@ -38,13 +41,17 @@ class Run:
     def __init__(self, labs: list[Lab]) -> None:
         self._labs = labs
         self._samples: dict[str, dict[Lab, list[float]]] = defaultdict(lambda: defaultdict(list))
+        self._floors: dict[str, list[float]] = defaultdict(list)
 
     def sample_rest(self, seconds: float) -> None:
         for lab, used in self._processor_during(lambda: time.sleep(seconds)).items():
-            self._add("idle ring and manager: processor time, ms/s", lab, used[Part.RING] + used[Part.MANAGER])
+            self._add(IDLE, lab, used[Part.RING] + used[Part.MANAGER])
             self._add(ALL_PROCESSES, lab, sum(used.values()))
-            self._add("memory (PSS) of all daemons, MiB", lab, _memory(lab, "Pss"))
+            self._add(MEMORY, lab, _memory(lab, "Pss"))
             self._add("the same without the pages of program files, MiB", lab, _memory(lab, "Pss_Anon", "Pss_Shmem"))
+            if lab is self._labs[0]:
+                self._floors[IDLE].append(used[Part.RING])
+                self._floors[MEMORY].append(statistics.mean(program_memory_mib(lab, host) for host in lab.hosts))
 
     def sample_updates(self) -> None:
         for lab, used in self._processor_during(self._update_attributes).items():
@@ -63,6 +70,14 @@ class Run:
             ours, *others = (_typical(row, samples[lab]) for lab in self._labs)
             cells = [f"{theirs:.1f} | **{ours / theirs:.2f}**" for theirs in others]
             lines.append(f"| {row} | {ours:.1f} | {' | '.join(cells)} |")
+        return "\n".join(lines)
+
+    def floors(self) -> str:
+        lines = ["| floor | Mainstay | ratio to all of Corosync + Pacemaker |", "|---|---|---|"]
+        for row, name in ((IDLE, "the idle ring alone, ms/s"), (MEMORY, "program pages and type tables alone, MiB")):
+            ours = statistics.median(self._floors[row])
+            theirs = statistics.median(self._samples[row][self._labs[1]])
+            lines.append(f"| {name} | {ours:.1f} | {ours / theirs:.2f} |")
         return "\n".join(lines)
 
     def _add(self, row: str, lab: Lab, value: float) -> None:
@@ -109,7 +124,7 @@ def _describe_growth(before: list[int], after: list[int], seconds: float) -> str
 
 
 def measure(labs: list[Lab], repeat: int, idle_seconds: float) -> list[str]:
-    """Returns the table, and a sentence about the flight recordings."""
+    """Returns the tables, and a sentence about the flight recordings."""
     for lab in labs:
         settings.add_address(lab, settings.IPADDR2)
     time.sleep(SETTLING_SECONDS)
@@ -121,7 +136,7 @@ def measure(labs: list[Lab], repeat: int, idle_seconds: float) -> list[str]:
     for _ in range(repeat):
         run.sample_updates()
         run.sample_tools()
-    return [run.table(), growth]
+    return [run.table(), run.floors(), growth]
 
 
 def main() -> None:

@@ -16,7 +16,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
-from figures import daemon_memory_mib, processor_seconds, spread  # noqa: E402
+from figures import daemon_memory_mib, kernel_seconds, processor_seconds, spread  # noqa: E402
 from labkit import Hardware, Lab, packaged, peer, scenario, wait_for  # noqa: E402
 from labkit.status import await_idle  # noqa: E402
 
@@ -41,6 +41,7 @@ ROWS = [
     ("processor time of the agents in that start, s", "cpu_agents", None),
     ("processor time of all managers, s", "cpu_managers", "cpu_agents"),
     ("processor time of all ring daemons, s", "cpu_rings", "cpu_agents"),
+    ("the part of those two rows that is spent in the kernel, s", "cpu_kernel", "cpu_agents"),
     ("processor time of all node agents and their children, s", "cpu_node_agents", "cpu_agents"),
     ("one configuration write, s", "write", "few_write"),
     ("one resource disabled until it stops, s", "disable", "few_disable"),
@@ -87,9 +88,11 @@ class Run:
         self._measure_commands("few_", "few7")
 
         before = processor_seconds(self._lab)
+        kernel_before = kernel_seconds(self._lab)
         self.results["all_started"] = self._start_resources("r", self._resources)
         for part, seconds in processor_seconds(self._lab).items():
             self.results["cpu_" + part.value] = seconds - before[part]
+        self.results["cpu_kernel"] = kernel_seconds(self._lab) - kernel_before
 
         # A manager returns the memory of a burst after some quiet seconds.
         time.sleep(6)
