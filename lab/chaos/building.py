@@ -56,7 +56,7 @@ def opening(world: World) -> list[Event]:
         return [TakeOver(via, Tool.MAINSTAY)]
     others: list[Event] = [UpgradeOtherHost(host) for host in layout.hosts if host not in layout.nodes]
     if layout.origin is Origin.MIXED:
-        upgraded = tuple(sorted(chance.sample(layout.nodes, len(layout.nodes) - 1)))
+        upgraded = layout.current_nodes
         return [UpgradeInPlace(upgraded), RollingRestart(upgraded[0], Tool.MAINSTAY, upgraded), *others]
     if chance.random() < 0.5:
         return [RollingUpgrade(via, Tool.MAINSTAY, layout.nodes), *others]

@@ -1,6 +1,7 @@
 """The shape of a cluster."""
 from dataclasses import dataclass
 from enum import Enum
+from random import Random
 
 
 class Fencing(Enum):
@@ -51,6 +52,14 @@ class Layout:
     def workers(self) -> tuple[str, ...]:
         """The hosts that can run services."""
         return self._nodes_and(self.remote)
+
+    @property
+    def current_nodes(self) -> tuple[str, ...]:
+        """The nodes that get the package under test. The choice rests only on fields that no fault changes."""
+        if self.origin is not Origin.MIXED:
+            return self.nodes
+        kept = Random(repr((self.nodes, self.services))).choice(self.nodes)
+        return tuple(node for node in self.nodes if node != kept)
 
     @property
     def has_fence_device(self) -> bool:

@@ -34,7 +34,15 @@ class Hang(HostFault):
             raise Refused(f"systemd on {self.host} has not continued {self.unit} within {SIGNAL_SECONDS} s")
 
 
-class KillManager(Kill):
+class OfCurrentManager(HostFault):
+    """As the first base class, this spares a manager of 0.3.0, which stops an ocf:mainstay:Address at a restart."""
+
+    @classmethod
+    def targets(cls, world: World) -> tuple[str, ...]:
+        return world.layout.current_nodes
+
+
+class KillManager(OfCurrentManager, Kill):
     kind = "kill-manager"
     unit = "mainstay-manager"
 
@@ -42,7 +50,7 @@ class KillManager(Kill):
         return _impact_of_restart(self.host)
 
 
-class HangManager(Hang):
+class HangManager(OfCurrentManager, Hang):
     kind = "hang-manager"
     unit = "mainstay-manager"
 
