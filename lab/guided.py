@@ -11,7 +11,7 @@ PARTS: dict[str, list[Callable[[Lab], None]]] = {
         services.power_cut, services.release,
     ],
     "watchdogs": [clusters.by_invitations, services.interruptions, services.shared_disk, services.linked_unit],
-    "pair": [clusters.two_nodes, clusters.new_node, clusters.second_copies],
+    "pair": [clusters.two_nodes, clusters.new_node, clusters.second_copies, clusters.probed_copies],
     "sbd": [clusters.poison_pill],
 }
 

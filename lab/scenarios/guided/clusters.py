@@ -114,6 +114,20 @@ def second_copies(lab: Lab) -> None:
         lab.run("n3", "! systemctl is-active queue worker && ! systemctl is-enabled queue worker")
 
 
+def probed_copies(lab: Lab) -> None:
+    """The cluster itself finds a second copy on each node in turn, and keeps the one in use."""
+    processes = "crm_resource --wait; systemctl show -P MainPID queue worker"
+    for home in lab.hosts:
+        lab.run("n1", "mainstay unprotect queue --yes")
+        lab.run_on(lab.hosts, "systemctl disable --now queue worker")
+        before = lab.run(home, f"systemctl start queue worker; {processes}")
+        lab.run("n1", "mainstay protect queue worker --yes")
+        for other in (host for host in lab.hosts if host != home):
+            lab.run(other, "systemctl start queue worker; mainstay resource refresh queue")
+            lab.until(other, "! systemctl is-active queue worker")
+            expect(lab.run(home, processes) == before, f"the copy on {other} has interrupted that on {home}")
+
+
 def poison_pill(lab: Lab) -> None:
     attach = attach_disk(lab)
     lab.run_on(["n1", "n2"], peer.INSTALL_SBD)

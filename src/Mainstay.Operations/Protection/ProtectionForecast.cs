@@ -48,6 +48,7 @@ internal sealed class ProtectionForecast(HostSession session, ClusterFacts prese
         var units = home.Survey.Units.Where(unit => unit.IsActive).Select(unit => ServiceGroup.IdOf(unit.Name));
         return plan.NewMembers
             .Where(member => member.Agent == ServiceGroup.AddressAgent
+                || member.Agent == ServiceGroup.AnchorAgent
                 || (member.Agent == ServiceGroup.DiskAgent && home.Survey.Mount == MountUse.Wanted)
                 || units.Contains(member.Id, StringComparer.Ordinal))
             .Select(member => new OperationSpec(member.Id, "start", IntervalMs: 0, home.Name, Result: OcfExitCode.Success));

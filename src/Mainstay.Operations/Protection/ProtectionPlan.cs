@@ -33,6 +33,9 @@ internal sealed record ProtectionPlan(
     /// <summary>Whether the cluster does not control the units yet.</summary>
     public bool AddsUnits => NewMembers.Any(member => member.Agent.Standard == AgentStandard.Systemd);
 
+    /// <summary>Whether the first member is an address or an anchor, which the cluster must start before it adopts the units.</summary>
+    public bool HasLeadingMember => Members[0].Agent != ServiceGroup.DiskAgent;
+
     public bool IsDone => PresentCount == Members.Count && !Enum.GetValues<UnitChange>().SelectMany(Changes).Any();
 
     /// <summary>The units that need a change on each node, in the order for a stop.</summary>

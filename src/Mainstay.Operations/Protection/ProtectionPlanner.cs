@@ -32,7 +32,7 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
         var plan = new ProtectionPlan(name, complete, hosts, members, CountPresent(cib, name, members), Home: null);
         if (!plan.AddsUnits) return plan with { Home = FindCopyOfCluster() };
         RefuseRivals(cib, plan);
-        var home = ChooseHome();
+        var home = ChooseHome(ServiceGroup.PinnedNode(cib, name) ?? ownNode);
         CheckStarters();
         if (home is { RunsUnit: true }) CheckAdoption(home);
         if (wish.Ip is { } ip) CheckAddress(ip, home);
@@ -156,7 +156,7 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
         return running is [var only] ? only : null;
     }
 
-    private ServiceHost? ChooseHome()
+    private ServiceHost? ChooseHome(string? preferred)
     {
         var running = hosts.FindAll(host => host.RunsUnit);
         if (wish.From is { } named)
@@ -166,7 +166,7 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
         }
 
         if (running.Count <= 1) return running.FirstOrDefault() ?? hosts.Find(host => host.HoldsAddressOrDisk);
-        return running.Find(host => host.HoldsAddressOrDisk) ?? running.Find(host => host.Name == ownNode) ?? throw CommandFailure.Of(
+        return running.Find(host => host.HoldsAddressOrDisk) ?? running.Find(host => host.Name == preferred) ?? throw CommandFailure.Of(
             "protect-runs-twice", $"the service runs on {Names(running):nodes}: name the node that keeps it in --from");
     }
 

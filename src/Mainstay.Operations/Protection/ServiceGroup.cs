@@ -13,7 +13,9 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
     public static readonly AgentId AddressAgent = new(AgentStandard.Ocf, "mainstay", "Address");
     public static readonly AgentId DiskAgent = new(AgentStandard.Ocf, "heartbeat", "Filesystem");
     public static readonly AgentId CheckAgent = new(AgentStandard.Ocf, "mainstay", "HttpCheck");
+    public static readonly AgentId AnchorAgent = new(AgentStandard.Ocf, "mainstay", "Dummy");
 
+    private const string AnchorSuffix = "anchor";
     private const string PinSuffix = "being-adopted";
     private const int LeastSeconds = 100;
     private const int UnlimitedSeconds = 1800;
@@ -32,6 +34,11 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
         if (wish.Address is { } address)
         {
             members.Add(new($"{group}-address", AddressAgent, AddressParameters(address), Pairs(("failure-timeout", "60s")), []));
+        }
+        else if (wish.Disk is null)
+        {
+            // A unit that runs twice has no stickiness, so an earlier member must tell the scheduler which copy is in use.
+            members.Add(new($"{group}-{AnchorSuffix}", AnchorAgent, Pairs(), Pairs(), []));
         }
 
         if (wish.Disk is { } disk)
@@ -52,6 +59,14 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
 
         return members;
     }
+
+    /// <summary>Whether a member only marks the node of a service that has no address and no file system.</summary>
+    public static bool IsAnchor(XElement member, string group) =>
+        member.Id() == $"{group}-{AnchorSuffix}" && member.Text("type") == AnchorAgent.Type;
+
+    /// <summary>The node that an interrupted protection has chosen, or null.</summary>
+    public static string? PinnedNode(XDocument cib, string group) =>
+        CibTree.FindById(cib, $"{group}-{PinSuffix}")?.Descendants("expression").FirstOrDefault()?.Text("value");
 
     /// <summary>The id for the name of a unit.</summary>
     public static string IdOf(string unit)
@@ -88,7 +103,11 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
     public ServiceGroup LetGo()
     {
         if (IsBeingReleased) return this;
-        foreach (var resource in Element!.DescendantsAndSelf().Where(CibTree.IsResource).ToList())
+
+        // The cluster stops a deleted anchor. One that stayed would draw the service back if it were protected again.
+        var anchor = Element!.Elements("primitive").FirstOrDefault(member => IsAnchor(member, name));
+        if (anchor is not null) new ResourceRemoval(Cib).Remove([anchor]);
+        foreach (var resource in Element.DescendantsAndSelf().Where(CibTree.IsResource).ToList())
         {
             ResourceEdits.SetMeta(this, resource, Pairs(("maintenance", "true")));
         }

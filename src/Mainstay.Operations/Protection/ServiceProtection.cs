@@ -122,13 +122,16 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
         });
     }
 
-    /// <summary>Brings the address to the running service, and tries the URL. A failure takes a new address away again.</summary>
+    /// <summary>Brings the address or anchor to the running service, and tries the URL. A failure takes it away again.</summary>
     private void Prepare(ProtectionPlan plan, ServiceHost home, RepeatableSteps steps)
     {
-        var addsAddress = wish.Address is not null && plan.PresentCount == 0;
-        if (addsAddress)
+        // The anchor of an interrupted run may be on another node, and its move would later restart the units.
+        if (plan.HasLeadingMember && (plan.PresentCount == 0 || wish.Address is null))
         {
-            steps.Take(Message.Of("protect-step-address", $"Starting the address on {home.Name:node}"), () =>
+            var title = wish.Address is null
+                ? Message.Of("protect-step-anchor", $"Marking {home.Name:node} as the node of the service")
+                : Message.Of("protect-step-address", $"Starting the address on {home.Name:node}");
+            steps.Take(title, () =>
             {
                 Store.Rewrite(cib => Group(cib, plan).Extend(plan.Members.Take(1), wish.Nodes).Pin(home.Name).Cib);
                 ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout);
@@ -137,10 +140,10 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
 
         try
         {
-            if (wish.Address is not null) AwaitGroup(plan);
+            if (plan.HasLeadingMember) AwaitGroup(plan);
             if (wish.Url is not null && home.Survey.Units.All(unit => unit.IsActive)) RequireAnswer(home.Name, RunningAnswerSeconds);
         }
-        catch (CommandFailure) when (!_context.Cancellation.IsCancellationRequested && wish.Address is not null)
+        catch (CommandFailure) when (!_context.Cancellation.IsCancellationRequested && plan.HasLeadingMember)
         {
             // Clients may use an address that the host had before, so the cluster must not stop that one.
             if (home.Survey.Address == AddressUse.Additional) new ServiceRelease(session, dialogue).Forget(plan.Name);

@@ -64,6 +64,8 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
         });
     }
 
+    private static Report Removed(string id) => Report.Info("unprotect-done-stopped", $"{id:group} is no longer in the cluster.");
+
     private static XElement? FindGroup(XDocument cib, string name)
     {
         var found = CibTree.FindResource(cib, name) ?? EffectiveResource.Primitives(CibTree.FindSection(cib, "resources"))
@@ -74,7 +76,9 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
 
     private static void CheckGroup(XDocument cib, XElement group, List<EffectiveResource> members)
     {
-        var others = members.Where(member => member.Class != "systemd").Select(member => member.Type).ToList();
+        var others = members.Where(member => member.Class != "systemd" && !ServiceGroup.IsAnchor(member.Element, group.Id()))
+            .Select(member => member.Type)
+            .ToList();
         string[] known = [ServiceGroup.AddressAgent.Type, ServiceGroup.DiskAgent.Type, ServiceGroup.CheckAgent.Type];
         if (group.Name != "group" || others.Intersect(known, StringComparer.Ordinal).Count() < others.Count)
         {
@@ -143,6 +147,14 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
 
     private void Release(string id, ServiceSurveyRequest question)
     {
+        // An interrupted protection can leave a group that has only its anchor.
+        if (question is { Units.Count: 0, Address: null, Device: null })
+        {
+            Store.Rewrite(cib => new ServiceGroup(_context, cib, id).Remove().Cib);
+            session.Emit(Removed(id));
+            return;
+        }
+
         LetGo(id);
 
         // The service may have moved since the plan, but it cannot move any more.
@@ -157,6 +169,6 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
         Forget(id);
         session.Emit(home is { RunsUnit: true }
             ? Report.Info("unprotect-done", $"{id:group} runs on {home.Name:node}, outside the cluster.")
-            : Report.Info("unprotect-done-stopped", $"{id:group} is no longer in the cluster."));
+            : Removed(id));
     }
 }

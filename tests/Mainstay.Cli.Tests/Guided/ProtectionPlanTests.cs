@@ -15,6 +15,7 @@ public sealed class ProtectionPlanTests : IReportReceiver
     private static readonly ProtectionWish s_withDisk = s_wish with { Disk = new("/dev/sdb", "/srv/web", Type: null) };
 
     private string _resources = "";
+    private string _constraints = "";
 
     bool IReportReceiver.IsForced => true;
 
@@ -44,13 +45,32 @@ public sealed class ProtectionPlanTests : IReportReceiver
     [Fact]
     public void A_repetition_stops_a_second_copy_only_if_it_knows_that_of_the_cluster()
     {
-        _resources = """<group id="web"><primitive id="web-service" class="systemd" type="web"/></group>""";
+        _resources = """
+            <group id="web"><primitive id="web-anchor" type="Dummy"/><primitive id="web-service" class="systemd" type="web"/></group>
+            """;
         var wish = s_wish with { Address = null };
         var ofCluster = s_idle with { Units = [s_running with { HasDropIn = true }] };
 
         Assert.Equal([("n1", "web.service")], Plan(wish, s_serving, ofCluster).Changes(UnitChange.Stop));
         Assert.Empty(Plan(wish, s_serving, s_serving).Changes(UnitChange.Stop));
         Assert.Empty(Plan(wish, ofCluster, ofCluster).Changes(UnitChange.Stop));
+    }
+
+    [Fact]
+    public void A_service_without_an_address_gets_an_anchor_before_its_units()
+    {
+        var plan = Plan(s_wish with { Address = null, Url = "http://localhost/" }, s_serving, s_idle);
+
+        Assert.Equal(["web-anchor", "web-service", "web-check"], plan.Members.Select(member => member.Id));
+    }
+
+    [Fact]
+    public void A_repetition_on_another_node_keeps_the_copy_at_the_anchor()
+    {
+        _resources = """<group id="web"><primitive id="web-anchor" type="Dummy"/></group>""";
+        _constraints = """<rsc_location id="web-being-adopted"><rule><expression value="n2"/></rule></rsc_location>""";
+
+        Assert.Equal("n2", Plan(s_wish with { Address = null }, s_serving, s_serving).Home?.Name);
     }
 
     [Fact]
@@ -122,7 +142,8 @@ public sealed class ProtectionPlanTests : IReportReceiver
     private ProtectionPlan Plan(ProtectionWish wish, params ServiceSurvey[] surveys)
     {
         var hosts = surveys.Select((survey, index) => new ServiceHost($"n{index + 1}", survey));
-        var cib = XDocument.Parse($"<cib><configuration><resources>{_resources}</resources></configuration></cib>");
+        var cib = XDocument.Parse(
+            $"<cib><configuration><resources>{_resources}</resources><constraints>{_constraints}</constraints></configuration></cib>");
         return new ProtectionPlanner(this, wish, [.. hosts], ownNode: "n1").Plan(cib);
     }
 
