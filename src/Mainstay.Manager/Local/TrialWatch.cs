@@ -13,7 +13,6 @@ namespace Mainstay.Manager.Local;
 /// </summary>
 internal sealed class TrialWatch(ManagerLoop loop, string socketPath, ILogger logger)
 {
-    private static readonly TimeSpan s_interval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_pauseAfterFailure = TimeSpan.FromSeconds(30);
 
     // The rollback of each trial may wait half an hour for its resources to stop.
@@ -24,7 +23,7 @@ internal sealed class TrialWatch(ManagerLoop loop, string socketPath, ILogger lo
     {
         while (true)
         {
-            await Task.Delay(s_interval, stopping).ConfigureAwait(false);
+            await PollTick.NextAsync(stopping).ConfigureAwait(false);
             if (!await loop.QueryAsync(IsRollbackDue).WaitAsync(stopping).ConfigureAwait(false)) continue;
             if (await TryRollBackAsync(stopping).ConfigureAwait(false)) continue;
             await Task.Delay(s_pauseAfterFailure, stopping).ConfigureAwait(false);

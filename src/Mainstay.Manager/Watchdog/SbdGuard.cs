@@ -18,8 +18,6 @@ internal sealed class SbdGuard
 
     private const string Attribute = ClusterNode.MissingSbdAttribute;
 
-    private static readonly TimeSpan s_period = TimeSpan.FromSeconds(2);
-
     private readonly Func<SbdAbsence> _look;
     private readonly ILogger _logger;
     private readonly Lock _gate = new();
@@ -91,12 +89,11 @@ internal sealed class SbdGuard
     /// <summary>Follows sbd, and clears the failures of the refused resources when it is back.</summary>
     public async Task RunAsync(ManagerLoop loop, string node, CancellationToken stopping)
     {
-        using var timer = new PeriodicTimer(s_period);
-
         // An earlier manager may have left the attribute.
         var mayHaveNotice = true;
-        while (await timer.WaitForNextTickAsync(stopping).ConfigureAwait(false))
+        while (true)
         {
+            await PollTick.NextAsync(stopping).ConfigureAwait(false);
             var freed = Look();
             if (mayHaveNotice || _absence != SbdAbsence.None)
             {
