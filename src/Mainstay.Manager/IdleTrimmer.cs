@@ -4,20 +4,23 @@ namespace Mainstay.Manager;
 /// Returns memory to the host after a burst of work, such as the probes of a large cluster. The runtime would keep it for ever.
 /// A full collection stops all threads for about as long as a plan takes, so it waits for a quiet moment.
 /// </summary>
-internal sealed class IdleTrimmer : IDisposable
+internal sealed class IdleTrimmer
 {
     private const long GrowthMinBytes = 8 << 20;
     private const long QuietBytesMax = 2 << 20;
+    private const int QuietTicks = 2;
 
-    private static readonly TimeSpan s_period = TimeSpan.FromSeconds(4);
-
-    private readonly ITimer _timer;
     private long _committedAfterTrim;
     private long _allocated;
 
-    public IdleTrimmer(TimeProvider clock) => _timer = clock.CreateTimer(_ => TrimIfQuiet(), null, s_period, s_period);
-
-    public void Dispose() => _timer.Dispose();
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        while (true)
+        {
+            for (var tick = 0; tick < QuietTicks; tick++) await PollTick.NextAsync(stopping).ConfigureAwait(false);
+            TrimIfQuiet();
+        }
+    }
 
     private void TrimIfQuiet()
     {

@@ -69,7 +69,8 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         AgentOptions agentOptions,
         ILogger logger,
         WatchdogKeeper? watchdog = null,
-        Func<string>? resetHost = null)
+        Func<string>? resetHost = null,
+        Func<CancellationToken, Task<IRing>>? connectCore = null)
     {
         _logger = logger;
         _watchdog = watchdog;
@@ -98,7 +99,10 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         var alertRunner = new AlertRunner(_runtime, FindAlertUser, TimeProvider.System);
         _alertOutcomes = new AlertOutcomes(alertRunner.RunAsync, TimeProvider.System);
         _alerts = new AlertDispatcher(_alertOutcomes.RunAsync, TimeProvider.System, logger);
-        _ring = new RingSession(connect, arguments.RunDirectory, RingInputs.Group, new RingInputs(Loop), logger);
+        _ring = new RingSession(connect, arguments.RunDirectory, RingInputs.Group, new RingInputs(Loop), logger)
+        {
+            Reconnect = connectCore,
+        };
         NodeNames = nodes.ToDictionary(node => node.NodeId, node => node.Name);
         _firstNodes = nodes;
         SecretFiles = new SecretFiles(agentOptions.SecretsDirectory);
@@ -153,7 +157,6 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         // An upgrade does not count as a start of the node, so a hand-over overrides the start state.
         if ((HandOver.Take(Arguments.RunDirectory, DateTime.UtcNow) ?? startState) is { } inherited) Loop.Post(inherited);
         if (_sbd?.NoticeAtJoin is { } notice) Loop.Post(notice);
-        using var trimmer = new IdleTrimmer(TimeProvider.System);
         var servicesNote = ServicesNote.Begin(Arguments.RunDirectory);
         var alerting = Task.Run(_alerts.RunAsync);
         await _agents.AdoptAsync().ConfigureAwait(false);
@@ -171,6 +174,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             Task.Run(() => _agents.PumpResultsAsync(_stopping.Token)),
             Task.Run(() => _agents.LiftAddressBansAsync(_stopping.Token)),
             Task.Run(ServeLibrariesAsync),
+            new IdleTrimmer().RunAsync(_stopping.Token),
             _sbd?.RunAsync(Loop, Identity.NodeName, _stopping.Token) ?? Task.Delay(Timeout.Infinite, _stopping.Token),
         ];
         var watching = ServiceWatchdog.Find(Environment.GetEnvironmentVariable)?
@@ -230,7 +234,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     {
         switch (output)
         {
-            case Multicast multicast: _ring.Multicast(multicast.Payload); break;
+            case Multicast multicast: _ring.Queue(multicast.Payload); break;
             case StoreRevision store: _storing.Enqueue(store); break;
             case NoteCommitted note: _storing.Enqueue(note); break;
             case RunAction action: Run(action); break;
@@ -247,10 +251,13 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             case StorePromises promises: _promises.Enqueue(promises); break;
             case ResetHost reset: Reset(reset); break;
             case Alert or ConfigureAlerts: _alerts.Take(output); break;
-            case EndProcess end: _end.TrySetResult(end); break;
+            case EndProcess end: End(end); break;
             default: throw new InvalidOperationException($"no way to carry out {output.GetType().Name}");
         }
     }
+
+    /// <inheritdoc/>
+    public void Flush() => _ring.Flush();
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -337,8 +344,16 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         else _agents.Run(action);
     }
 
+    private void End(EndProcess end)
+    {
+        // The manager may leave its group before this turn ends, so the queued messages start now.
+        _ring.Flush();
+        _end.TrySetResult(end);
+    }
+
     private void Reset(ResetHost reset)
     {
+        _ring.Flush();
         _logger.ResettingHost(reset.Reason);
         _watchdog?.Condemn();
         _logger.HostNotReset(_resetHost?.Invoke() ?? "this manager has a run directory of its own, as in a demo");

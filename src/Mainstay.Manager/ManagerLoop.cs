@@ -11,6 +11,9 @@ internal interface IOutputSink
 {
     /// <summary>Carries out one output.</summary>
     void CarryOut(CoreOutput output);
+
+    /// <summary>Follows the last output of a turn.</summary>
+    void Flush();
 }
 
 /// <summary>
@@ -121,6 +124,7 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
             // Queries change nothing, so the core need not settle after them.
             if (isNew) Handle(Read(_origin), Settled);
             foreach (var output in _outbox.Items) sink.CarryOut(output);
+            sink.Flush();
             _outbox.Clear();
             if (core.Mode == ReplicaMode.Member) _joined.TrySetResult();
             Wait(stopping);

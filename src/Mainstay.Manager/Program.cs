@@ -78,6 +78,9 @@ var socket = Environment.GetEnvironmentVariable(RingClient.SocketVariable) is { 
 Func<CancellationToken, Task<IRing>> connect = arguments.UsesCorosync
     ? async cancellationToken => await CorosyncRing.ConnectAsync(cancellationToken)
     : async cancellationToken => await RingClient.ConnectAsync(socket, cancellationToken);
+Func<CancellationToken, Task<IRing>> connectCore = arguments.UsesCorosync
+    ? connect
+    : async cancellationToken => await RingClient.OpenAsync(socket, isDirect: true, cancellationToken);
 
 var retry = new StartRetry(reason => logger.Broken("start", reason), TimeProvider.System);
 try
@@ -121,7 +124,7 @@ try
         }
     }
 
-    var ring = await RingStart.InsistAsync(connect, logger, starting.Token);
+    var ring = await RingStart.InsistAsync(connectCore, logger, starting.Token);
     var nodeLockFile = arguments.UsesCorosync ? "/run/corosync.manager" : ManagerLock.OfRing(socket);
     await using var nodeLock = await retry.InsistAsync(nodeLockFile, () => ManagerLock.TryLock(nodeLockFile), starting.Token);
     if (nodeLock is null)
@@ -155,7 +158,8 @@ try
         ManagerDaemon.AgentOptionsFor(arguments, identity.NodeName, logger),
         logger,
         watchdog,
-        arguments.IsHostsOwn ? HostReset.Now : null);
+        arguments.IsHostsOwn ? HostReset.Now : null,
+        connectCore);
     daemon = running;
     readiness.Expect(running.Loop.Joined);
 

@@ -5,6 +5,17 @@ namespace Mainstay.Ring.Client;
 /// <content>What the daemon sends.</content>
 public sealed partial class RingClient
 {
+    private Task ReceiveInOwnThreadAsync()
+    {
+        return Task.Factory.StartNew(Receive, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default).Unwrap();
+
+        Task Receive()
+        {
+            Thread.CurrentThread.Name = "ring events";
+            return ReceiveAsync();
+        }
+    }
+
     private async Task ReceiveAsync()
     {
         var buffer = new byte[64 * 1024];
@@ -14,7 +25,7 @@ public sealed partial class RingClient
         {
             while (reason is null)
             {
-                var count = await _socket.ReceiveAsync(buffer.AsMemory(filled), SocketFlags.None, _closing.Token).ConfigureAwait(false);
+                var count = await ReadAsync(buffer.AsMemory(filled)).ConfigureAwait(false);
                 if (count == 0) break;
                 filled += count;
                 var used = TakeFrames(buffer.AsSpan(0, filled), out var needed, ref reason);
@@ -36,6 +47,17 @@ public sealed partial class RingClient
 
         // Who hears nothing any more must be no member of a group either.
         _socket.Dispose();
+    }
+
+    private ValueTask<int> ReadAsync(Memory<byte> buffer) =>
+        IsDirect ? new(ReadBlocking(buffer.Span)) : _socket.ReceiveAsync(buffer, SocketFlags.None, _closing.Token);
+
+    private int ReadBlocking(Span<byte> buffer)
+    {
+        // The sends have made the socket non-blocking, so Receive alone would wait through the runtime's socket thread.
+        _ = _socket.Poll(Timeout.InfiniteTimeSpan, SelectMode.SelectRead);
+        _closing.Token.ThrowIfCancellationRequested();
+        return _socket.Receive(buffer);
     }
 
     private int TakeFrames(ReadOnlySpan<byte> bytes, out int needed, ref string? reason)

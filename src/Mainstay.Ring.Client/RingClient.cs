@@ -17,7 +17,7 @@ public sealed partial class RingClient : IRing
     public const string SocketVariable = "MAINSTAY_RING_SOCKET";
 
     private readonly Socket _socket;
-    private readonly SizedQueue<RingEvent> _events = RingEventQueue.Create();
+    private readonly SizedQueue<RingEvent> _events;
     private readonly ConcurrentDictionary<uint, TaskCompletionSource<Reply>> _requests = new();
     private readonly ConcurrentDictionary<uint, RingMapTrack> _tracks = new();
     private readonly SemaphoreSlim _sending = new(1, 1);
@@ -32,9 +32,11 @@ public sealed partial class RingClient : IRing
     private uint _lastTrack;
     private uint _lastRequest;
 
-    private RingClient(Socket socket)
+    private RingClient(Socket socket, bool isDirect)
     {
         _socket = socket;
+        IsDirect = isDirect;
+        _events = RingEventQueue.Create(isDirect);
         Map = new RingMap(this, 0);
         Statistics = new RingMap(this, 1);
         Votes = new RingVotes(this);
@@ -66,11 +68,21 @@ public sealed partial class RingClient : IRing
     /// </summary>
     public bool IsFlowControlled => Volatile.Read(ref _isFlowControlled);
 
+    /// <summary>
+    /// Whether the connection does without the thread pool, in which each message would wake several threads. It then receives
+    /// in a thread of its own. The code that awaits an event or a multicast goes on in that thread, so it must not block.
+    /// </summary>
+    internal bool IsDirect { get; }
+
     /// <summary>Connects to the daemon.</summary>
     /// <param name="socketPath">Path of its socket.</param>
     /// <param name="cancellationToken">Gives up waiting.</param>
     /// <exception cref="RingException">The daemon is not there, does not admit this user, or speaks another version.</exception>
-    public static async Task<RingClient> ConnectAsync(string socketPath, CancellationToken cancellationToken)
+    public static Task<RingClient> ConnectAsync(string socketPath, CancellationToken cancellationToken) =>
+        OpenAsync(socketPath, isDirect: false, cancellationToken);
+
+    /// <summary>Connects to the daemon, and chooses <see cref="IsDirect"/>.</summary>
+    internal static async Task<RingClient> OpenAsync(string socketPath, bool isDirect, CancellationToken cancellationToken)
     {
         var address = AddressOf(socketPath);
         var socket = new Socket(AddressFamily.Unix, SocketType.Stream, ProtocolType.Unspecified);
@@ -78,8 +90,8 @@ public sealed partial class RingClient : IRing
         try
         {
             await socket.ConnectAsync(address, cancellationToken).ConfigureAwait(false);
-            client = new RingClient(socket);
-            client._receiving = client.ReceiveAsync();
+            client = new RingClient(socket, isDirect);
+            client._receiving = isDirect ? client.ReceiveInOwnThreadAsync() : client.ReceiveAsync();
             var hello = await client.RequestAsync(
                 w => w.UInt32(RingProtocol.Magic).UInt16(RingProtocol.Version), FrameKind.Hello, cancellationToken).ConfigureAwait(false);
             client._identity = hello.Identity ?? throw new RingException($"the ring daemon at {socketPath} speaks another protocol");
@@ -266,7 +278,10 @@ public sealed partial class RingClient : IRing
     {
         var id = Interlocked.Increment(ref _lastRequest);
         if (id == RingProtocol.Unanswered) id = Interlocked.Increment(ref _lastRequest);
-        var completion = new TaskCompletionSource<Reply>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var options = IsDirect && kind == FrameKind.Multicast
+            ? TaskCreationOptions.None
+            : TaskCreationOptions.RunContinuationsAsynchronously;
+        var completion = new TaskCompletionSource<Reply>(options);
         _requests[id] = completion;
         try
         {

@@ -10,7 +10,7 @@ internal static class RingEventQueue
     private const long UnreadBytesMax = 64L * 1024 * 1024;
     private const int EventOverhead = 64;
 
-    public static SizedQueue<RingEvent> Create() => new(UnreadBytesMax, SizeOf);
+    public static SizedQueue<RingEvent> Create(bool isDirect = false) => new(UnreadBytesMax, SizeOf, isDirect);
 
     private static int SizeOf(RingEvent happened) => EventOverhead + (happened is RingMessage message ? message.Payload.Length : 0);
 }

@@ -9,15 +9,17 @@ namespace Mainstay.Ring.Client;
 /// </summary>
 internal sealed class SizedQueue<T>
 {
-    private readonly Channel<T> _items = Channel.CreateUnbounded<T>();
+    private readonly Channel<T> _items;
     private readonly long _sizeMax;
     private readonly Func<T, int> _sizeOf;
     private long _size;
 
     /// <param name="sizeMax">Bytes that may wait.</param>
     /// <param name="sizeOf">Bytes of an item.</param>
-    public SizedQueue(long sizeMax, Func<T, int> sizeOf)
+    /// <param name="isDirect">Whether a waiting reader goes on in the thread that adds an item.</param>
+    public SizedQueue(long sizeMax, Func<T, int> sizeOf, bool isDirect = false)
     {
+        _items = Channel.CreateUnbounded<T>(new UnboundedChannelOptions { AllowSynchronousContinuations = isDirect });
         _sizeMax = sizeMax;
         _sizeOf = sizeOf;
         Reader = new CountedReader(this);

@@ -30,10 +30,12 @@ public sealed class ClientEndTests : IDisposable
         Assert.Contains($"\"{path}\" cannot be the path of a socket", refusal.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task Who_is_turned_away_is_told_why()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Who_is_turned_away_is_told_why(bool isDirect)
     {
-        var connecting = RingClient.ConnectAsync(SocketPath, Cancellation);
+        var connecting = RingClient.OpenAsync(SocketPath, isDirect, Cancellation);
         using (var daemon = await _listener.AcceptAsync(Cancellation))
         {
             daemon.Send(_frame.Begin(FrameKind.Goodbye, 0).Text("strangers are not served here").Finish());
@@ -44,9 +46,36 @@ public sealed class ClientEndTests : IDisposable
     }
 
     [Fact]
-    public async Task All_who_wait_to_send_hear_that_the_connection_was_closed()
+    public async Task A_direct_connection_delivers_events_and_answers_without_the_thread_pool()
     {
-        var (ring, daemon) = await ConnectAsync();
+        var (ring, daemon) = await ConnectAsync(isDirect: true);
+        await using (ring)
+        using (daemon)
+        {
+            var sent = ThreadAfterAsync(ring.MulticastAsync(new byte[1], Cancellation).AsTask());
+            daemon.Send(_frame.Begin(FrameKind.Reply, await ReadRequestAsync(daemon)).Byte(0).Finish());
+            Assert.Equal("ring events", await sent);
+
+            var heard = ThreadAfterAsync(ring.Events.WaitToReadAsync(Cancellation).AsTask());
+            daemon.Send(_frame.Begin(FrameKind.ShutdownAsked, 0).Byte(0).Finish());
+            Assert.Equal("ring events", await heard);
+        }
+
+        static async Task<string?> ThreadAfterAsync(Task task)
+        {
+            await task.ConfigureAwait(false);
+            var name = Thread.CurrentThread.Name;
+            await Task.Yield();
+            return name;
+        }
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task All_who_wait_to_send_hear_that_the_connection_was_closed(bool isDirect)
+    {
+        var (ring, daemon) = await ConnectAsync(isDirect);
         using (daemon)
         {
             // The daemon does not read: one sender waits for the socket, the others for their turn.
@@ -100,9 +129,9 @@ public sealed class ClientEndTests : IDisposable
         Directory.Delete(_folder, recursive: true);
     }
 
-    private async Task<(RingClient Ring, Socket Daemon)> ConnectAsync()
+    private async Task<(RingClient Ring, Socket Daemon)> ConnectAsync(bool isDirect = false)
     {
-        var connecting = RingClient.ConnectAsync(SocketPath, Cancellation);
+        var connecting = RingClient.OpenAsync(SocketPath, isDirect, Cancellation);
         var daemon = await _listener.AcceptAsync(Cancellation);
         _frame.Begin(FrameKind.Welcome, await ReadRequestAsync(daemon));
         RingFrames.Write(_frame, new RingIdentity(1, "test", []));

@@ -1,4 +1,3 @@
-using System.Threading.Channels;
 using Mainstay.Ring.Client;
 using Microsoft.Extensions.Logging;
 
@@ -21,15 +20,25 @@ internal interface IRingListener
 internal sealed class RingSession(
     Func<CancellationToken, Task<IRing>> connect, string place, string group, IRingListener listener, ILogger logger)
 {
-    /// <summary>Messages that wait are handed to the ring together, until they have this size.</summary>
-    private const int BatchBytes = 32 * 1024;
-
-    private Channel<ReadOnlyMemory<byte>> _outgoing = Channel.CreateUnbounded<ReadOnlyMemory<byte>>();
+    private volatile MulticastQueue _outgoing = new(isDirect: false);
     private volatile IRing? _ring;
     private volatile bool _isLeaving;
 
+    /// <summary>Makes the session's own connection after a loss, if that differs from the ones of <see cref="ConnectAsync"/>.</summary>
+    public Func<CancellationToken, Task<IRing>>? Reconnect { get; init; }
+
     /// <summary>Queues a multicast; dropped while there is no connection (the core knows).</summary>
-    public void Multicast(ReadOnlyMemory<byte> payload) => _outgoing.Writer.TryWrite(payload);
+    public void Multicast(ReadOnlyMemory<byte> payload)
+    {
+        Queue(payload);
+        Flush();
+    }
+
+    /// <summary>Queues a multicast that may wait for <see cref="Flush"/>, so that several travel together.</summary>
+    public void Queue(ReadOnlyMemory<byte> payload) => _outgoing.Add(payload);
+
+    /// <summary>Starts to send what is queued. It does not block.</summary>
+    public void Flush() => _outgoing.Flush();
 
     /// <summary>Leaves the group, so that the others know at once and in order.</summary>
     public async Task LeaveAsync()
@@ -54,7 +63,7 @@ internal sealed class RingSession(
         IRing? ring = first;
         while (!stopping.IsCancellationRequested)
         {
-            ring ??= await ConnectAsync(stopping).ConfigureAwait(false);
+            ring ??= await RingStart.InsistAsync(Reconnect ?? connect, logger, stopping).ConfigureAwait(false);
             await using (ring.ConfigureAwait(false))
             {
                 var reason = await ServeAsync(ring, stopping).ConfigureAwait(false);
@@ -71,10 +80,10 @@ internal sealed class RingSession(
 
     private async Task<string> ServeAsync(IRing ring, CancellationToken stopping)
     {
-        _outgoing = Channel.CreateUnbounded<ReadOnlyMemory<byte>>();
+        _outgoing = new MulticastQueue(ring is RingClient { IsDirect: true });
         _ring = ring;
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-        var sending = SendAsync(ring, _outgoing.Reader, ending.Token);
+        var sending = SendAsync(ring, _outgoing, ending.Token);
         var joining = JoinAsync(ring, ending.Token);
         var reason = "the ring daemon closed the connection";
         try
@@ -115,34 +124,23 @@ internal sealed class RingSession(
         }
     }
 
-    private static List<ReadOnlyMemory<byte>> TakeBatch(ChannelReader<ReadOnlyMemory<byte>> outgoing)
-    {
-        var batch = new List<ReadOnlyMemory<byte>>();
-        var size = 0;
-        while (size < BatchBytes && outgoing.TryRead(out var payload))
-        {
-            batch.Add(payload);
-            size += payload.Length;
-        }
-
-        return batch;
-    }
-
     /// <summary>Sends until the session ends. Returns the error that ended the session, or null.</summary>
-    private async Task<string?> SendAsync(IRing ring, ChannelReader<ReadOnlyMemory<byte>> outgoing, CancellationToken ending)
+    private async Task<string?> SendAsync(IRing ring, MulticastQueue outgoing, CancellationToken ending)
     {
         try
         {
-            while (await outgoing.WaitToReadAsync(ending).ConfigureAwait(false))
+            while (true)
             {
-                await ring.MulticastAllAsync(TakeBatch(outgoing), ending).ConfigureAwait(false);
+                var batch = await outgoing.TakeAsync(ending).ConfigureAwait(false);
+                await ring.MulticastAllAsync(batch, ending).ConfigureAwait(false);
             }
-
-            return null;
         }
         catch (Exception exception) when (
             exception is OperationCanceledException or RingException or IOException or ObjectDisposedException or ArgumentException)
         {
+            // A direct connection sends in the core's thread, which must not do the work of closing and reconnecting.
+            await Task.Yield();
+
             // Unsent messages no longer matter after this node has left the group.
             if (ending.IsCancellationRequested || _isLeaving) return null;
 
