@@ -35,6 +35,9 @@ public sealed partial class RingCore
     /// <summary>Brings keys that count messages up to date; call it before the map is read.</summary>
     public void RefreshMap() => _map.PublishTraffic(_traffic);
 
+    /// <summary>Whether a client tracks a key that only <see cref="RefreshMap"/> changes.</summary>
+    public bool NeedsMapRefresh => Map.IsTrackedBelow("runtime.services.");
+
     /// <summary>
     /// Returns a node's votequorum state, or <see langword="null"/> if it is unknown. Id 0 means this node.
     /// </summary>

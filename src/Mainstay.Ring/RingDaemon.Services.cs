@@ -99,24 +99,25 @@ internal sealed partial class RingDaemon
 
     private void ServeTrackers(Instant now)
     {
-        if (!_statistics.Keys.IsTracked && !_node.Map.IsTracked)
+        RefreshTrackedCounters(now);
+        _clients.TellMapChanges(_statistics.Keys);
+        _clients.TellMapChanges(_node.Map);
+    }
+
+    private void RefreshTrackedCounters(Instant now)
+    {
+        // The manager always tracks settings, but hardly any client tracks a counter.
+        if (!_statistics.Keys.IsTracked && !_node.NeedsMapRefresh)
         {
             _statisticsDeadline = Instant.Never;
             return;
         }
 
         if (_statisticsDeadline.IsNever) _statisticsDeadline = now + RingStatisticsMap.Period;
-        if (_statisticsDeadline <= now)
-        {
-            _statisticsDeadline = now + RingStatisticsMap.Period;
-            _node.RefreshMap();
-
-            // The manager always tracks settings, but hardly any client tracks the statistics.
-            if (_statistics.Keys.IsTracked) Statistics();
-        }
-
-        _clients.TellMapChanges(_statistics.Keys);
-        _clients.TellMapChanges(_node.Map);
+        if (now < _statisticsDeadline) return;
+        _statisticsDeadline = now + RingStatisticsMap.Period;
+        _node.RefreshMap();
+        if (_statistics.Keys.IsTracked) Statistics();
     }
 
     private void ReportReloadBegins(uint byNode)

@@ -96,6 +96,21 @@ public sealed class KeyMapTests
     }
 
     [Theory]
+    [InlineData("runtime.config.totem.", true, false)]
+    [InlineData("runtime.", false, false)]
+    [InlineData("runtime.", true, true)]
+    [InlineData("", true, true)]
+    [InlineData("runtime.services.cpg.0.rx", false, true)]
+    public void Counters_need_a_refresh_only_for_a_tracker_that_hears_of_them(string key, bool isPrefix, bool isNeeded)
+    {
+        var map = new KeyMap(static _ => false);
+
+        map.Track(1, 1, key, isPrefix, MapChangeKinds.All);
+
+        Assert.Equal(isNeeded, map.IsTrackedBelow("runtime.services."));
+    }
+
+    [Theory]
     [InlineData(CmapValueType.Int8, 0xffff_ffff_ffff_ff80, true)]
     [InlineData(CmapValueType.Int8, 0x80, false)]
     [InlineData(CmapValueType.UInt8, 255, true)]

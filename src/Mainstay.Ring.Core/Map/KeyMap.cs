@@ -47,6 +47,18 @@ public sealed class KeyMap
     /// <summary>Whether the map has any tracker.</summary>
     public bool IsTracked => _trackers.Count > 0;
 
+    /// <summary>Whether a tracker would hear of some key with this prefix.</summary>
+    public bool IsTrackedBelow(string prefix)
+    {
+        foreach (var tracker in _trackers)
+        {
+            if (tracker.Key.StartsWith(prefix, StringComparison.Ordinal)) return true;
+            if (tracker.IsPrefix && prefix.StartsWith(tracker.Key, StringComparison.Ordinal)) return true;
+        }
+
+        return false;
+    }
+
     /// <summary>Whether a text can be a key.</summary>
     public static bool IsKey(string key)
     {
