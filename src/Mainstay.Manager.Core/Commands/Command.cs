@@ -100,7 +100,7 @@ internal sealed record HelloCommand : Command
     public const int RemoteProtocol = 4;
 
     /// <summary>
-    /// The protocol of release 0.4.0. A command that older members would apply differently is sent only when all members speak it.
+    /// The first protocol after 0.3.0. A command that older members would apply differently is sent only when all members speak it.
     /// </summary>
     public const int Release4Protocol = 5;
 

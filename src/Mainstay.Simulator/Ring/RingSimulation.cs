@@ -292,7 +292,7 @@ public sealed partial class RingSimulation
         return core;
     }
 
-    /// <summary>Generous, but proportional to the timers: docs/internals/totem.md has the worst case seen.</summary>
+    /// <summary>The bound is generous, but proportional to the timers.</summary>
     private long ConvergenceBound()
     {
         var options = _scenario.Options;
