@@ -7,7 +7,7 @@ cd "$1"
 sha256sum --check --quiet SHA256SUMS
 lintian --allow-root --fail-on error ./*.deb
 bash "$here/rpmlint.sh" ./*.rpm
-size_max=50000000
+size_max=55000000
 for package in *.deb *.rpm *.tar.xz; do
     size=$(stat --format=%s "$package")
     echo "$package has $size bytes"

@@ -59,6 +59,8 @@ stage_documents() {
     for name in pcs crm; do ln -s mainstay "$completions/$name"; done
     install -D -m 644 -t "$doc" packaging/debian/copyright
     while read -r page; do
+        # These pages are generated from tests of the finished package, so here they would describe an earlier one.
+        if grep -qx '<!-- .*:begin -->' "$page"; then continue; fi
         install -D -m 644 "$page" "$doc/${page#docs/}"
     done < <(find docs -path docs/spec -prune -o -name '*.md' -print)
     install -D -m 644 -t "$root/usr/share/mainstay/metrics" packaging/metrics/*
