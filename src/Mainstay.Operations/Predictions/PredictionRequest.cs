@@ -18,6 +18,9 @@ public sealed record PredictionRequest
     /// <summary>Whether the scheduler plans a transition. Otherwise only the events are applied.</summary>
     public bool Plans { get; init; }
 
+    /// <summary>Whether the plan is Pacemaker's also where a running manager deviates from it on purpose.</summary>
+    public bool PlansAsPacemaker { get; init; }
+
     /// <summary>Whether the planned transition is also carried out on a copy of the CIB.</summary>
     public bool Executes { get; init; }
 
@@ -34,7 +37,7 @@ public sealed record PredictionRequest
     /// <param name="now">The effective time, in seconds since 1970.</param>
     public SimulationOptions ToSimulation(long now) => new()
     {
-        Planning = PlanningInput.Circumstances(now, isSanitized: !IsLive).AsManager() with
+        Planning = OptionsAt(now) with
         {
             RecordScores = RecordsScores,
             RecordUtilization = RecordsUtilization,
@@ -43,4 +46,10 @@ public sealed record PredictionRequest
         Plan = Plans || Executes || RecordsPlacement,
         Execute = Executes,
     };
+
+    private PlannerOptions OptionsAt(long now)
+    {
+        var options = PlanningInput.Circumstances(now, isSanitized: !IsLive);
+        return PlansAsPacemaker ? options : options.AsManager();
+    }
 }

@@ -77,6 +77,7 @@ internal sealed class SimulateRequest(GivenOptions options)
     /// <param name="failures">Further results of operations, in the form of <c>--op-inject</c>.</param>
     public PredictionRequest ToPrediction(IReadOnlyList<string> failures) => new()
     {
+        PlansAsPacemaker = true,
         Scenario = Scenario(failures),
         Date = this["set-datetime"],
         IsLive = Has("live-check"),
