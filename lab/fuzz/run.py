@@ -12,6 +12,7 @@ from inputs import INPUTS
 from shrink import shrink
 
 STATE = pathlib.Path(ROOT, "artifacts", "fuzz")
+REFERENCE = f"{ROOT}/artifacts/pacemaker3/bin/crm_simulate"
 BATCH = 50
 Difference = tuple[list[str], list[str]]
 
@@ -37,30 +38,36 @@ def keep(engines: Engines, name: str, root: ET.Element, found: Difference, secon
     (STATE / f"{name}.txt").write_text("".join(lines), encoding="utf-8")
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("inputs", choices=INPUTS)
-    parser.add_argument("seeds", type=seeds_of, help="such as 1-500,731")
-    parser.add_argument("--shrink", type=float, default=0, metavar="SECONDS", help="reduce each input that differs")
-    parser.add_argument("--reference", default=f"{ROOT}/artifacts/pacemaker3/bin/crm_simulate", help="see lab/fetch-pacemaker3.sh")
-    parser.add_argument("--mainstay", default=f"{ROOT}/mainstay simulate")
-    options = parser.parse_args()
-    make = INPUTS[options.inputs]
+def compare(kind: str, all_seeds: list[int], reference: str, mainstay: str, shrink_seconds: float = 0) -> dict[str, list[int]]:
+    """Returns the seeds of each verdict, and keeps the inputs that differ."""
+    make = INPUTS[kind]
     STATE.mkdir(parents=True, exist_ok=True)
-    engines = Engines(options.reference, options.mainstay, STATE / "facts.db")
+    engines = Engines(reference, mainstay, STATE / "facts.db")
     verdicts = collections.defaultdict(list)
     try:
-        for first in range(0, len(options.seeds), BATCH):
-            seeds = options.seeds[first:first + BATCH]
+        for first in range(0, len(all_seeds), BATCH):
+            seeds = all_seeds[first:first + BATCH]
             roots = [make(seed) for seed in seeds]
             texts = [input_text(root) for root in roots]
             for seed, root, theirs, ours in zip(seeds, roots, engines.ask_reference(texts), engines.ask_mainstay(texts)):
                 found = difference(theirs, ours)
                 verdicts[gravest(found) if found else "same" if theirs.state == OK else theirs.state].append(seed)
                 if found:
-                    keep(engines, f"{options.inputs}-{seed}", root, found, options.shrink)
+                    keep(engines, f"{kind}-{seed}", root, found, shrink_seconds)
     finally:
         engines.close()
+    return verdicts
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("inputs", choices=INPUTS)
+    parser.add_argument("seeds", type=seeds_of, help="such as 1-500,731")
+    parser.add_argument("--shrink", type=float, default=0, metavar="SECONDS", help="reduce each input that differs")
+    parser.add_argument("--reference", default=REFERENCE, help="see lab/fetch-pacemaker3.sh")
+    parser.add_argument("--mainstay", default=f"{ROOT}/mainstay simulate")
+    options = parser.parse_args()
+    verdicts = compare(options.inputs, options.seeds, options.reference, options.mainstay, options.shrink)
     different = verdicts.keys() & {*KINDS, "failed"}
     for verdict, seeds in sorted(verdicts.items()):
         print(f"{verdict}: {len(seeds)}", ",".join(map(str, seeds[:40])) if verdict in different else "")
