@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
-from labkit import Lab, scenario
+from labkit import Lab, evidence, scenario
 from scenarios.replicated import administration, failures, rebuilds, replicas, restores
 from scenarios.replicated.cluster import SERVERS, DatabaseCluster
 
@@ -54,6 +54,7 @@ def play(cluster: DatabaseCluster, case: Case) -> None:
     cluster.await_whole()
     pause = cluster.longest_pause(began)
     print(f"passed {case.__name__} in {time.time() - began:.0f} s; the longest pause was {pause:.1f} s", flush=True)
+    evidence.count(1, "cases")
 
 
 def main() -> None:

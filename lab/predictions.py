@@ -6,7 +6,7 @@ from collections import Counter
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-from labkit import LabError, scenario
+from labkit import LabError, evidence, markdown, scenario
 from labkit.logs import keep_logs
 from labkit.packaged import USE_API
 from scenarios.predictions.blind_defects import BLIND_DEFECTS
@@ -130,6 +130,12 @@ def play_defects(package: Path, patterns: list[str], keep: bool) -> int:
         print(f"{title}: {dict(counts)}")
     total = sum(results.values(), Counter[str]())
     found = total["warning"] + total["notice"]
+    evidence.count(found, "defects found")
+    evidence.count(total["MISSED"], "missed")
+    rows = [(title, counts["warning"], counts["notice"], counts["MISSED"])
+            for title, counts in results.items() if title != "controls"]
+    evidence.publish("results", markdown.table(["cases", "warning", "only a notice", "not reported"], rows),
+                     f"{total['sound']} services without a defect failed over, and gave no warning.")
     is_valid = total.total() > 0 and total["FAILED"] + total["HARMLESS"] == 0
     return 0 if is_valid and found >= FOUND_SHARE * (found + total["MISSED"]) else 1
 
@@ -149,7 +155,8 @@ def main() -> int:
         cluster.set_up(package)
         results = [play(cluster, case) for case in CASES if not arguments.only or case.name in arguments.only]
     print(f"{results.count(True)} of {len(results)} cases passed")
-    return 0 if all(results) else 1
+    evidence.count(len(results), "predictions")
+    return 0 if results and all(results) else 1
 
 
 if __name__ == "__main__":

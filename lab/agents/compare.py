@@ -9,8 +9,9 @@ sys.path.append(str(Path(__file__).resolve().parents[1]))
 import equipment  # noqa: E402
 import recording  # noqa: E402
 import report  # noqa: E402
-from differences import compare  # noqa: E402
-from labkit import ROOT, Hardware, Lab, scenario  # noqa: E402
+from catalog import SUBJECTS  # noqa: E402
+from differences import compare, significant_calls  # noqa: E402
+from labkit import Hardware, Lab, evidence, expect, scenario  # noqa: E402
 from life import Life  # noqa: E402
 from reasons import reason_for  # noqa: E402
 
@@ -41,7 +42,6 @@ def main() -> int:
     scenario.add_programs_argument(parser)
     parser.add_argument("--run", nargs="*", choices=STACKS, default=STACKS,
                         help="stacks to run (default: both); for the others, the last recording is used")
-    parser.add_argument("--write", action="store_true", help="write the tables into docs/internals/conformance.md")
     options = parser.parse_args()
 
     work = options.work.resolve()
@@ -58,8 +58,11 @@ def main() -> int:
     tables = report.tables(mainstay, differences)
     print(tables)
     print(report.listing(unexplained))
-    if options.write:
-        report.write(ROOT / "docs/internals/conformance.md", tables)
+    called = {place.agent for place, calls in significant_calls(mainstay).items() if calls}
+    uncalled = [subject.agent for subject in SUBJECTS if subject.agent not in called]
+    expect(not uncalled, f"the recording in {work} has no call of {', '.join(uncalled)}")
+    evidence.publish("results", tables)
+    evidence.count(len(SUBJECTS), "agents")
     return 1 if unexplained else 0
 
 

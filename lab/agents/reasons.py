@@ -101,7 +101,7 @@ REASONS = [
                     phase="create|reloadable|fixed|fail|move")]),
     Reason("After a cleanup, Mainstay announces a start that does not follow.",
            "The plan contains the start until the probe has found the copy, and Mainstay does not hold the "
-           "notification back. This is not fixed yet.",
+           "notification back.",
            [Pattern(Kind.CALLS, "n2", "", "notify pre-start=0(, notify pre-start=0)*", phase="clean up")]),
     Reason("The record of a stop has no digest for reloads.",
            "A stopped resource is never reloaded.",

@@ -1,14 +1,10 @@
 """The tables of the manual, and the list of differences that have no known reason."""
 from collections import defaultdict
-from pathlib import Path
 
 from catalog import SUBJECTS
 from differences import Difference, Kind, significant_calls
 from reasons import REASONS, reason_for
 from recording import CLUSTER, Phase
-
-BEGIN = "<!-- agents:begin (generated) -->\n"
-END = "<!-- agents:end -->"
 
 
 def row(*cells: str) -> str:
@@ -55,9 +51,3 @@ def listing(unexplained: list[Difference]) -> str:
         text += f"{first.kind.value}: {first.name} ({place}{more})\n"
         text += f"    Pacemaker: {first.pacemaker!r}\n    Mainstay:  {first.mainstay!r}\n"
     return text + f"{len(unexplained)} unexplained differences"
-
-
-def write(page: Path, text: str) -> None:
-    before, rest = page.read_text().split(BEGIN)
-    after = rest.split(END)[1]
-    page.write_text(before + BEGIN + text + END + after)

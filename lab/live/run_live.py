@@ -8,7 +8,7 @@ import time
 from pathlib import Path
 
 sys.path.append(os.path.dirname(os.path.dirname(os.path.realpath(__file__))))
-from labkit import Hardware                         # noqa: E402
+from labkit import Hardware, evidence               # noqa: E402
 from labkit.logs import keep_logs                   # noqa: E402
 from labkit.scenario import make_parser, run, running   # noqa: E402
 from live.lab import HERE, LiveLab                  # noqa: E402
@@ -105,6 +105,7 @@ def main():
                 keep_logs(lab, logs)
     n = len(scenarios)
     print("%d of %d pass on %s, %.0f s, %.0f s each" % (n - len(bad), n, a.stack, time.time() - begin, (time.time() - begin) / n))
+    evidence.count(n, "scenarios")
     sys.exit(1 if bad else 0)
 
 

@@ -10,12 +10,13 @@ shift $(($# < 2 ? $# : 2))
 [ -x "$fixtures/$kind.sh" ] || { echo "$fixtures/$kind.sh is not here" >&2; exit 1; }
 
 # As packages have it: agents call many tools.
-bash "$root/eng/native.sh"
+[ -n "${MAINSTAY_PROGRAMS:-}" ] || bash "$root/eng/native.sh"
+programs=${MAINSTAY_PROGRAMS:-$root/artifacts/bin}
 
 export LAB_DIR=${LAB_DIR:-/srv/lab-$kind} PCS=pcs SETTLE=${SETTLE:-8} AFTER=${AFTER:-20}
 host_setup=true
 [ "$kind" != pgsql ] || host_setup="lab exec all sh -c 'mv /etc/lab/boot /etc/lab/boot.mainstay; cp $root/lab/scenarios/pgsql-boot.sh /etc/lab/boot'"
-export STACK_START="lab exec all $root/lab/labkit/host.sh install-programs $root/artifacts/bin 1000 3 && $host_setup \
+export STACK_START="lab exec all $root/lab/labkit/host.sh install-programs $programs 1000 3 && $host_setup \
     && lab exec all /etc/lab/boot start >/dev/null \
     && until_ok 60 'three nodes online' sh -c '$fixtures/../lab exec n1 crm_mon -1 | grep -q \"Online: \\[ n1 n2 n3 \\]\"'"
 case $kind in
@@ -43,13 +44,18 @@ log=$LAB_DIR.log
 mkdir -p "$LAB_DIR"
 "$fixtures/$kind.sh" 2>&1 | tee "$log"
 [ ! -e "$LAB_DIR.rejoin.log" ] || cat "$LAB_DIR.rejoin.log" >>"$log"
-python3 - "$log" <<'PYTHON'
+PYTHONPATH=$root/lab python3 - "$log" "$FAULTS" <<'PYTHON'
 import json, re, sys
+from labkit import evidence
 text = open(sys.argv[1]).read()
 rows = [json.loads(line) for line in re.findall(r"^\{.*\}$", text, re.M)]
 failures = re.findall(r"^FAIL.*$", text, re.M) + [row["error"] for row in rows if "error" in row]
 gaps = [max([*row.get("gaps", []), row.get("down_at_end", 0)], default=0) for row in rows]
 print(f"{len(rows)} failovers, {sum(row['acked'] for row in rows)} rows acknowledged, {sum(row.get('lost', 0) for row in rows)} lost; "
       f"longest pause: median {sorted(gaps)[len(gaps) // 2] if gaps else '-'} s, worst {max(gaps, default='-')} s; {len(failures)} problems")
+if not rows or len(rows) != len(sys.argv[2].split()):
+    sys.exit(f"not every fault has a result; see {sys.argv[1]}")
+evidence.count(len(rows), "failovers")
+evidence.count(sum(row["acked"] for row in rows), "acknowledged rows")
 sys.exit(bool(failures) or any(row.get("lost") for row in rows))
 PYTHON

@@ -3,18 +3,19 @@
 docs/internals/conformance.md.
 
 A real device runs on Corosync and Pacemaker, ours on Mainstay; TLS is on. Fencing is off, so that the losing side can be asked too.
-Needs root, the lab and artifacts/bin (or MAINSTAY_PROGRAMS). Exit code 1: a pairing differs from the real pair.
+Needs root, the lab and artifacts/bin (or MAINSTAY_PROGRAMS). Exit code 1: a pairing differs from the real pair, or never becomes steady.
 """
 import argparse
 import itertools
 import re
 import sys
+import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
-from labkit import Hardware, Lab, manual, scenario  # noqa: E402
+from labkit import Hardware, Lab, LabError, evidence, expect, manual, markdown, scenario  # noqa: E402
 
 BIN = manual.PROGRAMS
 STEPS = ["whole", "split", "healed", "arbiter lost", "back", "half lost", "arbiter too", "back"]
@@ -22,6 +23,7 @@ PAIRINGS = list(itertools.product(["real", "ours"], repeat=2))
 TIMEOUT_MS = 3000
 STEADY_SECONDS = 8
 SERVICE = "/run/service"
+ENDING = threading.Event()
 
 
 class Cell:
@@ -32,7 +34,7 @@ class Cell:
         self.name = f"{algorithm}-{size}-{client}-{arbiter}"
         self.nodes = [f"n{number + 1}" for number in range(size)]
         self.third = f"n{size + 1}"
-        self.lab = Lab(f"/srv/lab-q-{self.name}")
+        self.lab = Lab(f"{Lab().folder}-{self.name}")
 
     def shell(self, hosts: str, script: str) -> str:
         return self.lab.command("exec", hosts, "sh", "-ec", script)
@@ -94,8 +96,8 @@ class Cell:
                 last, since = seen, time.monotonic()
             elif time.monotonic() - since > STEADY_SECONDS:
                 return seen
-            time.sleep(2)
-        return "never steady"
+            expect(not ENDING.wait(2), "the run has ended")
+        raise LabError(f"{self.name}: the votes did not become steady; the last were '{last}'")
 
     def lose_arbiter(self, hosts: list[str]) -> list[str]:
         self.lab.power_off(self.third)
@@ -119,21 +121,29 @@ class Cell:
             return seen
 
 
-def main() -> int:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("rows", nargs="*", default="ffsplit:2 ffsplit:4 lms:2 lms:4 2nodelms:2 test:2 test:4".split())
-    rows = [row.split(":") for row in parser.parse_args().rows]
-    print("| " + " | ".join(["algorithm, nodes", "client/arbiter", *STEPS]) + " |\n" + "|---" * (len(STEPS) + 2) + "|")
-    differs = False
+def play_pairings(algorithm: str, size: int) -> list[list[str]]:
     with ThreadPoolExecutor(len(PAIRINGS)) as pool:
-        for algorithm, size in rows:
-            outcomes: dict[str, list[str]] = {}
-            for pairing, seen in zip(PAIRINGS, pool.map(Cell.play, [Cell(algorithm, int(size), *pairing) for pairing in PAIRINGS])):
-                outcomes.setdefault(" | ".join(seen), []).append("/".join(pairing))
-            differs |= len(outcomes) > 1
-            for outcome, pairings in outcomes.items():
-                print(f"| {algorithm}, {size} | {'all four' if len(outcomes) == 1 else ', '.join(pairings)} | {outcome} |", flush=True)
-    return int(differs)
+        try:
+            return list(pool.map(Cell.play, [Cell(algorithm, size, *pairing) for pairing in PAIRINGS]))
+        except BaseException:
+            # A signal reaches only this thread, but the others must remove their labs too.
+            ENDING.set()
+            raise
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("rows", nargs="*", metavar="ALGORITHM:NODES", default="ffsplit:2 ffsplit:4 lms:2 lms:4 2nodelms:2".split())
+    rows = []
+    for row in parser.parse_args().rows:
+        algorithm, size = row.split(":")
+        real, *others = play_pairings(algorithm, int(size))
+        expect(all(seen == real for seen in others), f"the pairings of {row} differ; their votes are above")
+        rows.append([f"{algorithm}, {size}", *real])
+    table = markdown.table(["algorithm, nodes", *STEPS], rows)
+    print(table)
+    evidence.publish("results", table)
+    evidence.count(len(rows) * len(PAIRINGS), "clusters")
 
 
 if __name__ == "__main__":

@@ -12,9 +12,9 @@ internal static class CommandLineTools
 
     /// <summary>
     /// A folder with a link for every tool: the distribution, where it is up to date (compiled ahead of time, its tools start three times
-    /// as fast), else the build of these tests.
+    /// as fast), else the build of these tests. <c>MAINSTAY_PROGRAMS</c> names another folder, such as that of a package.
     /// </summary>
-    public static string Folder { get; } = Find();
+    public static string Folder { get; } = Environment.GetEnvironmentVariable("MAINSTAY_PROGRAMS") ?? Find();
 
     /// <summary>The tool whose recorded answers are true at the time of the recording only: it compares dates with the clock.</summary>
     public const string ToolOfDates = "crm_rule";

@@ -8,7 +8,7 @@ namespace Mainstay.Lab.Tests.Ring.Matrix;
 /// Rings of Mainstay and real Corosync, every transport with every fault, under steady load of all nodes: members, votes, quorum and
 /// ring id agree on all nodes by their own tools, and the group's order by the records of all of them (<see cref="OrderCheck"/>).
 /// </summary>
-/// <remarks><c>lab/scenarios/interop-matrix.py</c> runs the whole matrix and writes the table in docs/internals/conformance.md.</remarks>
+/// <remarks><c>lab/scenarios/interop-matrix.py</c> runs the whole matrix, which docs/internals/conformance.md describes.</remarks>
 [LabLoad(isBusy: false, IsHeavy = true)]
 public sealed class InteropMatrixTests
 {
