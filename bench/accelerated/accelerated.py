@@ -26,10 +26,9 @@ sys.path.insert(0, os.path.join(ROOT, "bench", "failover"))
 sys.path.insert(0, os.path.join(ROOT, "bench", "ring"))
 import document  # noqa: E402
 import ring as plain  # noqa: E402
-import stacks  # noqa: E402
-from labkit import scenario  # noqa: E402
+from labkit import manual, scenario  # noqa: E402
 
-BIN = stacks.Mainstay.BIN
+BIN = manual.PROGRAMS
 HERE = os.path.dirname(os.path.realpath(__file__))
 TITLES = {"knet": "knet", "knet-crypto": "knet, aes256/sha256", "udpu": "udpu", "udp": "udp (multicast)"}
 

@@ -31,7 +31,7 @@ FAULTS = {"kill": "`kill -9` of the ring daemon", "poweroff": "power-off"}
 LOG = "/var/log/corosync/corosync.log"
 BOOT = {
     "corosync": "exec corosync",
-    "mainstay": "mkdir -p /var/log/corosync; setsid %s/mainstay-ring </dev/null >/dev/null 2>&1 &" % stacks.Mainstay.BIN,
+    "mainstay": "mkdir -p /var/log/corosync; setsid %s/mainstay-ring </dev/null >/dev/null 2>&1 &" % manual.PROGRAMS,
 }
 PROCESS = {"corosync": "corosync", "mainstay": "mainstay-ring"}
 FORMED = {"corosync": r"QUORUM.*Members\[%d\]", "mainstay": r"A new membership .* Members:(?: \d+){%d}(?: joined|\s*$)"}

@@ -42,7 +42,7 @@ STACKS = ("corosync", "mainstay")
 PROCESS = {"corosync": "corosync", "mainstay": "mainstay-ring"}
 START = {
     "corosync": "corosync",
-    "mainstay": "mkdir -p /var/log/corosync; setsid %s/mainstay-ring </dev/null >/dev/null 2>&1 &" % stacks.Mainstay.BIN,
+    "mainstay": "mkdir -p /var/log/corosync; setsid %s/mainstay-ring </dev/null >/dev/null 2>&1 &" % manual.PROGRAMS,
 }
 FORMED = {"corosync": r"QUORUM.*Members\[%d\]", "mainstay": r"A new membership .* Members:(?: \d+){%d}(?: joined|\s*$)"}
 LAB_DIRS = {stack: "%s-%s" % (stacks.lab.folder, stack) for stack in STACKS}
@@ -319,7 +319,7 @@ def main():
         vars(options).update(QUICK)
     if options.managed:
         options.stacks.append("managed")
-        START["managed"] = START["mainstay"].replace(stacks.Mainstay.BIN, os.path.realpath(options.managed))
+        START["managed"] = START["mainstay"].replace(str(manual.PROGRAMS), os.path.realpath(options.managed))
         PROCESS["managed"], FORMED["managed"] = PROCESS["mainstay"], FORMED["mainstay"]
         LAB_DIRS["managed"] = LAB_DIRS["mainstay"] + "-managed"
     rows = run(options) if options.parts != [""] else []

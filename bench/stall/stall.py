@@ -25,10 +25,9 @@ sys.path.insert(0, os.path.join(ROOT, "bench", "failover"))
 sys.path.insert(0, os.path.join(ROOT, "bench", "ring"))
 import document  # noqa: E402
 import ring as plain  # noqa: E402
-import stacks  # noqa: E402
-from labkit import scenario  # noqa: E402
+from labkit import manual, scenario  # noqa: E402
 
-BIN = stacks.Mainstay.BIN
+BIN = manual.PROGRAMS
 TURN_S = 10
 LONGEST = ("loop.turn_max_us", "loop.wakeup_late_max_us")
 ADDED = ("gc.collections", "gc.pause_total_us", "loop.turns", "loop.allocated_bytes")
