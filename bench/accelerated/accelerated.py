@@ -2,15 +2,14 @@
 """What the accelerated token (totem.accelerated_window) gains: one ring of Mainstay nodes, with and without it in turn.
 
   bench/accelerated/accelerated.py [--transports knet,udp] [--nodes 3] [--sizes 1000] [--rate 200] [--delays 0,200,1000,5000]
-                                   [--windows 17] [--seconds 2] [--repeat 3] [--raw FILE] [--with FILE ...] [--write]
+                                   [--windows 17] [--seconds 2] [--repeat 3] [--raw FILE] [--with FILE ...]
 
 Needs root, the lab (lab/README.md) with libcpg's header, and cc. Every host hangs on a cable of --rate Mbit/s and
 --delays microseconds one way (link.c beside this file, since not every kernel has netem): so the wire, not this machine's processors, is what
 messages wait for. The window is set in the running ring (corosync-cmapctl), and before each figure for the variant that is measured.
 
 Throughput: all nodes send all they can; the slowest member's rate. Latency: all nodes send at a fixed rate, together half of what the ring
-carried without the window; until a message is delivered to its sender in agreed order. --write puts the table into
-docs/internals/benchmarks.md.
+carried without the window; until a message is delivered to its sender in agreed order.
 """
 import argparse
 import json
@@ -21,12 +20,10 @@ import sys
 import time
 
 ROOT = os.path.realpath(os.path.join(os.path.dirname(os.path.realpath(__file__)), "..", ".."))
-sys.path.insert(0, os.path.join(ROOT, "bench"))
 sys.path.insert(0, os.path.join(ROOT, "bench", "failover"))
 sys.path.insert(0, os.path.join(ROOT, "bench", "ring"))
-import document  # noqa: E402
 import ring as plain  # noqa: E402
-from labkit import manual, scenario  # noqa: E402
+from labkit import evidence, expect, manual, scenario  # noqa: E402
 
 BIN = manual.PROGRAMS
 HERE = os.path.dirname(os.path.realpath(__file__))
@@ -130,8 +127,7 @@ def run(options):
                     time.sleep(5)
                     formed = ring.ring_ids()
                     measure(options, ring, [0, *options.windows], note)
-                    if ring.ring_ids() != formed:
-                        print("# the ring formed anew: these figures do not count", flush=True)
+                    expect(ring.ring_ids() == formed, "a new ring has formed during the measurement")
             finally:
                 if cables:
                     cables.cut()
@@ -147,7 +143,7 @@ def median(rows, figure, **where):
 
 def table(rows):
     windows = sorted({row["window"] for row in rows} - {0})
-    out = ["| transport | nodes | message | one way | window | throughput, MB/s | | at half load: p50, ms | | p99, ms |",
+    out = ["| transport | nodes | message | one way | window | throughput, MB/s | ratio | at half load: p50, ms | ratio | p99, ms |",
            "|---|---|---|---|---|---|---|---|---|---|"]
     keys = sorted({(list(TITLES).index(row["transport"]), row["nodes"], row["size"], row["delay"]) for row in rows})
     for transport, nodes, size, delay in keys:
@@ -160,15 +156,6 @@ def table(rows):
             line.pop()
             out.append("| %s | %d | %d B | %g ms | %d | %s |" % (TITLES[where["transport"]], nodes, size, delay / 1000, window, " | ".join(line)))
     return "\n".join(out)
-
-
-def write(rows):
-    loads = [row["load"] for row in rows]
-    note = "Cables of %s Mbit/s; without / with the window, and the ratio. Medians of %d. %d cores; load average %.1f to %.1f meanwhile." % (
-        ", ".join("%g" % rate for rate in sorted({row["rate"] for row in rows})),
-        max(sum(1 for row in rows if all(row[k] == one[k] for k in ("part", "transport", "nodes", "delay", "size", "window"))) for one in rows),
-        os.cpu_count(), min(loads), max(loads))
-    document.publish("accelerated", note, table(rows))
 
 
 def main():
@@ -184,7 +171,6 @@ def main():
     parser.add_argument("--windows", default=[17], type=numbers)
     parser.add_argument("--seconds", type=float, default=2)
     parser.add_argument("--repeat", type=int, default=3)
-    parser.add_argument("--write", action="store_true")
     parser.add_argument("--raw")
     parser.add_argument("--with", dest="earlier", nargs="*", default=[])
     options = parser.parse_args()
@@ -192,9 +178,11 @@ def main():
     for name in options.earlier:
         with open(name) as file:
             rows += [json.loads(line) for line in file]
-    print(table(rows))
-    if options.write:
-        write(rows)
+    method = "The figures are medians of %d measurements without / with the window, on cables of %g Mbit/s."
+    results = [method % (options.repeat, options.rate), table(rows)]
+    print(*results, sep="\n\n")
+    evidence.publish("figures", *results)
+    evidence.count(len(rows), "measurements")
 
 
 if __name__ == "__main__":

@@ -10,10 +10,9 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 
-sys.path[1:1] = [str(Path(__file__).resolve().parents[2] / folder) for folder in ("lab", "bench")]
+sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
 
-from document import publish  # noqa: E402
-from labkit import Lab, expect, packaged, processes  # noqa: E402
+from labkit import Lab, evidence, expect, packaged, processes, scenario  # noqa: E402
 from meter import Cost, Meter  # noqa: E402
 
 SERVICES = 26
@@ -46,15 +45,11 @@ def default_cluster(package: Path) -> Iterator[Lab]:
         f'<primitive id="r{number}" class="ocf" provider="heartbeat" type="Dummy">'
         f'<operations><op id="r{number}-monitor" name="monitor" interval="1h"/></operations></primitive>'
         for number in range(SERVICES))
-    lab = Lab()
-    lab.up()
-    try:
+    with scenario.running(Lab()) as lab:
         packaged.start_default_cluster(lab, package)
         lab.run("n1", "cibadmin -M -c -o resources -p", stdin=f"<resources>{primitives}</resources>")
         lab.run("n1", "mainstay constraint location r0 prefers n1; crm_resource --wait; mainstay health refresh")
         yield lab
-    finally:
-        lab.down()
 
 
 def memory_of_scrapes(lab: Lab, meter: Meter) -> dict[str, float]:
@@ -189,7 +184,6 @@ def main() -> None:
     parser.add_argument("--package", type=Path, required=True, help="the Debian package to measure")
     parser.add_argument("--earlier", type=Path, required=True, help="the package of the release to compare with")
     parser.add_argument("--repeat", type=int, default=5, help="the samples for each median")
-    parser.add_argument("--write", action="store_true", help="put the results into docs/internals/benchmarks.md")
     options = parser.parse_args()
     with default_cluster(options.package) as lab:
         meter = Meter(lab, options.repeat)
@@ -200,13 +194,12 @@ def main() -> None:
     with default_cluster(options.earlier) as lab:
         release = lab.run("n1", "mainstay --version").strip()
         earlier = measure_package(lab, Meter(lab, options.repeat))
-    command = f"bench/api/api.py --package DEB --earlier DEB --repeat {options.repeat} --write"
-    parts = [f'`{command}` measured these medians on {datetime.date.today()}.\n"Earlier" is {release}.',
-             *describe(earlier, new, young, old)]
-    print("\n\n".join(parts))
-    if options.write:
-        publish("api", *parts)
+    results = [f'The figures in the tables are medians of {options.repeat} samples. "Earlier" is {release}.',
+               *describe(earlier, new, young, old)]
+    print(*results, sep="\n\n")
+    evidence.publish("figures", *results)
+    evidence.count(options.repeat, "samples of each request")
 
 
 if __name__ == "__main__":
-    main()
+    scenario.run(main)

@@ -5,7 +5,6 @@ Runs in a network namespace of its own. Needs root, corosync-qnetd, python3-cryp
 """
 import argparse
 import asyncio
-import datetime
 import os
 import re
 import resource
@@ -24,8 +23,8 @@ from cryptography.hazmat.primitives.asymmetric import rsa
 from cryptography.hazmat.primitives.serialization import pkcs12
 
 ROOT = Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "bench"))
-import document  # noqa: E402
+sys.path.append(str(ROOT / "lab"))
+from labkit import evidence, scenario  # noqa: E402
 
 BIN = os.environ.get("MAINSTAY_PROGRAMS", f"{ROOT}/artifacts/bin")
 NODES = [1, 2, 3, 4, 5]
@@ -161,7 +160,6 @@ def run(program: str, folder: Path, contexts: list[ssl.SSLContext]) -> dict[str,
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--clusters", type=int, default=1000)
-    parser.add_argument("--write", action="store_true", help="put the table into docs/internals/benchmarks.md")
     parser.add_argument("--inside", action="store_true", help=argparse.SUPPRESS)
     options = parser.parse_args()
     if not options.inside:
@@ -173,11 +171,11 @@ def main() -> None:
         real, ours = (run(program, Path(folder), contexts) for program in ("corosync-qnetd", f"{BIN}/mainstay-qnetd"))
     table = "\n".join(["| | corosync-qnetd | mainstay-qnetd | ratio |", "|---|---|---|---|",
                        *(f"| {name} | {real[name]:.1f} | {ours[name]:.1f} | {ours[name] / max(real[name], 0.01):.2f} |" for name in real)])
-    print(table)
-    if options.write:
-        command = f"bench/arbiter/arbiter.py --clusters {options.clusters} --write"
-        document.publish("arbiter", f"Measured {datetime.date.today()} with `{command}`.", table)
+    results = [f"The figures come from a single run with {options.clusters} clusters.", table]
+    print(*results, sep="\n\n")
+    evidence.publish("figures", *results)
+    evidence.count(options.clusters, "clusters at one arbiter")
 
 
 if __name__ == "__main__":
-    main()
+    scenario.run(main)

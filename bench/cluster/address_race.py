@@ -21,7 +21,7 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
 import settings  # noqa: E402
 from figures import spread  # noqa: E402
-from labkit import Hardware, Lab, manual, peer, scenario, wait_for  # noqa: E402
+from labkit import Hardware, Lab, evidence, manual, peer, scenario, wait_for  # noqa: E402
 from labkit.status import await_idle, await_online, holders_of  # noqa: E402
 from settings import ADDRESS, IPADDR2  # noqa: E402
 
@@ -148,13 +148,18 @@ def _has_outage(client: Client, earlier: int) -> Callable[[], bool]:
     return lambda: any(gap.length > 0.15 for gap in client.gaps[earlier:])
 
 
+def _title(stack: str, words: list[str]) -> str:
+    setting = {"keepalived": "advertisements every {} ms", "pacemaker": "`token={}`", "mainstay": "`{}`"}[stack]
+    return ", ".join([stack.capitalize(), setting.format(words[0]), *words[1:]])
+
+
 def main() -> None:
     parser = scenario.make_parser(__doc__, lab="/srv/lab-race")
     scenario.add_package_argument(parser)
     parser.add_argument("--rows", nargs="+", default=DEFAULT_ROWS, metavar="ROW")
     parser.add_argument("--repeat", type=int, default=7)
     options = parser.parse_args()
-    table = [f"| row | no answer, s | {' | '.join(PARTS)} |", "|---" * (2 + len(PARTS)) + "|"]
+    table = [f"| stack | no answer, s | {' | '.join(PARTS)} |", "|---" * (2 + len(PARTS)) + "|"]
     for row in options.rows:
         stack, *words = row.split(",")
         hardware = Hardware(3, systemd=stack != "keepalived", boot_seconds=2)
@@ -163,9 +168,13 @@ def main() -> None:
             race.start(words, scenario.find_package(options.package))
             runs = [race.cut_power() for _ in range(options.repeat)]
         parts = [f"{statistics.median(part):.3f}" for part in zip(*(parts for _, parts in runs))] or [""] * len(PARTS)
-        table.append(f"| {row} | {spread([gap.length for gap, _ in runs])} | {' | '.join(parts)} |")
+        outage = spread([gap.length for gap, _ in runs])
+        table.append(f"| {_title(stack, words)} | {outage} | {' | '.join(parts)} |")
         print(table[-1], flush=True)
-    print("", *table, sep="\n")
+    results = [f"The figures are the medians and ranges of {options.repeat} power cuts.", "\n".join(table)]
+    print(*results, sep="\n\n")
+    evidence.publish("figures", *results)
+    evidence.count(options.repeat, "power cuts for each setting")
 
 
 if __name__ == "__main__":

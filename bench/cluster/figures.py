@@ -30,6 +30,8 @@ NAMES = {
 
 def spread(values: Sequence[float], digits: int = 3) -> str:
     """The median, with the smallest and the largest value."""
+    if len(values) == 1:
+        return f"{values[0]:.{digits}f}"
     return f"{statistics.median(values):.{digits}f} ({min(values):.{digits}f} to {max(values):.{digits}f})"
 
 

@@ -4,7 +4,6 @@
 Three clusters of three hosts run side by side: the package's default cluster, Corosync and Pacemaker alone, and those
 two with sbd and pcsd. Each has a fence device and one address. The script needs root, and takes about 20 minutes.
 """
-import datetime
 import statistics
 import sys
 import time
@@ -13,11 +12,10 @@ from collections.abc import Callable
 from contextlib import ExitStack
 from pathlib import Path
 
-sys.path += [str(Path(__file__).resolve().parents[2] / folder) for folder in ("lab", "bench")]
-import document  # noqa: E402
+sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
 import settings  # noqa: E402
 from figures import Part, daemon_memory_mib, processor_seconds, program_memory_mib  # noqa: E402
-from labkit import Lab, expect, packaged, peer, scenario  # noqa: E402
+from labkit import Lab, evidence, expect, packaged, peer, scenario  # noqa: E402
 
 TOOLS = ("crm_attribute -N n1 -l reboot -n x -G -d none", "cibadmin -Q", "crm_mon -1")
 CALLS = 20
@@ -27,6 +25,9 @@ UPDATES_PER_SECOND = 5
 
 # A full recording of 64 MiB loses its oldest eighth.
 KEPT_RECORDING_BYTES = 56 << 20
+
+# An idle cluster plans again at this interval. A shorter measurement would miss what that adds to the recording.
+RECHECK_SECONDS = 15 * 60
 
 IDLE = "idle ring and manager: processor time, ms/s"
 MEMORY = "memory (PSS) of all daemons, MiB"
@@ -117,14 +118,14 @@ def _recording_sizes(lab: Lab) -> list[int]:
 
 def _describe_growth(before: list[int], after: list[int], seconds: float) -> str:
     rate = max(later - earlier for earlier, later in zip(before, after)) / seconds
-    if rate == 0:
+    if seconds < RECHECK_SECONDS or rate == 0:
         return "The idle time was too short to measure the flight recordings."
     days = KEPT_RECORDING_BYTES / rate / (24 * 3600)
     return f"The idle flight recordings grew by at most {rate:.1f} bytes a second, so each holds {days:.0f} days."
 
 
 def measure(labs: list[Lab], repeat: int, idle_seconds: float) -> list[str]:
-    """Returns the tables, and a sentence about the flight recordings."""
+    """Returns the paragraphs and tables of the result."""
     for lab in labs:
         settings.add_address(lab, settings.IPADDR2)
     time.sleep(SETTLING_SECONDS)
@@ -136,7 +137,8 @@ def measure(labs: list[Lab], repeat: int, idle_seconds: float) -> list[str]:
     for _ in range(repeat):
         run.sample_updates()
         run.sample_tools()
-    return [run.table(), run.floors(), growth]
+    method = f"The figures are medians of {repeat} samples. An idle sample lasts {idle_seconds:g} s."
+    return [method, run.table(), run.floors(), growth]
 
 
 def main() -> None:
@@ -145,7 +147,6 @@ def main() -> None:
     parser.add_argument("--labs", default="/srv/lab-footprint", help="the start of the labs' names (%(default)s)")
     parser.add_argument("--repeat", type=int, default=5)
     parser.add_argument("--idle", type=float, default=180, help="seconds of each idle sample (%(default)s)")
-    parser.add_argument("--write", action="store_true", help="put the results into docs/internals/benchmarks.md")
     options = parser.parse_args()
     package = scenario.find_package(options.package)
     with ExitStack() as cleanup:
@@ -156,9 +157,8 @@ def main() -> None:
         peer.start_cluster(whole, whole.hosts)
         results = measure([ours, bare, whole], options.repeat, options.idle)
     print(*results, sep="\n\n")
-    if options.write:
-        stamp = f"`bench/cluster/footprint.py` measured these medians of {options.repeat} on {datetime.date.today()}."
-        document.publish("footprint", stamp, *results)
+    evidence.publish("figures", *results)
+    evidence.count(options.repeat, "samples of each cluster")
 
 
 if __name__ == "__main__":

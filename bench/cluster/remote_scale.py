@@ -18,7 +18,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
 from figures import daemon_memory_mib, spread  # noqa: E402
-from labkit import ROOT, Hardware, Lab, packaged, peer, scenario, wait_for  # noqa: E402
+from labkit import ROOT, Hardware, Lab, evidence, packaged, peer, scenario, wait_for  # noqa: E402
 from labkit.status import await_idle  # noqa: E402
 
 MEMBERS = ["n1", "n2", "n3"]
@@ -236,17 +236,18 @@ def measure(stack: str, options: argparse.Namespace) -> dict[str, float]:
         return run.results
 
 
-def print_table(runs: dict[str, list[dict[str, float]]]) -> None:
+def table(runs: dict[str, list[dict[str, float]]]) -> str:
     has_both = len(runs) == 2
-    columns = ["", *runs] + (["ratio"] if has_both else [])
-    print(f"\n| {' | '.join(columns)} |\n{'|---' * len(columns)}|")
+    columns = ["", *map(str.capitalize, runs)] + (["ratio"] if has_both else [])
+    lines = [f"| {' | '.join(columns)} |", "|---" * len(columns) + "|"]
     for label, name in ROWS:
         values = {stack: [run[name] for run in results] for stack, results in runs.items()}
         cells = [label, *(spread(series, 2) for series in values.values())]
         if has_both:
             base = statistics.median(values["pacemaker"])
             cells.append(f"{statistics.median(values['mainstay']) / base:.2f}" if base else "")
-        print(f"| {' | '.join(cells)} |")
+        lines.append(f"| {' | '.join(cells)} |")
+    return "\n".join(lines)
 
 
 def main() -> None:
@@ -265,7 +266,11 @@ def main() -> None:
         for stack in options.stacks:
             runs[stack].append(measure(stack, options))
             print(json.dumps({"stack": stack, **runs[stack][-1]}), flush=True)
-    print_table(runs)
+    source = "come from a single run" if options.repeat == 1 else f"are the medians of {options.repeat} runs"
+    results = [f"The figures {source} with {options.remotes} remote nodes.", table(runs)]
+    print(*results, sep="\n\n")
+    evidence.publish("figures", *results)
+    evidence.count(options.remotes, "remote nodes")
 
 
 if __name__ == "__main__":

@@ -17,7 +17,7 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
 from figures import daemon_memory_mib, kernel_seconds, processor_seconds, spread  # noqa: E402
-from labkit import Hardware, Lab, packaged, peer, scenario, wait_for  # noqa: E402
+from labkit import Hardware, Lab, evidence, packaged, peer, scenario, wait_for  # noqa: E402
 from labkit.status import await_idle  # noqa: E402
 
 FEW_RESOURCES = 10
@@ -41,7 +41,8 @@ ROWS = [
     ("processor time of the agents in that start, s", "cpu_agents", None),
     ("processor time of all managers, s", "cpu_managers", "cpu_agents"),
     ("processor time of all ring daemons, s", "cpu_rings", "cpu_agents"),
-    ("the part of those two rows that is spent in the kernel, s", "cpu_kernel", "cpu_agents"),
+    ("managers and ring daemons together, s", "cpu_daemons", "cpu_agents"),
+    ("floor: the part of that time that is spent in the kernel, s", "cpu_kernel", "cpu_agents"),
     ("processor time of all node agents and their children, s", "cpu_node_agents", "cpu_agents"),
     ("one configuration write, s", "write", "few_write"),
     ("one resource disabled until it stops, s", "disable", "few_disable"),
@@ -92,6 +93,7 @@ class Run:
         self.results["all_started"] = self._start_resources("r", self._resources)
         for part, seconds in processor_seconds(self._lab).items():
             self.results["cpu_" + part.value] = seconds - before[part]
+        self.results["cpu_daemons"] = self.results["cpu_managers"] + self.results["cpu_rings"]
         self.results["cpu_kernel"] = kernel_seconds(self._lab) - kernel_before
 
         # A manager returns the memory of a burst after some quiet seconds.
@@ -183,15 +185,16 @@ def measure(stack: str, options: argparse.Namespace) -> dict[str, float]:
         return run.results
 
 
-def print_table(title: str, runs: list[dict[str, float]]) -> None:
-    print(f"\n| {title} | measured | compared with | ratio |\n|---|---|---|---|")
+def table(title: str, runs: list[dict[str, float]]) -> str:
+    lines = [f"| {title} | measured | compared with | ratio |", "|---" * 4 + "|"]
     for label, name, base in ROWS:
         digits = 0 if name.endswith(("memory", "failures")) else 3
         cells = [label, spread([run[name] for run in runs], digits), "", ""]
         if base is not None:
             cells[2] = spread([run[base] for run in runs])
             cells[3] = f"{statistics.median(run[name] / run[base] for run in runs):.2f}"
-        print(f"| {' | '.join(cells)} |")
+        lines.append(f"| {' | '.join(cells)} |")
+    return "\n".join(lines)
 
 
 def main() -> None:
@@ -203,12 +206,17 @@ def main() -> None:
     parser.add_argument("--repeat", type=int, default=5)
     parser.add_argument("--limit", type=int, default=600, help="seconds that one step may take (%(default)s)")
     options = parser.parse_args()
+    results = [f"The figures are the medians and ranges of {options.repeat} runs "
+               f"with {options.hosts} hosts and {options.resources} resources."]
     for stack in options.stacks:
         runs = []
         for _ in range(options.repeat):
             runs.append(measure(stack, options))
             print(json.dumps({name: round(value, 3) for name, value in runs[-1].items()}), flush=True)
-        print_table(f"{stack}, {options.hosts} x {options.resources}", runs)
+        results.append(table(stack.capitalize(), runs))
+    print(*results, sep="\n\n")
+    evidence.publish("figures", *results)
+    evidence.count(options.repeat, f"starts of {options.resources} resources on {options.hosts} hosts")
 
 
 if __name__ == "__main__":

@@ -5,7 +5,6 @@ Three hosts have the same watchdog and one address. After each fault of the addr
 another host has the address, and for how long both have it. It also measures how long Mainstay's ring is silent under
 faults that leave a majority, because a healthy node must outlast that. The script needs root.
 """
-import datetime
 import sys
 import time
 from collections.abc import Callable
@@ -14,11 +13,10 @@ from contextlib import ExitStack
 from dataclasses import dataclass
 from pathlib import Path
 
-sys.path += [str(Path(__file__).resolve().parents[2] / folder) for folder in ("lab", "bench")]
-import document  # noqa: E402
+sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
 import settings  # noqa: E402
 from figures import spread  # noqa: E402
-from labkit import Lab, packaged, peer, scenario, wait_for  # noqa: E402
+from labkit import Lab, evidence, packaged, peer, scenario, wait_for  # noqa: E402
 from labkit.checks import poll  # noqa: E402
 from labkit.status import await_idle, await_online  # noqa: E402
 
@@ -136,7 +134,6 @@ def main() -> None:
     scenario.add_package_argument(parser)
     parser.add_argument("--labs", default="/srv/lab-watchdog", help="the start of the labs' names (%(default)s)")
     parser.add_argument("--repeat", type=int, default=5)
-    parser.add_argument("--write", action="store_true", help="put the results into docs/internals/benchmarks.md")
     options = parser.parse_args()
     package = scenario.find_package(options.package)
     lines = ["| fault of the active node | Pacemaker with sbd: takeover, s | on two nodes, s | Mainstay: takeover, s "
@@ -152,11 +149,10 @@ def main() -> None:
         columns = pool.map(lambda lab: measure_losses(lab, options.repeat), (theirs, ours))
         lines += [f"| {' | '.join(row)} |" for row in zip(LOSSES, *columns)]
         tables = ["\n".join(lines), silences.result()]
-    print(*tables, sep="\n\n")
-    if options.write:
-        stamp = (f"`bench/cluster/self_fencing.py` measured these medians and ranges of {options.repeat} "
-                 f"on {datetime.date.today()}.")
-        document.publish("self-fencing", stamp, *tables)
+    results = [f"The figures are the medians and ranges of {options.repeat} faults.", *tables]
+    print(*results, sep="\n\n")
+    evidence.publish("figures", *results)
+    evidence.count(options.repeat * (len(LOSSES) + len(DISTURBANCES)), "faults")
 
 
 if __name__ == "__main__":

@@ -17,7 +17,7 @@ from pathlib import Path
 sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
 import settings  # noqa: E402
 from figures import ring_log  # noqa: E402
-from labkit import Hardware, Lab, LabError, scenario  # noqa: E402
+from labkit import Hardware, Lab, LabError, evidence, expect, scenario  # noqa: E402
 
 LOSS_PERCENT = 1
 WRITER = """while :; do
@@ -54,6 +54,10 @@ def memberships(lab: Lab) -> int:
 def longest_stall_ms(lab: Lab) -> float:
     script = "mainstay ring status | awk '/loop.(turn|wakeup_late)_max_us/ { print $NF }'"
     return max(int(value) for host in lab.hosts for value in lab.run(host, script).split()) / 1000
+
+
+def token_ms(lab: Lab) -> int:
+    return int(lab.run("n1", "corosync-cmapctl -g totem.token").split()[-1])
 
 
 def write_until(deadline: float, labs: list[Lab]) -> int:
@@ -93,6 +97,7 @@ def main() -> int:
             labs.append(lab)
 
         before = [memberships(lab) for lab in labs]
+        expect(all(before), "a ring has not logged its first membership, so a change would go unnoticed")
         idle_before, ticks_before = processor_ticks()
         with load(scratch, options.nice):
             writes = write_until(time.monotonic() + 60 * options.minutes, labs)
@@ -101,10 +106,16 @@ def main() -> int:
 
         busy = 1 - (idle - idle_before) / (ticks - ticks_before)
         gibibytes = sum(map(int, written.read_text().split())) / 1024
-        print(f"{options.minutes:g} minutes, processors {busy:.1%} busy, {gibibytes:.0f} GiB written, {writes} changes")
-        print("| setting | membership changes | longest stall of a ring daemon, ms |\n|---|---|---|")
+        lines = ["| setting | `totem.token`, ms | membership changes | longest stall of a ring daemon, ms |",
+                 "|---" * 4 + "|"]
         for setting, lab, count in zip(options.settings, labs, changes):
-            print(f"| {setting} | {count} | {longest_stall_ms(lab):.0f} |")
+            lines.append(f"| `{setting}` | {token_ms(lab)} | {count} | {longest_stall_ms(lab):.0f} |")
+    summary = (f"The figures come from a single run of {options.minutes:g} minutes, with {writes} requests for a "
+               f"change to each cluster.\nThe processors were {busy:.0%} busy. The writer wrote {gibibytes:.0f} GiB.")
+    results = [summary, "\n".join(lines)]
+    print(*results, sep="\n\n")
+    evidence.publish("figures", *results)
+    evidence.count(round(options.minutes), "minutes under load")
     return 1 if any(changes) else 0
 
 

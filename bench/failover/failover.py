@@ -1,16 +1,15 @@
 #!/usr/bin/env python3
 """Time without service, Mainstay beside Corosync and Pacemaker, in the same lab and the same run.
 
-  bench/failover/failover.py [--repeat 5] [--stacks corosync,mainstay] [--rows ROW,...] [--write] [--raw FILE] [--with FILE]
+  bench/failover/failover.py [--repeat 5] [--stacks corosync,mainstay] [--rows ROW,...] [--raw FILE] [--with FILE]
 
 Needs root, the lab (lab/README.md) and the packages of eng/install-lab-packages.sh.
 Both stacks get the same hosts, token, agents, monitor interval (2 s for the service), stickiness and fence device; the service is
 IPaddr2 + nginx in a group, plus a Dummy clone. A client outside asks every 20 ms. What is measured is what that client sees.
---write puts the table into docs/internals/benchmarks.md; --raw appends one JSON object per measurement; --with takes the rows that are not
+--raw appends one JSON object per measurement; --with takes the rows that are not
 measured now from an earlier --raw file.
 """
 import argparse
-import datetime
 import json
 import os
 import signal
@@ -19,11 +18,9 @@ import sys
 import threading
 import time
 
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.realpath(__file__)), ".."))
-import document  # noqa: E402
-import stacks  # noqa: E402
-from labkit import processes, scenario, wait_for  # noqa: E402
-from stacks import bench, lab  # noqa: E402
+import stacks
+from labkit import evidence, processes, scenario, wait_for
+from stacks import bench, lab
 
 ROWS = {
     "poweroff-3000": ("power cut of the active node", "poweroff", stacks.DEFAULT_TOKEN_MS),
@@ -148,19 +145,11 @@ def table(results, chosen, names, repeat):
     return "\n".join(lines)
 
 
-def write_document(text, args):
-    rows = "" if args.rows == ",".join(DEFAULT_ROWS) else " --rows " + args.rows
-    stamp = "`bench/failover/failover.py --repeat %d%s --write` measured these medians and ranges on %s." % (
-        args.repeat, rows, datetime.date.today().isoformat())
-    document.publish("failover", stamp, text, stacks.versions())
-
-
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--repeat", type=int, default=5)
     parser.add_argument("--stacks", default="corosync,mainstay")
     parser.add_argument("--rows", default=",".join(DEFAULT_ROWS))
-    parser.add_argument("--write", action="store_true")
     parser.add_argument("--raw")
     parser.add_argument("--with", dest="earlier")
     args = parser.parse_args()
@@ -197,8 +186,8 @@ def main():
         chosen = [row for row in ROWS if any((name, row) in results for name in names)]
     text = table(results, chosen, names, args.repeat)
     print(text)
-    if args.write:
-        write_document(text, args)
+    evidence.publish("figures", "The figures are medians and ranges.", text)
+    evidence.count(args.repeat, "or more runs of each scenario")
     sys.exit(1 if failed else 0)
 
 

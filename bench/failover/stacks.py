@@ -1,7 +1,6 @@
 """The two cluster stacks of the failover benchmark, behind the same few verbs."""
 import json
 import os
-import subprocess
 import sys
 import time
 from contextlib import contextmanager
@@ -171,13 +170,3 @@ class Mainstay(Corosync):
 
 
 STACKS = {stack.name: stack for stack in (Corosync, Mainstay)}
-
-
-def versions():
-    def first(*command):
-        return subprocess.run(command, text=True, capture_output=True).stdout.strip().splitlines()[:1]
-
-    packages = [line for package in ("corosync", "pacemaker")
-                for line in first("dpkg-query", "-W", "-f", "${Package} ${Version}", package)]
-    return ("The peer is Debian's %s, sbd and pcsd. All hosts shared %d cores of one machine, in namespaces.\n"
-            "The transport was knet with aes256 and sha256." % (" with ".join(packages), os.cpu_count()))

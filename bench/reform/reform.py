@@ -2,11 +2,11 @@
 """Time from the loss of a ring daemon or its host to the new configuration on all survivors, Mainstay beside Corosync, in the same lab and run.
 
   bench/reform/reform.py [--nodes 3,5,8] [--faults kill,poweroff] [--repeat 2] [--stacks corosync,mainstay] [--transport knet] [--token 3000]
-                         [--write] [--raw FILE] [--with FILE]
+                         [--raw FILE] [--with FILE]
 
 Needs root, the lab (lab/README.md) and Corosync. Only the rings run. Both get the corosync.conf that the lab writes; the
 victim is another node each time. The time is that of the last survivor's log line "A new membership", counted from the signal to the
-daemon, or from the order to the power switch. --write puts the table into docs/internals/benchmarks.md; --raw appends one JSON object per
+daemon, or from the order to the power switch. --raw appends one JSON object per
 measurement; --with adds the measurements of an earlier --raw file.
 """
 import argparse
@@ -15,17 +15,13 @@ import os
 import re
 import signal
 import statistics
-import subprocess
 import sys
 import time
 
 ROOT = os.path.realpath(os.path.join(os.path.dirname(os.path.realpath(__file__)), "..", ".."))
-sys.path.insert(0, os.path.join(ROOT, "bench"))
 sys.path.insert(0, os.path.join(ROOT, "bench", "failover"))
-import document  # noqa: E402
-import stacks  # noqa: E402
-from labkit import Hardware, manual, processes, scenario, wait_for  # noqa: E402
 from stacks import bench, lab  # noqa: E402
+from labkit import Hardware, evidence, manual, processes, scenario, wait_for  # noqa: E402
 
 FAULTS = {"kill": "`kill -9` of the ring daemon", "poweroff": "power-off"}
 LOG = "/var/log/corosync/corosync.log"
@@ -132,15 +128,6 @@ def table(rows):
     return "\n".join(out)
 
 
-def write(rows):
-    first = rows[0]
-    version = subprocess.run(["dpkg-query", "-W", "-f", "${Version}", "corosync"], text=True, capture_output=True).stdout
-    loads = [row["load"] for row in rows]
-    note = ("Transport %s, token %d ms, Corosync %s, %d cores for all hosts together; load average %.1f to %.1f meanwhile. Median (least to most)."
-            % (first["transport"], first["token"], version, os.cpu_count(), min(loads), max(loads)))
-    document.publish("reform", note, table(rows))
-
-
 def main():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--nodes", default="3,5,8", type=lambda text: [int(part) for part in text.split(",")])
@@ -151,7 +138,6 @@ def main():
     parser.add_argument("--token", type=int, default=3000)
     parser.add_argument("--raw")
     parser.add_argument("--with", dest="earlier")
-    parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
     manual.build_programs()
     try:
@@ -161,9 +147,11 @@ def main():
     if options.earlier:
         with open(options.earlier) as file:
             rows = [json.loads(line) for line in file] + rows
-    print(table(rows))
-    if options.write:
-        write(rows)
+    method = "The figures are medians and ranges, with the transport %s and a token of %d ms."
+    results = [method % (options.transport, options.token), table(rows)]
+    print(*results, sep="\n\n")
+    evidence.publish("figures", *results)
+    evidence.count(len(rows), "measurements")
 
 
 if __name__ == "__main__":

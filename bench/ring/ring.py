@@ -3,8 +3,8 @@
 
   bench/ring/ring.py [--transports knet,knet-crypto,udpu] [--nodes 1,2,3,5] [--sizes 64,1000,10000,100000,1000000] [--seconds 1]
                      [--repeat 1] [--idle-seconds 30] [--idle-after 60]
-                     [--parts throughput,latency,idle] [--quick] [--write] [--raw FILE] [--with FILE]
-                     [--before COMMAND] [--after COMMAND] [--stolen-max PERCENT] [--managed FOLDER]
+                     [--parts throughput,latency,idle] [--quick] [--raw FILE] [--with FILE]
+                     [--before COMMAND] [--after COMMAND] [--stolen-max PERCENT] [--earlier FOLDER]
 
 Needs root, the lab (lab/README.md), Corosync with libcpg's header, and cc. Both rings stand side by side, each in a lab
 of its own; every measurement is made on the one, then on the other, while the first is idle. The load is the lab's cpgload, linked with
@@ -15,10 +15,9 @@ Latency: a member sends 64 bytes 100 times a second for three times --seconds; o
 until the slowest other member has it. Idle: the ring daemon of each node. On a virtual machine each measurement notes how much processor
 time the host's other guests took meanwhile (stolen): a 99th percentile of any ring is theirs where that is more than a few per cent.
 --stolen-max leaves measurements of either ring beside more than that out of the tables; their number is told, and --raw has them all.
---managed adds a third ring, of the programs that ./mainstay has built in that folder, and compares the native binary with them.
---write puts the tables into docs/internals/benchmarks.md; --raw appends one JSON object per measurement; --with adds
-those of an earlier --raw
-file. --before and --after are run around each group of measurements, to quieten the machine.
+--earlier adds a third ring, with the programs of an earlier release in that folder.
+--raw appends one JSON object per measurement; --with adds those of an earlier --raw file.
+--before and --after are run around each group of measurements, to quieten the machine.
 """
 import argparse
 import functools
@@ -31,11 +30,9 @@ import sys
 import time
 
 ROOT = os.path.realpath(os.path.join(os.path.dirname(os.path.realpath(__file__)), "..", ".."))
-sys.path.insert(0, os.path.join(ROOT, "bench"))
 sys.path.insert(0, os.path.join(ROOT, "bench", "failover"))
-import document  # noqa: E402
 import stacks  # noqa: E402
-from labkit import Hardware, Lab, manual, processes, scenario, wait_for  # noqa: E402
+from labkit import Hardware, Lab, evidence, expect, manual, processes, scenario, wait_for  # noqa: E402
 from stacks import bench  # noqa: E402
 
 STACKS = ("corosync", "mainstay")
@@ -46,6 +43,7 @@ START = {
 }
 FORMED = {"corosync": r"QUORUM.*Members\[%d\]", "mainstay": r"A new membership .* Members:(?: \d+){%d}(?: joined|\s*$)"}
 LAB_DIRS = {stack: "%s-%s" % (stacks.lab.folder, stack) for stack in STACKS}
+STACK_TITLES = {"corosync": "Corosync", "mainstay": "Mainstay", "earlier": "the earlier release"}
 TITLES = {"knet": "knet, plain", "knet-crypto": "knet, aes256/sha256", "udpu": "udpu"}
 QUICK = dict(transports=["knet"], nodes=[3], sizes=[64, 1000, 100000], repeat=1)
 
@@ -63,7 +61,7 @@ def build():
         os.makedirs(LAB_DIRS[stack], exist_ok=True)
         made[stack] = os.path.join(LAB_DIRS[stack], "cpgload")
         subprocess.run(["cc", "-O2", "-o", made[stack], source, "-lcpg"], check=True)
-    return made | {"managed": made["mainstay"]}
+    return made | {"earlier": made["mainstay"]}
 
 
 class Host:
@@ -92,6 +90,13 @@ class Ring:
         self.names = ["n%d" % i for i in range(1, count + 1)]
         self.lab = Lab(LAB_DIRS[stack])
         self.lab.down()
+        try:
+            self.start(stack, transport, count)
+        except BaseException:
+            self.stop()
+            raise
+
+    def start(self, stack, transport, count):
         self.lab.up(Hardware(count, systemd=False))
         manual.write_conf(self.lab, manual.RingConf(count, transport=transport.split("-")[0], is_encrypted=transport == "knet-crypto"))
         for name in self.names:
@@ -112,11 +117,8 @@ class Ring:
 
     def cpu(self):
         """Seconds of processor time, threads that have ended included."""
-        ticks = 0
-        for pid in self.pids:
-            with open("/proc/%d/stat" % pid) as file:
-                ticks += sum(map(int, file.read().rpartition(")")[2].split()[11:13]))
-        return ticks / os.sysconf("SC_CLK_TCK")
+        # This is the clock of clock_getcpuclockid(3). The ticks of /proc/PID/stat would round an idle ring's time away.
+        return sum(time.clock_gettime((~pid << 3) | 2) for pid in self.pids)
 
     def run_load(self, modes):
         """Runs the generator with these arguments on the nodes; one dictionary of its figures per node."""
@@ -138,6 +140,8 @@ class Ring:
         used = self.cpu() - before
         slowest = min(got, key=lambda figures: figures.get("MB_per_s", 0))
         gaps = sum(figures.get("gaps", 1) for figures in got)
+        expect(slowest.get("msgs_per_s", 0) > 0, "%s: a member has received no message" % self.stack)
+        expect(self.stack != "mainstay" or not gaps, "Mainstay's ring has delivered with %d gaps" % gaps)
         if gaps:
             say("%s: %d gaps" % (self.stack, gaps))
         row = dict(messages=slowest.get("msgs_per_s", 0), megabytes=slowest.get("MB_per_s", 0), gaps=gaps,
@@ -194,13 +198,13 @@ def measure(options, rings, transport, count, note):
             for ring in rings:
                 note(ring, "latency", **ring.latency(options.seconds * 3))
     if "idle" in options.parts:
-        # A daemon that has just started still compiles what it has called often enough; nobody's cluster is idle in its first minute.
         time.sleep(options.idle_after)
-        for ring in rings:
-            ring.idle_begin()
-        time.sleep(options.idle_seconds)
-        for ring in rings:
-            note(ring, "idle", **ring.idle_end())
+        for _ in range(options.repeat):
+            for ring in rings:
+                ring.idle_begin()
+            time.sleep(options.idle_seconds)
+            for ring in rings:
+                note(ring, "idle", **ring.idle_end())
 
 
 def run(options):
@@ -250,24 +254,25 @@ def ratio(pair):
 
 def tables(rows, compared=STACKS):
     cell = functools.partial(medians, compared)
+    legend = "Each cell shows %s / %s." % tuple(STACK_TITLES[stack] for stack in compared)
     out = []
     sizes = sorted({row["size"] for row in rows if row["part"] == "throughput"})
     keys = sorted({(row["transport"], row["nodes"]) for row in rows}, key=lambda key: (list(TITLES).index(key[0]), key[1]))
     if sizes:
-        out += ["Throughput: messages/s up to 1 kB, MB/s above; Corosync / Mainstay (times).", "",
+        out += ["The throughput is in messages/s up to 1,000 bytes, and in MB/s above. " + legend, "",
                 "| transport | nodes | " + " | ".join("%d B" % size for size in sizes) + " |", "|---" * (len(sizes) + 2) + "|"]
         for transport, nodes in keys:
             line = []
             for size in sizes:
                 figure = "messages" if size <= 1000 else "megabytes"
                 pair = cell(rows, figure, part="throughput", transport=transport, nodes=nodes, size=size)
-                line.append("" if pair is None else "%s / %s (**%.1f**)" % (*("{:,.0f}".format(value) for value in pair), ratio(pair)))
+                line.append("" if pair is None else "%s / %s (**%.2f**)" % (*("{:,.0f}".format(value) for value in pair), ratio(pair)))
             out.append("| %s | %d | %s |" % (TITLES[transport], nodes, " | ".join(line)))
         out.append("")
     for part, title, figures in (
-            ("latency", "Delivery at low load, microseconds; Corosync / Mainstay.",
+            ("latency", "The delivery times at low load are in microseconds. " + legend,
              (("own_p50", "own, p50"), ("own_p99", "own, p99"), ("others_p50", "others, p50"), ("others_p99", "others, p99"))),
-            ("idle", "Idle, per node; Corosync / Mainstay.",
+            ("idle", "These are the costs of one idle node. " + legend,
              (("cpu_percent", "CPU, %"), ("packets", "packets/s sent"), ("rss_mib", "resident, MiB")))):
         found = [key for key in keys if cell(rows, figures[0][0], part=part, transport=key[0], nodes=key[1])]
         if not found:
@@ -280,16 +285,12 @@ def tables(rows, compared=STACKS):
     return "\n".join(out).rstrip()
 
 
-def write(rows):
-    version = subprocess.run(["dpkg-query", "-W", "-f", "${Version}", "corosync"], text=True, capture_output=True).stdout
-    loads = [row["load"] for row in rows]
-    stolen = [row["stolen_percent"] for row in rows if "stolen_percent" in row]
-    note = "Corosync %s, %d cores for all hosts together; load average %.1f to %.1f meanwhile. Medians." % (
-        version, os.cpu_count(), min(loads), max(loads))
+def describe(rows, repeat):
+    stolen = [row["stolen_percent"] for row in rows if row["part"] != "idle"]
+    text = "The figures are medians of %d measurements." % repeat
     if stolen:
-        note += " Processor time that the machine's host gave to others: median %.1f %%, at most %.1f %%." % (
-            statistics.median(stolen), max(stolen))
-    document.publish("ring", note, tables(rows))
+        text += " The hypervisor took at most %.1f %% of the processors under load." % max(stolen)
+    return text
 
 
 def main():
@@ -307,33 +308,33 @@ def main():
     parser.add_argument("--parts", default=["throughput", "latency", "idle"], type=lambda text: text.split(","))
     parser.add_argument("--stacks", default=list(STACKS), type=lambda text: text.split(","))
     parser.add_argument("--quick", action="store_true")
-    parser.add_argument("--write", action="store_true")
-    parser.add_argument("--managed")
+    parser.add_argument("--earlier")
     parser.add_argument("--raw")
-    parser.add_argument("--with", dest="earlier", nargs="*", default=[])
+    parser.add_argument("--with", dest="raw_files", nargs="*", default=[])
     parser.add_argument("--stolen-max", type=float, default=100)
     parser.add_argument("--before", default="true")
     parser.add_argument("--after", default="true")
     options = parser.parse_args()
     if options.quick:
         vars(options).update(QUICK)
-    if options.managed:
-        options.stacks.append("managed")
-        START["managed"] = START["mainstay"].replace(str(manual.PROGRAMS), os.path.realpath(options.managed))
-        PROCESS["managed"], FORMED["managed"] = PROCESS["mainstay"], FORMED["mainstay"]
-        LAB_DIRS["managed"] = LAB_DIRS["mainstay"] + "-managed"
+    if options.earlier:
+        options.stacks.append("earlier")
+        START["earlier"] = START["mainstay"].replace(str(manual.PROGRAMS), os.path.realpath(options.earlier))
+        PROCESS["earlier"], FORMED["earlier"] = PROCESS["mainstay"], FORMED["mainstay"]
+        LAB_DIRS["earlier"] = LAB_DIRS["mainstay"] + "-earlier"
     rows = run(options) if options.parts != [""] else []
-    for name in options.earlier:
+    for name in options.raw_files:
         with open(name) as file:
             rows += [json.loads(line) for line in file]
     calm = [row for row in rows if row.get("stolen_percent", 0) <= options.stolen_max]
     if len(calm) < len(rows):
         say("%d of %d measurements left out: more than %g %% of the time was stolen" % (len(rows) - len(calm), len(rows), options.stolen_max))
-    print(tables(calm))
-    if options.managed:
-        print(tables(calm, ("managed", "mainstay")).replace("Corosync / Mainstay", "managed / native"))
-    if options.write:
-        write(calm)
+    results = [describe(calm, options.repeat), tables(calm)]
+    if options.earlier:
+        results.append(tables(calm, ("earlier", "mainstay")))
+    print(*results, sep="\n\n")
+    evidence.publish("figures", *results)
+    evidence.count(len(calm), "measurements")
 
 
 if __name__ == "__main__":

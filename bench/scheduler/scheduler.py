@@ -1,21 +1,21 @@
 #!/usr/bin/env python3
 """Planning time and memory on generated clusters, Mainstay beside the installed crm_simulate, in the same run.
 
-  bench/scheduler/scheduler.py [--quick] [--sizes 3x10,32x1000,...] [--kinds plain,...] [--repeat 3] [--limit 120] [--write]
+  bench/scheduler/scheduler.py [--quick] [--sizes 3x10,32x1000,...] [--kinds plain,...] [--repeat 3] [--limit 120]
 
 Clusters come from gen_cib.py in this folder. Each is planned by both programs with the same arguments
-(-x FILE -R -Q -G OUT): processor seconds (user and system), wall time and peak memory of the whole process, medians of --repeat runs. The
-engine alone is timed warm, inside one process, by bench/scheduler/engine. A program that needs more than --limit seconds once is cut,
+(-x FILE -R -Q -G OUT): processor seconds (user and system), wall time and peak memory of the whole process, medians of --repeat runs.
+A program that needs more than --limit seconds once is cut,
 and not asked for larger clusters of the same kind and state. Growth is the slope of processor time over nodes x resources in logarithms,
-from 250 resources on: 1 is linear. --write puts the table into docs/internals/benchmarks.md; --quick is a smoke test of a minute.
+from 250 resources on: 1 is linear. --quick is a smoke test of a minute.
 """
 import argparse
-import datetime
 import json
 import math
 import os
 import resource
 import shutil
+import signal
 import statistics
 import subprocess
 import sys
@@ -23,13 +23,11 @@ import tempfile
 import time
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-sys.path.insert(0, os.path.join(ROOT, "bench"))
-import document  # noqa: E402
+sys.path.append(os.path.join(ROOT, "lab"))
+from labkit import evidence, expect, manual, scenario  # noqa: E402
 
 GENERATOR = os.path.join(ROOT, "bench", "scheduler", "gen_cib.py")
-MAINSTAY = os.path.join(ROOT, "artifacts", "bin", "mainstay")
-ENGINE_PROJECT = os.path.join(ROOT, "bench", "scheduler", "engine")
-ENGINE = os.path.join(ROOT, "artifacts", "build", "bin", "Mainstay.Scheduler.Bench", "release", "scheduler-engine")
+MAINSTAY = str(manual.PROGRAMS / "mainstay")
 SIZES = "3x10,16x250,32x500,32x1000,64x2000,100x5000"
 QUICK_SIZES = "3x10,16x250"
 STATES = (("fresh", "fresh start"), ("node-failed", "one node failed"), ("running", "nothing to do"))
@@ -59,10 +57,15 @@ def run(command, limit):
             if time.monotonic() - started > 4 * limit:
                 process.kill()
             time.sleep(0.002)
+    except KeyboardInterrupt:
+        process.kill()
+        raise
     finally:
         process.returncode = 0
-    if os.WIFSIGNALED(status):
+    code = os.waitstatus_to_exitcode(status)
+    if -code in (signal.SIGKILL, signal.SIGXCPU):
         return None
+    expect(code == 0, "'%s' ended with %d" % (" ".join(command), code))
     return {"cpu": usage.ru_utime + usage.ru_stime, "wall": time.monotonic() - started, "mib": usage.ru_maxrss / 1024}
 
 
@@ -80,14 +83,7 @@ def measure(program, path, out, args, cut, place):
             cut[(program[0], place)] = True
             return None
         runs.append(one)
-        if one["cpu"] > 20:
-            break               # a second minute would tell nothing new
     return median_of(runs)
-
-
-def engine(path):
-    text = subprocess.run([ENGINE, "--seconds", "12", "--runs", "200", path], capture_output=True, text=True, check=True).stdout
-    return json.loads(text)
 
 
 def slope(points):
@@ -119,27 +115,25 @@ def measure_all(args):
                     row = {"kind": kind, "size": size, "state": state, "bytes": os.path.getsize(path)}
                     row["mainstay"] = measure([MAINSTAY, "simulate"], path, out, args, cut, (kind, state))
                     row["reference"] = measure([reference], path, out, args, cut, (kind, state)) if reference else None
-                    row["engine"] = engine(path)
                     rows.append(row)
-                    say("%s %s %s: Mainstay %s, Pacemaker %s, engine %.1f ms" % (
+                    say("%s %s %s: Mainstay %s, Pacemaker %s" % (
                         kind, size, state, cell(row["mainstay"] and row["mainstay"]["cpu"], "s"),
-                        cell(row["reference"] and row["reference"]["cpu"], "s"), row["engine"]["median_ms"]))
+                        cell(row["reference"] and row["reference"]["cpu"], "s")))
     return rows
 
 
 def table(rows):
-    lines = ["| cluster | state | CIB | Pacemaker: CPU, memory | Mainstay: CPU, memory | times faster | Mainstay: wall | memory / CIB "
-             "| engine, warm |",
-             "|---|---|---|---|---|---|---|---|---|"]
+    lines = ["| cluster | state | CIB | Pacemaker: CPU, memory | Mainstay: CPU, memory | times faster | Mainstay: wall | memory / CIB |",
+             "|---|---|---|---|---|---|---|---|"]
     names = dict(STATES)
     for row in rows:
         ours, theirs = row["mainstay"], row["reference"]
-        lines.append("| %s, %s | %s | %.1f MB | %s, %s | %s, %s | %s | %s | %s | %.1f ms |" % (
+        lines.append("| %s, %s | %s | %.1f MB | %s, %s | %s, %s | %s | %s | %s |" % (
             row["size"].replace("x", " x "), row["kind"], names[row["state"]], row["bytes"] / 1e6,
             cell(theirs and theirs["cpu"], "s"), cell(theirs and theirs["mib"], "MiB"),
             cell(ours and ours["cpu"], "s"), cell(ours and ours["mib"], "MiB"),
             "%.1f" % (theirs["cpu"] / ours["cpu"]) if ours and theirs else "",
-            cell(ours and ours["wall"], "s"), multiple(ours, row["bytes"]), row["engine"]["median_ms"]))
+            cell(ours and ours["wall"], "s"), multiple(ours, row["bytes"])))
     return "\n".join(lines)
 
 
@@ -149,7 +143,7 @@ def multiple(ours, size):
 
 
 def growth(rows):
-    lines = ["| | Pacemaker, whole process | Mainstay, whole process | Mainstay, engine |", "|---|---|---|---|"]
+    lines = ["| | Pacemaker | Mainstay |", "|---|---|---|"]
     for kind in dict.fromkeys(r["kind"] for r in rows):
         for state, name in STATES:
             mine = [r for r in rows if r["kind"] == kind and r["state"] == state and volume(r) >= FIT_FROM]
@@ -159,7 +153,6 @@ def growth(rows):
             for key in ("reference", "mainstay"):
                 points = [(volume(r), r[key]["cpu"]) for r in mine if r[key]]
                 fits.append("%.2f" % slope(points) if len(points) > 1 else "")
-            fits.append("%.2f" % slope([(volume(r), r["engine"]["median_ms"]) for r in mine]))
             lines.append("| %s, %s | %s |" % (kind, name, " | ".join(fits)))
     return "\n".join(lines) if len(lines) > 2 else ""
 
@@ -169,22 +162,12 @@ def volume(row):
     return int(nodes) * int(resources)
 
 
-def versions():
-    text = subprocess.run(["crm_simulate", "--version"], capture_output=True, text=True).stdout if shutil.which("crm_simulate") else ""
-    load = os.getloadavg()
-    return "The peer is crm_simulate of %s. %d cores, load average %.1f at the end of the run." % (
-        (text.splitlines() or ["(not installed)"])[0], os.cpu_count(), load[0])
-
-
-def write_document(rows, args):
-    stamp = "Measured %s with `bench/scheduler/scheduler.py %s`. \"cut\": more than %d s of processor time." % (
-        datetime.date.today().isoformat(), " ".join(sys.argv[1:]), args.limit)
-    kinds = "\n".join("* %s: %s" % (k, KINDS[k][0]) for k in dict.fromkeys(r["kind"] for r in rows))
-    parts = [stamp, kinds, table(rows)]
+def describe(rows, args):
+    method = 'The figures are medians of %d runs. "cut" means that this or a smaller cluster took more than %d s of processor time.'
+    parts = [method % (args.repeat, args.limit), table(rows)]
     if growth(rows):
-        parts += ["Growth of time over nodes x resources, from 250 resources on (slope in logarithms; 1 is linear):", growth(rows)]
-    parts.append(versions())
-    document.publish("scheduler", *parts)
+        parts += ["From 250 resources on, the time grows with this power of nodes x resources. 1 is linear.", growth(rows)]
+    return parts
 
 
 def main():
@@ -194,23 +177,20 @@ def main():
     parser.add_argument("--repeat", type=int, default=3)
     parser.add_argument("--limit", type=int, default=120, help="processor seconds after which a run is cut")
     parser.add_argument("--quick", action="store_true")
-    parser.add_argument("--write", action="store_true")
     parser.add_argument("--raw", help="write all figures as JSON")
     args = parser.parse_args()
     args.sizes = args.sizes or (QUICK_SIZES if args.quick else SIZES)
     args.kinds = args.kinds or ("plain" if args.quick else ",".join(KINDS))
-    subprocess.run(["bash", os.path.join(ROOT, "eng", "native.sh")], check=True, stdout=subprocess.DEVNULL)
-    subprocess.run(["dotnet", "build", "-c", "Release", "-v", "q", "-nologo", "-p:RunAnalyzers=false", ENGINE_PROJECT],
-                   check=True, stdout=subprocess.DEVNULL)
+    manual.build_programs()
     rows = measure_all(args)
     if args.raw:
         with open(args.raw, "w", encoding="utf-8") as f:
             json.dump(rows, f, indent=1)
-    print(table(rows))
-    print(growth(rows))
-    if args.write:
-        write_document(rows, args)
+    results = describe(rows, args)
+    print(*results, sep="\n\n")
+    evidence.publish("figures", *results)
+    evidence.count(len(rows), "generated clusters")
 
 
 if __name__ == "__main__":
-    main()
+    scenario.run(main)

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """The longest time that a ring daemon's loop stands still under load: is the token ever kept waiting by this process?
 
-  bench/stall/stall.py [--minutes 10] [--nodes 3] [--transport knet-crypto] [--size 1000] [--share 0.5] [--raw FILE] [--write]
+  bench/stall/stall.py [--minutes 10] [--nodes 3] [--transport knet-crypto] [--size 1000] [--share 0.5] [--raw FILE]
 
 Needs root, the lab (lab/README.md) with libcpg's header, and cc. A ring of Mainstay nodes carries messages of all members
 for --minutes: --share of the time all they can send, else a hundred messages a second each, in turns of ten seconds. The daemons' own counters are
@@ -10,8 +10,6 @@ read after start-up and the first ten seconds of load, set to zero, and read aga
   loop.turn_max_us         the longest the loop was busy between two waits: nothing else was read or sent meanwhile
   loop.wakeup_late_max_us  the most that the kernel woke it too late for a timer (other work on the machine, most of all)
   gc.*                     collections of garbage, and the time that all of them together stopped the process
-
---write puts the result into docs/internals/benchmarks.md.
 """
 import argparse
 import json
@@ -20,12 +18,10 @@ import sys
 import time
 
 ROOT = os.path.realpath(os.path.join(os.path.dirname(os.path.realpath(__file__)), "..", ".."))
-sys.path.insert(0, os.path.join(ROOT, "bench"))
 sys.path.insert(0, os.path.join(ROOT, "bench", "failover"))
 sys.path.insert(0, os.path.join(ROOT, "bench", "ring"))
-import document  # noqa: E402
 import ring as plain  # noqa: E402
-from labkit import manual, scenario  # noqa: E402
+from labkit import evidence, expect, manual, scenario  # noqa: E402
 
 BIN = manual.PROGRAMS
 TURN_S = 10
@@ -71,8 +67,7 @@ def run(options):
             messages += carry(ring, options.size, flooding)
             loads.append(os.getloadavg()[0])
         minutes = (time.time() - began) / 60
-        if rings(ring) != formed:
-            say("the ring formed anew meanwhile: %s, was %s" % (rings(ring), formed))
+        expect(rings(ring) == formed, "a new ring has formed under the load")
         last = ring.own()
     finally:
         ring.stop()
@@ -98,11 +93,9 @@ def table(rows):
     return "\n".join(out)
 
 
-def write(rows):
-    row = rows[0]
-    note = "Ring of %d, %s, messages of %d bytes, %.1f minutes, %s messages; load average %.1f to %.1f on %d cores." % (
-        len(rows), plain.TITLES[row["transport"]], row["size"], row["minutes"], "{:,}".format(row["messages"]), *row["load"], os.cpu_count())
-    document.publish("stall", note, table(rows))
+def describe(row):
+    return "The figures come from a single run of %.1f minutes, with %s messages of %d bytes (%s)." % (
+        row["minutes"], "{:,}".format(row["messages"]), row["size"], plain.TITLES[row["transport"]])
 
 
 def main():
@@ -113,15 +106,15 @@ def main():
     parser.add_argument("--size", type=int, default=1000)
     parser.add_argument("--share", type=float, default=0.5)
     parser.add_argument("--raw")
-    parser.add_argument("--write", action="store_true")
     options = parser.parse_args()
     rows = run(options)
     if options.raw:
         with open(options.raw, "a") as file:
             file.writelines(json.dumps(row) + "\n" for row in rows)
-    print(table(rows))
-    if options.write:
-        write(rows)
+    results = [describe(rows[0]), table(rows)]
+    print(*results, sep="\n\n")
+    evidence.publish("figures", *results)
+    evidence.count(rows[0]["messages"], "messages")
 
 
 if __name__ == "__main__":

@@ -16,6 +16,7 @@ internal sealed class MemoryBench(IBrowser browser, DemoCluster cluster)
         // The demo's web server is a service that the node runs, and no part of the node's own memory.
         await cluster.RunAsync("constraint", "location", "web", "avoids", "node3");
         await cluster.SettleAsync();
+        Console.WriteLine("| moment | PSS | RSS | PSS of each program, in MB |\n|---|---|---|---|");
         Print("no browser", cluster.Processes());
         var pages = new List<IPage>();
         while (pages.Count < Browsers) pages.Add(await Visit.SignInAsync(browser, cluster));
@@ -53,7 +54,7 @@ internal sealed class MemoryBench(IBrowser browser, DemoCluster cluster)
             .Select(group => $"{group.Key} {group.Sum(process => process.Pss):0}");
         var pss = processes.Sum(process => process.Pss);
         var rss = processes.Sum(process => process.Rss);
-        Console.WriteLine($"| {moment} | PSS {pss:0} MB | RSS {rss:0} MB | {string.Join(", ", parts)} |");
+        Console.WriteLine($"| {moment} | {pss:0} MB | {rss:0} MB | {string.Join(", ", parts)} |");
     }
 
     private async Task SampleAsync(CancellationToken end)
