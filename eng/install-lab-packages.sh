@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs what the lab tests and benchmarks need on Debian: namespaces and client tools, real agents and services, and the
-# reference stack as black-box peer. Nothing installed here is started. Needs root.
+# reference stack as black-box peer. Nothing installed here is started. Needs root. Arguments name further packages.
 set -eu
 [ "$(id -u)" = 0 ] || { echo 'eng/install-lab-packages.sh: needs root' >&2; exit 1; }
 export DEBIAN_FRONTEND=noninteractive
@@ -33,7 +33,7 @@ packages=(
 )
 
 missing=()
-for package in "${packages[@]}"; do
+for package in "${packages[@]}" "$@"; do
     [ "$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing+=("$package")
 done
 [ ${#missing[@]} -gt 0 ] || [ ! -e /opt/mainstay-lab/packages/redis-server.deb ] ||

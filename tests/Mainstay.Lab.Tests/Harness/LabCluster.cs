@@ -21,7 +21,9 @@ internal sealed partial class LabCluster : IDisposable
 
     private LabCluster(string name)
     {
-        _directory = $"/srv/lab-{name}-{Environment.ProcessId}-{Interlocked.Increment(ref s_number)}";
+        // eng/acceptance.sh names a folder in which it finds the labs of an interrupted test.
+        var folder = Environment.GetEnvironmentVariable("MAINSTAY_LAB_FOLDER") ?? "/srv";
+        _directory = $"{folder}/lab-{name}-{Environment.ProcessId}-{Interlocked.Increment(ref s_number)}";
         _onExit = (_, _) => Down();
         AppDomain.CurrentDomain.ProcessExit += _onExit;
     }

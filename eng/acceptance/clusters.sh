@@ -1,0 +1,65 @@
+# The parts of eng/acceptance.sh that play fixed scenarios on clusters, and the checks of a clone.
+# shellcheck shell=bash disable=SC2154 # common.sh sets the variables.
+
+# Usage: cluster_scenario SCRIPT [OPTION...]
+cluster_scenario() { need_package && LAB_DIR=$labs/cluster "$root/lab/$1" "${@:2}" --package "$MAINSTAY_PACKAGE"; }
+
+harmless() { need_earlier_package 8adc3c2 && cluster_scenario harmless.py --upgrade-from "$earlier_package" "$@"; }
+
+# EL 8 has findutils 4.6.0 and coreutils 8.30.
+fetch_old_programs() {
+    micromamba create --yes --quiet --prefix "$root/artifacts/old-programs" --channel conda-forge --no-deps \
+        findutils=4.6.0 coreutils=8.31
+}
+
+tutorials() {
+    local pages=(with-pcs two-nodes postgresql mysql remote-node)
+    need_databases debian || return 1
+    MAINSTAY_LABS=1 MAINSTAY_TUTORIALS=${pages[*]} lab_tests --filter-class '*.TutorialTests' &&
+        "$evidence" count "${#pages[@]}" tutorials
+}
+
+vm_fixture() {
+    LAB_DIR=$labs/$1 LOGS=$results/$1 PACKAGE=$MAINSTAY_PACKAGE "$root/lab/fixtures/$1.sh" "${@:2}"
+}
+
+vm_tutorial() {
+    LAB_DIR=$labs/$1 "$root/lab/vm_tutorial.py" "$root/docs/tutorials/${1#vm-tutorial-}.md" \
+        --package "$MAINSTAY_PACKAGE" --logs "$results/$1" && "$evidence" count 1 tutorials
+}
+
+# CI builds its own packages, as it does for every commit.
+ci_of_clone() {
+    local clone=$root/artifacts/clone
+    rm -rf "$clone"
+    git clone --quiet "file://$root" "$clone" || return 1
+    env -u MAINSTAY_PACKAGE -u MAINSTAY_PROGRAMS -u MAINSTAY_EVIDENCE -u MAINSTAY_LAB_FOLDER \
+        bash "$clone/.ci/run" | tee "$clone.log" &&
+        "$evidence" count "$(tail -n 1 "$clone.log" | cut -d ' ' -f 1)" tests
+}
+
+run_clusters() {
+    case $1 in
+    ci) ci_of_clone ;;
+    packages) need_all_packages && bash "$root/eng/package/check.sh" "$packages" ;;
+    power-cut) cluster_scenario scenarios/power_cut.py ;;
+    sbd-arbiter) cluster_scenario scenarios/sbd_arbiter.py ;;
+    routines) cluster_scenario routines.py ;;
+    guided-*) cluster_scenario guided.py "${1#guided-}" ;;
+    harmless-device) harmless ;;
+    harmless-watchdogs) harmless --watchdogs --in-place ;;
+    failover-goal) host_script failover-two-nodes.long ;;
+    backup | booth | health-* | outage-* | takeover-dnf) host_script "$1.long" ;;
+    platforms) locked fetch_old_programs && MAINSTAY_LABS=1 host_script 'platform-*.long' ;;
+    takeover-zypper) need_debian zypper && host_script "$1.long" ;;
+    takeover-remote) lab_tests --filter-class '*.TakeoverTests' --explicit only ;;
+    takeover-*) need_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/$1.sh" "$MAINSTAY_PACKAGE" ;;
+    situations) need_programs && run_tests Mainstay.Browser.Tests --filter-class '*.SituationTests' ;;
+    *-forms) need_tests Mainstay.Browser.Tests && host_script "$1.long" ;;
+    tutorials) tutorials ;;
+    vm-tutorial-*) need_package && vm_tutorial "$1" ;;
+    vm-database-*) need_package && need_databases debian mysql && vm_fixture vm-database "${1##*-}" ;;
+    vm-*) need_package && vm_fixture "$1" ;;
+    *) echo "eng/acceptance.sh: nothing runs the part $1" >&2; return 1 ;;
+    esac
+}
