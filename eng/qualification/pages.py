@@ -1,0 +1,122 @@
+"""Fills the generated blocks of the manual from the results."""
+import re
+from collections import Counter, defaultdict
+
+from . import Refusal
+from .checkout import Checkout
+from .parts import Part
+from .results import Result, Results, State
+
+BLOCK = re.compile(r"^<!-- (?P<part>[\w.-]+)/(?P<name>[\w.-]+):begin -->$.*?^<!-- \1/\2:end -->$", re.M | re.S)
+SUMMARY = "qualification"
+
+# The rows of the summary, by the subjects of parts.txt.
+SUBJECTS = {
+    "faults": "Real clusters under faults",
+    "work": "Setting up, routine work and tutorials",
+    "databases": "[Replicated databases](internals/databases.md)",
+    "kernels": "[Storage and watchdogs on real kernels](../lab/VM.md)",
+    "takeover": "Moving a running Pacemaker cluster",
+    "packages": "Packages, installation and upgrades",
+    "conformance": "[Comparisons with Corosync and Pacemaker](internals/conformance.md)",
+    "simulation": "[Simulated clusters](internals/reliability.md) and [rings](internals/reliability-ring.md)",
+    "benchmarks": "[Benchmarks](internals/benchmarks.md)",
+    "ci": "The tests of every commit",
+}
+
+
+class Pages:
+    def __init__(self, parts: list[Part], results: Results) -> None:
+        self._parts = parts
+        self._results = results
+        self._valid = {part.name: result for part in parts if (result := results.valid(part.name))}
+
+    def write(self, checkout: Checkout) -> None:
+        texts = {page: page.read_text(encoding="utf-8") for page in checkout.pages()}
+        filled = {page: self.fill(text) for page, text in texts.items()}
+        for page, text in filled.items():
+            if text != texts[page]:
+                page.write_text(text, encoding="utf-8")
+
+    def fill(self, text: str) -> str:
+        def replace(block: re.Match[str]) -> str:
+            mark = f"{block['part']}/{block['name']}"
+            return f"<!-- {mark}:begin -->\n\n{self._content(block['part'], block['name'])}\n\n<!-- {mark}:end -->"
+
+        return BLOCK.sub(replace, text)
+
+    def _content(self, part: str, name: str) -> str:
+        if part == SUMMARY:
+            return "\n\n".join([self._verdict(), self._table(), *self._origin(), *self._exceptions()])
+        if all(known.name != part for known in self._parts):
+            raise Refusal(f"a page has the block {part}/{name}, but parts.txt has no such part: correct one of them")
+        if self._results.state(part) is State.FAILED:
+            return f"**The part `{part}` has failed on these sources.**"
+        if part not in self._valid:
+            return f"The part `{part}` has no result for these sources."
+        if name not in self._valid[part].blocks:
+            raise Refusal(f"a page has the block {part}/{name}, which that part has not published: correct one of them")
+        return self._valid[part].blocks[name]
+
+    def _verdict(self) -> str:
+        sources = f"The sources with the digest `{self._results.sources[:12]}`"
+        builds = {result.packages for result in self._valid.values() if result.sources == self._results.sources}
+        if len(builds) > 1:
+            sources += f", which were built {len(builds)} times,"
+        if len(self._valid) == len(self._parts):
+            return f"{sources} are **qualified**: all {len(self._parts)} parts have passed."
+        return f"{sources} are **not qualified**: {len(self._valid)} of {len(self._parts)} parts have passed."
+
+    def _table(self) -> str:
+        lines = ["| what | how much has passed | parts |", "|---|---|---|"]
+        for subject, title in SUBJECTS.items():
+            names = [part.name for part in self._parts if part.subject == subject]
+            if names:
+                amounts = _amounts([self._valid[name] for name in names if name in self._valid])
+                lines.append(f"| {title} | {amounts} | {self._outcome(names)} |")
+        return "\n".join(lines)
+
+    def _outcome(self, names: list[str]) -> str:
+        passed = [name for name in names if name in self._valid]
+        failed = [name for name in names if self._results.state(name) is State.FAILED]
+        rest = len(names) - len(passed) - len(failed)
+        phrases = [f"{len(passed)} of {len(names)} passed"]
+        if rest:
+            phrases.append(f"{rest} not run")
+        if failed:
+            phrases.append(f"**failed:** {_listed(failed)}")
+        return "; ".join(phrases)
+
+    def _origin(self) -> list[str]:
+        dates = defaultdict(list)
+        for result in self._valid.values():
+            dates[result.commit, result.packages, result.hardware].append(result.date)
+        return [
+            f"{len(days)} of the results are for the packages of commit {commit[:8]}. The last is from {max(days)}.\n"
+            f"The SHA-256 of their `SHA256SUMS` begins with `{packages[:12]}`. The machine had {hardware}."
+            for (commit, packages, hardware), days in dates.items()]
+
+    def _exceptions(self) -> list[str]:
+        kept = defaultdict(list)
+        for name, result in self._valid.items():
+            if self._results.state(name) is State.KEPT:
+                kept[" ".join(result.kept_for.values())].append(name)
+        lines = [f"These parts were not repeated after a change: {_listed(names)}. {why}" for why, names in kept.items()]
+        repeated = [name for name, result in self._valid.items() if result.failures]
+        if repeated:
+            lines.append(f"These parts failed before they passed: {_listed(repeated)}. Their results name the causes.")
+        return lines
+
+
+def _amounts(results: list[Result]) -> str:
+    if not results:
+        return "nothing"
+    counts: Counter[str] = Counter()
+    for result in results:
+        counts.update(result.counts)
+    minutes = sum(result.seconds for result in results) / 60
+    return "; ".join([*(f"{number:,} {label}" for label, number in counts.items()), f"{minutes:.0f} min"])
+
+
+def _listed(names: list[str]) -> str:
+    return ", ".join(f"`{name}`" for name in names)
