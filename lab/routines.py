@@ -1,11 +1,13 @@
 #!/usr/bin/env python3
 """Plays rolling work and drills under faults, or a rolling upgrade under a client. LAB_DIR names the lab."""
 import time
+from pathlib import Path
 from typing import Callable
 
-from labkit import Hardware, scenario
+from labkit import Hardware, evidence, scenario
 from scenarios.maintenance.cases import ON_THREE_NODES, WITH_ARBITER, forget_runs
 from scenarios.maintenance.cluster import HOSTS, expect_whole, lab, make_n3_the_arbiter, set_up
+from scenarios.maintenance.mixed import upgrade_with_failovers
 from scenarios.maintenance.upgrade import upgrade
 
 
@@ -27,6 +29,15 @@ def play_named(names: list[str]) -> None:
         play(with_arbiter, ["n1", "n2"])
 
 
+def play_upgrade(package: Path, has_failovers: bool) -> None:
+    if has_failovers:
+        upgrade_with_failovers(package)
+        print("passed upgrade with failovers")
+    else:
+        print(f"passed upgrade: {upgrade(package)}")
+    evidence.count(len(HOSTS), "upgraded nodes")
+
+
 def main() -> None:
     names = [case.__name__ for case in ON_THREE_NODES + WITH_ARBITER]
     parser = scenario.make_parser(__doc__)
@@ -34,14 +45,17 @@ def main() -> None:
     choice = parser.add_mutually_exclusive_group()
     choice.add_argument("--upgrade-from", type=scenario.existing_path, help="play the upgrade from this package")
     choice.add_argument("--only", nargs="+", choices=names, help="play only these cases")
+    parser.add_argument("--failovers", action="store_true", help="upgrade by hand, with power cuts between the nodes")
     arguments = parser.parse_args()
+    if arguments.failovers and not arguments.upgrade_from:
+        parser.error("--failovers needs --upgrade-from")
     package = scenario.find_package(arguments.package)
 
     # A short watchdog would reset healthy hosts on a busy machine.
     with scenario.running(lab, Hardware(watchdog_seconds=20), arguments.keep):
         set_up(arguments.upgrade_from or package)
         if arguments.upgrade_from:
-            print(f"passed upgrade: {upgrade(package)}")
+            play_upgrade(package, arguments.failovers)
         else:
             # A failed case leaves the cluster in an unknown state, so no further case is played.
             play_named(arguments.only or names)

@@ -10,6 +10,12 @@ from .cluster import ADDRESS, HOSTS, ROLLING, Command, boot_of, expect_whole, fe
 MOVES = 2
 
 
+def expect_installed_daemons(host: str) -> None:
+    lab.run(host, """for daemon in mainstay-ring mainstay-manager mainstay-node; do
+        cmp /usr/sbin/$daemon /proc/$(systemctl show --property=MainPID --value $daemon)/exe
+    done""")
+
+
 def upgrade(package: Path) -> str:
     install = f"dpkg --force-unsafe-io --install {shlex.quote(str(package))}"
     before = lab.run("n1", "sha256sum </proc/$(systemctl show --property=MainPID --value mainstay-ring)/exe")
@@ -28,9 +34,7 @@ def upgrade(package: Path) -> str:
 
     for host in HOSTS:
         expect(lab.run(host, "sha256sum </usr/sbin/mainstay-ring") != before, f"{host} still has the old release")
-        lab.run(host, """for daemon in mainstay-ring mainstay-manager mainstay-node; do
-            cmp /usr/sbin/$daemon /proc/$(systemctl show --property=MainPID --value $daemon)/exe
-        done""")
+        expect_installed_daemons(host)
     Command("n2", "mainstay health").expect(0)
     expect(not fencing_events(), f"a node was fenced: {fencing_events()}")
     expect([boot_of(host) for host in HOSTS] == boots, "a host has rebooted")
