@@ -5,6 +5,7 @@
 #   rpm-host.sh share SHARE RPM          on one host: builds a repository with Mainstay's RPM and the stand-ins
 #   rpm-host.sh older SHARE              on the same host: adds Mainstay's RPM again, as version 0.0.1
 #   rpm-host.sh host SHARE [dnf|zypper]  on each host: replaces Debian's cluster packages by the stand-ins
+#   rpm-host.sh host SHARE TOOL NAME...  the same, but installs only these stand-ins; "base" is the distribution
 #
 # The stand-ins for Corosync and Pacemaker hold Debian's programs, divided into packages as on Red Hat. The others are
 # empty, and carry only the names and requirements of the real packages.
@@ -98,6 +99,7 @@ older() {
 
 host() {
     local tool=${2:-dnf} packages=(base pacemaker pcs resource-agents-paf SAPHanaSR-angi)
+    [ $# -le 2 ] || packages=("${@:3}")
     "$root/lab/labkit/host.sh" remove-peer pacemaker-resource-agents >/dev/null 2>&1
     rm -f /etc/pam.d/pcsd /etc/logrotate.d/corosync /etc/default/pacemaker /etc/init.d/{corosync,pacemaker,pcsd}
     systemctl unmask corosync corosync-qdevice pacemaker pcsd

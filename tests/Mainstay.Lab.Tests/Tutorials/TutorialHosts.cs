@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text.RegularExpressions;
 using Mainstay.Lab.Tests.Harness;
 using Mainstay.Lab.Tests.Package;
@@ -11,6 +12,8 @@ namespace Mainstay.Lab.Tests.Tutorials;
 /// <code>
 /// names, addresses   The hosts become node1 to node3, with 192.168.1.11 to .13. The lab's switch is the client.
 /// apt-get            It installs the package under test. Debian's packages must be on the machine already.
+///                    With MAINSTAY_PACKAGE_FORMAT=rpm or tar, it installs the RPM with dnf, or the tarball.
+/// checkout, .NET     Empty folders cover both on the hosts, so the product has only what its package brings.
 /// fence_apc          The real agent checks the parameters, but the lab's power controller does the switching.
 /// ssh                root has a key for all hosts, and knows their host keys.
 /// watchdog           The hosts have none.
@@ -36,6 +39,8 @@ internal sealed partial class TutorialHosts : IDisposable
     private readonly PackagedHosts _hosts = PackagedHosts.BeforeInstallation(s_nodes.Length);
     private readonly Dictionary<string, string> _invitations = [];
 
+    private string Share => _hosts.Lab.SharedPath("tutorial");
+
     /// <summary>Types every command of a page, and fails at the first one that fails or prints something else.</summary>
     public static async Task FollowAsync(string page)
     {
@@ -59,19 +64,37 @@ internal sealed partial class TutorialHosts : IDisposable
     private static IEnumerable<string> DialogueIn(string output) =>
         output.Split('\n').Where(line => line.EndsWith('⏎')).SelectMany(line => line.TrimEnd('⏎').Split(": ", 2));
 
+    private string FindPackage()
+    {
+        var debianPackage = Path.GetFullPath(PackagedHosts.Package!);
+        var folder = Path.GetDirectoryName(debianPackage)!;
+        var architecture = _hosts.Run("uname -m");
+        return Environment.GetEnvironmentVariable("MAINSTAY_PACKAGE_FORMAT") switch
+        {
+            null or "deb" => debianPackage,
+            "rpm" => Assert.Single(Directory.GetFiles(folder, $"mainstay-*.{architecture}.rpm")),
+            "tar" => Assert.Single(Directory.GetFiles(folder, $"mainstay-*-{architecture}.tar.xz")),
+            var other => throw new InvalidOperationException($"MAINSTAY_PACKAGE_FORMAT is '{other}': give deb, rpm or tar"),
+        };
+    }
+
     private void Prepare()
     {
-        _hosts.Run($"{s_script} prepare {Path.GetFullPath(PackagedHosts.Package!)}", "all");
+        _hosts.Run($"{s_script} share {Share} {FindPackage()}");
+        _hosts.Run($"{s_script} prepare {Share}", "all");
         _hosts.Run("ip address add 192.168.1.50/24 dev br0", "sw");
         var key = _hosts.Run("ssh-keygen -q -t ed25519 -N '' -f /var/tmp/key; base64 -w 0 /var/tmp/key");
         _hosts.Run($"echo {key} | base64 -d >/var/tmp/key", "all");
         _hosts.Lab.RunHostStep("all", "start-ssh", "/var/tmp/key");
     }
 
+    private Task BootAsync(string host) => _hosts.UntilAsync(
+        $"{Share}/host.sh boot {Repository.Root} {RuntimeEnvironment.GetRuntimeDirectory()} && test ! -e {s_script}", host);
+
     private async Task TypeAsync(TutorialStep step)
     {
         var host = LabName(step.Host);
-        if (host != "sw") await _hosts.UntilAsync($"{s_script} boot", host);
+        if (host != "sw") await BootAsync(host);
         if (step.Command == PowerCut)
         {
             _hosts.Lab.PowerOff(host);
@@ -104,7 +127,7 @@ internal sealed partial class TutorialHosts : IDisposable
 
     private CommandResult RunOnTerminal(string host, string command, params IEnumerable<string> dialogue)
     {
-        string[] terminal = [Path.Combine(Repository.Root, "lab", "labkit", "answer.py"), $"cd /var/tmp\n{command}", .. dialogue];
+        string[] terminal = [Path.Combine(Share, "answer.py"), $"cd /var/tmp\n{command}", .. dialogue];
         return _hosts.Lab.Try(host, ["sh", "-c", "exec env -i \"$@\" </dev/null", "sh", .. s_environment, .. terminal]);
     }
 

@@ -1,12 +1,25 @@
 #!/bin/bash
 # Makes a lab host look like a host of the tutorials. TutorialHosts.cs lists everything that the lab substitutes.
-# Usage: host.sh prepare PACKAGE   once, on a fresh host
-#        host.sh boot              after each boot
+# Usage: host.sh share SHARE PACKAGE   once, on one host: copies what the hosts need into a folder that they all see
+#        host.sh prepare SHARE         once, on each fresh host
+#        SHARE/host.sh boot FOLDER...  after each boot; it hides these folders from the host
 # "prepare" also installs this script as apt-get and fence_apc.
 set -eu
 
 number=$(tr -d n </run/lab/node)
-labkit=${0%/*}/../../../lab/labkit/host.sh
+lab=${0%/*}/../../../lab
+shared=/var/tmp/tutorial
+
+share() {
+    mkdir "$1"
+    cp "$0" "$lab/labkit/answer.py" "$1"
+    cp "$lab/labkit/host.sh" "$1/labkit.sh"
+    case $2 in
+    *.deb) cp "$2" "$1/mainstay.deb" ;;
+    *.rpm) "$lab/scenarios/rpm-host.sh" share "$1" "$2" ;;
+    *.tar.xz) cp "$2" "$1/mainstay.tar.xz" ;;
+    esac
+}
 
 prepare() {
     local peer
@@ -15,11 +28,18 @@ prepare() {
         for peer in 1 2 3; do echo "192.168.1.1$peer node$peer"; done
     } >/etc/hosts
     echo "node$number" >/etc/hostname
-    ln -s "$1" /var/tmp/mainstay.deb
+    ln -s "$1" $shared
 
     # A fresh host has neither these packages nor a certificate authority of Debian's arbiter.
-    "$labkit" remove-peer
+    $shared/labkit.sh remove-peer
     rm -rf /etc/corosync/qnetd
+
+    # The RPM and the tarball must bring their own accounts, folders and ocf:pacemaker agents.
+    if [ ! -e $shared/mainstay.deb ]; then
+        $shared/labkit.sh purge-peer
+        dpkg --force-depends --purge pacemaker-resource-agents
+    fi
+    if [ -e $shared/mainstay.rpm ]; then "$lab/scenarios/rpm-host.sh" host "$1" dnf base; fi
 
     install "$0" /usr/local/sbin/apt-get
     mv /usr/sbin/fence_apc /usr/sbin/real_fence_apc
@@ -28,7 +48,11 @@ prepare() {
 
 boot() {
     [ ! -e /run/tutorial-booted ] || return 0
-    "$labkit" await-systemd
+    $shared/labkit.sh await-systemd
+    local folder
+    for folder in "$@"; do
+        if [ -d "$folder" ]; then mount -t tmpfs -o ro hidden "$folder"; fi
+    done
     hostname "node$number"
     ip address add "192.168.1.1$number/24" dev eth0
     rm /dev/watchdog
@@ -50,13 +74,27 @@ enabled_services() {
     done </var/tmp/installed-services
 }
 
+# The commands for the RPM and the tarball are those of docs/operations/upgrades.md.
+install_mainstay() {
+    if [ -e $shared/mainstay.rpm ]; then
+        dnf --assumeyes install $shared/mainstay.rpm
+    elif [ -e $shared/mainstay.tar.xz ]; then
+        tar -xf $shared/mainstay.tar.xz
+        local unpacked=(./mainstay-*-linux-*)
+        "${unpacked[0]}/install"
+        rm -r "${unpacked[0]}"
+    else
+        dpkg --install $shared/mainstay.deb
+    fi
+}
+
 # Debian's packages are on the machine already. As their installation would, this starts their services.
 apt_get() {
     local word
     for word in "$@"; do
         case $word in
         install | -y) ;;
-        ./mainstay_*.deb) dpkg --install /var/tmp/mainstay.deb ;;
+        ./mainstay_*.deb) install_mainstay ;;
         apache2 | postgresql | mariadb-server)
             dpkg-query --show "$word"
             echo "${word%-server}" >>/var/tmp/installed-services
