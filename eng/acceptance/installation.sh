@@ -20,7 +20,7 @@ first_tutorial_from() {
 install_on_debian_13() {
     need_package || return 1
     need_debian mmdebstrap || return 1
-    locked dotnet build "$root/tests/Mainstay.Lab.Tests" -v quiet || return 1
+    need_tests Mainstay.Lab.Tests || return 1
     "$root/lab/scenarios/debian-13.sh" "$MAINSTAY_PACKAGE"
 }
 
