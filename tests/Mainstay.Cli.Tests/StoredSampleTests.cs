@@ -5,6 +5,8 @@ using Mainstay.Cli.Tests.Api;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
 using Mainstay.Operations.Backups;
+using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Inspection;
 using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests;
@@ -17,6 +19,7 @@ public sealed class StoredSampleTests
     [Theory]
     [InlineData("0.2.0/agent/access", "operator", "read operate", 2575866397028L, "viewer")]
     [InlineData("0.3.0/agent/access", "viewer", "read", null, "operator")]
+    [InlineData("0.4.0/agent/access", "viewer", "read", null, "operator")]
     public void Tokens_and_roles_open(string name, string role, string scopes, long? expires, string groupRole)
     {
         using var sample = new StoredSample(name, AgentFolder);
@@ -31,6 +34,7 @@ public sealed class StoredSampleTests
     [Theory]
     [InlineData("0.2.0/agent/audit.log", 2, 1798266398350, "mainstay api role set group:haclient viewer")]
     [InlineData("0.3.0/agent/audit.log", 3, 1798631218166, "mainstay api role set group:haclient operator")]
+    [InlineData("0.4.0/agent/audit.log", 2, 1798864102678, "mainstay api role set group:haclient operator")]
     public void An_audit_log_opens(string name, int count, long lastTime, string lastAction)
     {
         using var sample = new StoredSample(name, AgentFolder);
@@ -64,10 +68,53 @@ public sealed class StoredSampleTests
     }
 
     [Fact]
-    public void An_export_matches_its_cluster_and_builds_it_again()
+    public void A_backup_opens_with_the_secret_of_a_database()
     {
-        var export = StoredSample.PathOf("0.3.0/export.crm");
-        var cib = XElement.Parse(ReadSample("0.3.0/node1/cib/cib.xml"));
+        var backup = BackupFile.Read(StoredSample.PathOf("0.4.0/cluster.backup")).Open("sample-of-release-0.4.0");
+
+        Assert.Equal("0.4.0", backup.Release);
+        Assert.Equal(["n1", "n2", "n3"], backup.Hosts.Select(host => host.Node));
+        Assert.Equal(ConfigurationOf(ReadSample("0.4.0/node1/cib/cib.xml")), ConfigurationOf(backup.Cib));
+        Assert.All(backup.Hosts, host =>
+        {
+            Assert.Equal(ReadSample("0.4.0/corosync.conf"), host.ReadRing().Print());
+            Assert.True(JsonNode.DeepEquals(JsonNode.Parse(ReadSample("0.4.0/agent/access")), host.Access));
+            Assert.NotEmpty(Assert.Single(host.Files, file => file.Path == "/var/lib/pacemaker/lrm/secrets/shop/password").Content);
+        });
+    }
+
+    [Fact]
+    public void The_last_health_check_opens()
+    {
+        using var sample = new StoredSample("0.4.0/run/health.json");
+
+        var memory = HealthMemory.Load(PathsIn(sample));
+
+        Assert.NotNull(memory.Survey);
+        Assert.Equal(["n1 0.4.0", "n2 0.4.0", "n3 0.4.0"], memory.Survey.Hosts.Select(host => $"{host.Node} {host.Inspection?.Version}"));
+        Assert.Equal(6, memory.FirstSeen.Count);
+        Assert.Equal(1798864106000, memory.FirstSeen["service-down//spare/"]);
+    }
+
+    [Fact]
+    public void The_checks_of_fence_devices_open()
+    {
+        var checks = HealthJson.TryRead<List<DeviceCheck>>(ReadSample("0.4.0/run/device-checks.json"));
+
+        Assert.NotNull(checks);
+        var check = Assert.Single(checks);
+        Assert.Equal(("fence", 1798864110146), (check.Device, check.Time));
+        Assert.Equal(["n1", "n2", "n3"], check.Covered);
+        Assert.Equal(85, check.AnswerMs);
+    }
+
+    [Theory]
+    [InlineData("0.3.0/export.crm", "0.3.0/node1/cib/cib.xml", true)]
+    [InlineData("0.4.0/export.crm", "0.4.0/node1/cib/cib.xml", false)]
+    public void An_export_matches_its_cluster_and_builds_it_again(string name, string cibName, bool hasGroupsLast)
+    {
+        var export = StoredSample.PathOf(name);
+        var cib = XElement.Parse(ReadSample(cibName));
         cib.Add(new XElement("status"));
         using var api = new ApiConsole();
         File.WriteAllText(api.CibPath, cib.ToString());
@@ -78,8 +125,15 @@ public sealed class StoredSampleTests
 
         // The agents of the sample are not installed here.
         api.Do("apply", export, "--force");
-        Assert.Equal(File.ReadAllText(export), api.Do("export"));
+        var rebuilt = api.Do("export");
+        Assert.Equal(StatementsOf(File.ReadAllText(export)), StatementsOf(rebuilt));
+
+        // An export lists all primitives first, so it cannot say that one stood behind a group or a clone.
+        if (hasGroupsLast) Assert.Equal(File.ReadAllText(export), rebuilt);
     }
+
+    private static IEnumerable<string> StatementsOf(string export) =>
+        export.Replace("\\\n", "", StringComparison.Ordinal).Split('\n').Order(StringComparer.Ordinal);
 
     private static string ReadSample(string name) => File.ReadAllText(StoredSample.PathOf(name));
 

@@ -17,16 +17,19 @@ public sealed class OtherReleaseRecordingTests
     [Theory]
     [InlineData("0.2.0/node1/flight/00000001.flight", 421, 216)]
     [InlineData("0.3.0/node1/flight/00000001.flight", 510, 348)]
+    [InlineData("0.4.0/node1/flight/00000002.flight", 662, 443)]
     public void The_sample_of_a_release_opens_whole(string name, int inputs, int outputs)
     {
         var steps = ReplayWhole(StoredSample.PathOf(name));
         Assert.Equal((inputs, outputs), (steps.Count, steps.Sum(step => step.Step.Outputs.Count)));
     }
 
-    [Fact]
-    public void A_segment_that_begins_with_a_checkpoint_of_release_0_3_0_opens_whole()
+    [Theory]
+    [InlineData("0.3.0/checkpoint.flight")]
+    [InlineData("0.4.0/checkpoint.flight")]
+    public void A_segment_that_begins_with_a_checkpoint_opens_whole(string name)
     {
-        var steps = ReplayWhole(StoredSample.PathOf("0.3.0/checkpoint.flight"));
+        var steps = ReplayWhole(StoredSample.PathOf(name));
         Assert.Contains(steps.SelectMany(step => step.Events), trace => trace.Detail.Code == "event-fencing-succeeded");
     }
 

@@ -12,6 +12,7 @@ public sealed class StoredSampleTests
     [InlineData("0.1.0/node2/ringid_2", 2u, 21ul)]
     [InlineData("0.2.0/node1/ring/ringid_1", 1u, 21ul)]
     [InlineData("0.3.0/node1/ring/ringid_1", 1u, 127ul)]
+    [InlineData("0.4.0/node1/ring/ringid_1", 1u, 49ul)]
     public void A_ring_id_opens(string name, uint node, ulong sequence)
     {
         using var sample = new StoredSample(name);
@@ -24,6 +25,7 @@ public sealed class StoredSampleTests
     [InlineData("0.1.0/corosync.conf", "demo", RingTransport.Udpu, "node")]
     [InlineData("0.2.0/corosync.conf", "stored", RingTransport.Knet, "n")]
     [InlineData("0.3.0/corosync.conf", "stored", RingTransport.Knet, "n")]
+    [InlineData("0.4.0/corosync.conf", "stored", RingTransport.Knet, "n")]
     public void A_configuration_opens_without_a_warning(string name, string cluster, RingTransport transport, string nodePrefix)
     {
         var host = new ConfigurationEnvironment
