@@ -67,6 +67,29 @@ public sealed class DeviceChecksTests : IDisposable
         Assert.Null(Assert.Single(RunAt(hours: 1)).Problem);
     }
 
+    [Theory]
+    [InlineData(3, true)]
+    [InlineData(-3, false)]
+    [InlineData(600, false)]
+    public void A_check_is_repeated_if_it_has_found_a_node_off_just_before_its_loss(int secondsUntilFencing, bool isRepeated)
+    {
+        File.WriteAllText(PathOf("off"), "");
+        RunAt(hours: 0);
+        File.Delete(PathOf("off"));
+        _cluster.Fencing.Add(new()
+        {
+            Id = "1",
+            Target = "n2",
+            Action = "reboot",
+            Origin = "n1",
+            Client = "mainstay-manager",
+            State = "success",
+            Requested = (SampleCluster.Start / 1000) + secondsUntilFencing,
+        });
+
+        Assert.Equal(isRepeated, Assert.Single(RunAt(hours: 0.5)).Problem is null);
+    }
+
     [Fact]
     public void A_refused_login_is_tried_once_and_then_ever_more_rarely()
     {

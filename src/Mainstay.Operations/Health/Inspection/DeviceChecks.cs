@@ -24,6 +24,7 @@ public sealed class DeviceChecks
 
     private static readonly TimeSpan s_gracePeriod = TimeSpan.FromDays(1);
     private static readonly TimeSpan s_lockTimeout = TimeSpan.FromMinutes(4);
+    private static readonly TimeSpan s_lossDetection = TimeSpan.FromMinutes(2);
 
     private readonly OperationContext _context;
     private readonly ClusterFacts _cluster;
@@ -100,8 +101,19 @@ public sealed class DeviceChecks
     {
         var stored = HealthJson.TryRead<List<DeviceCheck>>(HostFile.ReadText(_file)) ?? [];
         var present = _devices.Select(DigestOf).ToHashSet(StringComparer.Ordinal);
+        stored.RemoveAll(MayHaveMetDeadNode);
         return stored.FindAll(check => present.Contains(check.Digest) && AgeOf(check) < _interval + s_gracePeriod);
     }
+
+    /// <summary>
+    /// A device reports a dead node as off before the cluster has noticed the loss. Such a failure says nothing about the device,
+    /// so the check is repeated.
+    /// </summary>
+    private bool MayHaveMetDeadNode(DeviceCheck check) => check is { Problem: not null, RefusedLogins: 0 }
+        && _cluster.Fencing
+            .Where(fencing => fencing.Action != "on" && check.Covered.Contains(fencing.Target, StringComparer.Ordinal))
+            .Select(fencing => TimeSpan.FromSeconds(fencing.Requested - (check.Time / 1000)))
+            .Any(delay => delay >= TimeSpan.Zero && delay <= s_lossDetection);
 
     private TimeSpan AgeOf(DeviceCheck check) =>
         (_context.Now - DateTimeOffset.FromUnixTimeMilliseconds(check.Time)).Duration();
