@@ -13,7 +13,7 @@ from .parts import expected_minutes, read_parts
 from .results import Results
 
 ROOT = Path(__file__).resolve().parents[2]
-BUILD_MINUTES = 50
+BUILD_MINUTES = 40
 FILES = {
     ".gitignore": "artifacts\n__pycache__\n",
     "src/product": "first",
