@@ -21,11 +21,14 @@ internal static partial class RpmReport
             let need = Need().Match(line)
             where need.Success && !IsProvided(need.Groups["capability"].Value, provided)
             select NameOf(need.Groups["package"].Value);
-        var withdrawn = outgoing.Concat(answers["Withdrawn"].Select(capability => capability.Split(' ')[0])).ToList();
+        string[] removed = [.. broken.Distinct(StringComparer.Ordinal)];
+
+        // The administrator is told to remove each broken package, which also ends its conflicts.
+        List<string> withdrawn = [.. outgoing, .. removed, .. answers["Withdrawn"].Select(capability => capability.Split(' ')[0])];
         var refusals = answers["Install"].Concat(answers["Files"]).Where(line => IsRefusal(line, withdrawn));
         return new PackagePlan(
             Replaced: outgoing,
-            Removed: [.. broken.Distinct(StringComparer.Ordinal)],
+            Removed: removed,
             Upgraded: [.. answers["Upgraded"]],
             Orphaned: [])
         {

@@ -45,6 +45,19 @@ public sealed class RpmReportTests
     public void A_package_whose_need_Mainstay_does_not_meet_is_named(string line, string package) =>
         Assert.Equal([package], RpmReport.ToPlan($"{PlainSwap}Erase {line}").Removed);
 
+    [Fact]
+    public void A_conflict_with_a_package_that_has_to_go_is_not_reported_twice()
+    {
+        const string Conflict = "Install pacemaker-remote conflicts with mainstay-0.4.0-1.x86_64";
+        const string Need = "Erase pacemaker-cli = 2.1.5-1 is needed by (installed) pacemaker-remote-2.1.5-1.x86_64";
+
+        var plan = RpmReport.ToPlan($"{PlainSwap}{Conflict}\n{Need}");
+
+        Assert.Equal(["pacemaker-remote"], plan.Removed);
+        Assert.Null(plan.Refusal);
+        Assert.NotNull(RpmReport.ToPlan(PlainSwap + Conflict).Refusal);
+    }
+
     [Theory]
     [InlineData("Install", "resource-agents is needed by mainstay-0.3.0-1.x86_64")]
     [InlineData("Install", "package mainstay-0.3.0-1.aarch64 is intended for a different architecture")]
