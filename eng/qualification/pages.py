@@ -101,7 +101,8 @@ class Pages:
         for name, result in self._valid.items():
             if self._results.state(name) is State.KEPT:
                 kept[" ".join(result.kept_for.values())].append(name)
-        lines = [f"These parts were not repeated after a change: {_listed(names)}. {why}" for why, names in kept.items()]
+        lines = [f"These parts were not repeated after a change: {_listed(names)}. {why}"
+                 for why, names in kept.items()]
         repeated = [name for name, result in self._valid.items() if result.failures]
         if repeated:
             lines.append(f"These parts failed before they passed: {_listed(repeated)}. Their results name the causes.")

@@ -22,5 +22,5 @@ class FileTests(unittest.TestCase):
             (self.folder / name).mkdir()
             (self.folder / name / "counts.json").write_text(f'{{"clusters": {clusters}}}')
         with redirect_stdout(io.StringIO()) as output:
-            nemesis.add_up([self.folder / name for name in ("many", "many/7", "one", "one")])
+            nemesis.add_up([self.folder / name for name in ("many", "many/7", "one", "one")], must_publish=False)
         self.assertIn("clusters: 3\n", output.getvalue())
