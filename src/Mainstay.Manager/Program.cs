@@ -97,11 +97,8 @@ try
 
     // This must precede all slow steps, because the watchdog may have been counting down since the last manager exited.
     var watchdogFiles = new WatchdogFiles(arguments.RunDirectory, arguments.StateDirectory);
-    using var watchdog = new WatchdogKeeper(
-        new LinuxWatchdogHost(watchdogFiles),
-        () => WatchdogSettings.Read(arguments.WatchdogDevice, arguments.IsHostsOwn),
-        watchdogFiles,
-        logger);
+    var readSettings = () => WatchdogSettings.Read(arguments.WatchdogDevice, arguments.IsHostsOwn);
+    using var watchdog = new WatchdogKeeper(new LinuxWatchdogHost(watchdogFiles), readSettings, watchdogFiles, logger);
     watchdog.Start();
     var feedingPriority = new FeedingPriority(HostPrivileges.Host, warning => logger.Degraded("watchdog", warning));
     using var watchdogThreads = new WatchdogThreads(watchdog, feedingPriority);
