@@ -55,7 +55,7 @@ public sealed class PackageTests
 
         hosts.Run("dpkg --purge corosync pacemaker; mainstay-ring --check");
         Assert.DoesNotContain("resource-agents-paf", hosts.Lab.Try("n1", "apt-get", "check").Output);
-        hosts.Run("dpkg --remove resource-agents-paf mainstay");
+        hosts.Run("dpkg --remove corosync-notifyd resource-agents-paf mainstay");
         Assert.Equal("", hosts.Lab.Try("n1", "pgrep", "-l", "nginx|mainstay").Output);
         hosts.Run("test -e /var/lib/mainstay/cib/cib.xml; dpkg --purge mainstay; test ! -e /var/lib/mainstay");
         Assert.Equal("", hosts.Run("dpkg-divert --list 'mainstay*'"));
