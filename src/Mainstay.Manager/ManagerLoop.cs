@@ -52,6 +52,9 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
     /// <summary>Queues an input.</summary>
     public void Post(CoreInput input) => Enqueue(new Posted(input, Query: null));
 
+    /// <summary>Queues an input that ends its batch. The action runs after the outputs, and before the next input.</summary>
+    public void PostLastOfTurn(CoreInput input, Action afterTurn) => Enqueue(new Posted(input, Query: null, afterTurn));
+
     /// <summary>Reads from the core between inputs, after all that were posted before.</summary>
     public Task<T> QueryAsync<T>(Func<IManagerViews, T> query)
     {
@@ -114,11 +117,13 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
             BeginSegment(now);
             var isNew = core.NextDeadlineMs <= now.MonotonicMs;
             if (isNew) Handle(now, TimedOut);
-            for (var count = 0; count < BatchMax && _posted.TryDequeue(out var posted); count++)
+            Action? afterTurn = null;
+            for (var count = 0; count < BatchMax && afterTurn is null && _posted.TryDequeue(out var posted); count++)
             {
                 if (posted.Input is { } input) Handle(Read(_origin), input);
                 else posted.Query?.Invoke(core);
                 isNew |= posted.Input is not null;
+                afterTurn = posted.AfterTurn;
             }
 
             // Queries change nothing, so the core need not settle after them.
@@ -126,6 +131,7 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
             foreach (var output in _outbox.Items) sink.CarryOut(output);
             sink.Flush();
             _outbox.Clear();
+            afterTurn?.Invoke();
             if (core.Mode == ReplicaMode.Member) _joined.TrySetResult();
             Wait(stopping);
         }
@@ -176,5 +182,5 @@ internal sealed class ManagerLoop(ManagerCore core, FlightRecorder? recorder = n
     }
 
     /// <summary>An input, or a read that is answered between inputs.</summary>
-    private readonly record struct Posted(CoreInput? Input, Action<IManagerViews>? Query);
+    private readonly record struct Posted(CoreInput? Input, Action<IManagerViews>? Query, Action? AfterTurn = null);
 }

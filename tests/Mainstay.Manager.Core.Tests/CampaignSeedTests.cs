@@ -9,6 +9,7 @@ public sealed class CampaignSeedTests
 {
     [Theory]
     [InlineData(1073736497649708UL, "--profile=storm")] // A node joins with an expired failure that was never counted.
+    [InlineData(712365164656934UL, "--profile=storm")] // A hung manager sends an old change on its next connection.
     [InlineData(4179138706364739UL, "--profile=self-fencing --time=4m")] // Terms begin after the hellos of an exchange.
     [InlineData(1969733807169198UL, "--profile=combined")] // The source leaves standby during the live migration of a guest.
     [InlineData(1349414402443455UL, "--profile=combined")] // A guest asks to shut down just after all managers have restarted.

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Threading.Channels;
 using Mainstay.Manager.Local;
 using Mainstay.Ring.Client;
@@ -9,10 +10,16 @@ namespace Mainstay.Manager.Tests;
 public sealed class RingSessionTests : IRingListener
 {
     private readonly Channel<string> _heard = Channel.CreateUnbounded<string>();
+    private Action? _acknowledge;
 
-    void IRingListener.Deliver(RingEvent item) => _heard.Writer.TryWrite(item is RingGroupChange ? "joined" : "message");
+    void IRingListener.Deliver(RingEvent item) =>
+        _heard.Writer.TryWrite(item is RingMessage message ? Encoding.UTF8.GetString(message.Payload.Span) : "joined");
 
-    void IRingListener.Disconnected(string reason) => _heard.Writer.TryWrite(reason);
+    void IRingListener.Disconnected(string reason, Action acknowledge)
+    {
+        _acknowledge = acknowledge;
+        _heard.Writer.TryWrite(reason);
+    }
 
     [Fact]
     public async Task A_group_that_cannot_be_joined_yet_is_joined_later()
@@ -29,8 +36,28 @@ public sealed class RingSessionTests : IRingListener
             session.Multicast(new byte[Ring.SizeMax + 1]);
             Assert.Contains("too long", await HearAsync(), StringComparison.Ordinal);
             Assert.Equal("joined", await HearAsync());
-            session.Multicast(new byte[1]);
+            _acknowledge!();
+            session.Multicast("message"u8.ToArray());
             Assert.Equal("message", await HearAsync());
+        });
+    }
+
+    [Fact]
+    public async Task A_listener_that_lags_cannot_send_an_old_message_on_the_next_connection()
+    {
+        var first = new Ring();
+        await RunAsync(first, async session =>
+        {
+            Assert.Equal("joined", await HearAsync());
+            await first.DisposeAsync();
+            Assert.Equal("the ring daemon closed the connection", await HearAsync());
+            Assert.Equal("joined", await HearAsync());
+
+            session.Multicast("old"u8.ToArray());
+            _acknowledge!();
+            session.Multicast("new"u8.ToArray());
+
+            Assert.Equal("new", await HearAsync());
         });
     }
 

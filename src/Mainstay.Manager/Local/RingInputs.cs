@@ -10,7 +10,8 @@ internal sealed class RingInputs(ManagerLoop loop) : IRingListener
     public const string Group = "mainstay-manager";
 
     /// <inheritdoc/>
-    public void Disconnected(string reason) => loop.Post(new DisconnectedInput(reason));
+    public void Disconnected(string reason, Action acknowledge) =>
+        loop.PostLastOfTurn(new DisconnectedInput(reason), acknowledge);
 
     /// <inheritdoc/>
     public void Deliver(RingEvent item)

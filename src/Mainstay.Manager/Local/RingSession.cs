@@ -10,7 +10,11 @@ internal interface IRingListener
     void Deliver(RingEvent item);
 
     /// <summary>Reports that the connection was lost. The session then reconnects.</summary>
-    void Disconnected(string reason);
+    /// <param name="reason">Why the connection ended.</param>
+    /// <param name="acknowledge">
+    /// The listener calls this after its last multicast for the lost connection, and before it handles the next event.
+    /// </param>
+    void Disconnected(string reason, Action acknowledge);
 }
 
 /// <summary>
@@ -23,6 +27,7 @@ internal sealed class RingSession(
     private volatile MulticastQueue _outgoing = new(isDirect: false);
     private volatile IRing? _ring;
     private volatile bool _isLeaving;
+    private int _unacknowledgedLosses;
 
     /// <summary>Makes the session's own connection after a loss, if that differs from the ones of <see cref="ConnectAsync"/>.</summary>
     public Func<CancellationToken, Task<IRing>>? Reconnect { get; init; }
@@ -35,7 +40,13 @@ internal sealed class RingSession(
     }
 
     /// <summary>Queues a multicast that may wait for <see cref="Flush"/>, so that several travel together.</summary>
-    public void Queue(ReadOnlyMemory<byte> payload) => _outgoing.Add(payload);
+    public void Queue(ReadOnlyMemory<byte> payload)
+    {
+        // A listener that lags still answers the events of a lost connection. On the next one, its messages could undo
+        // newer changes. The queue is read first, because a loss may replace it at any time.
+        var outgoing = _outgoing;
+        if (Volatile.Read(ref _unacknowledgedLosses) == 0) outgoing.Add(payload);
+    }
 
     /// <summary>Starts to send what is queued. It does not block.</summary>
     public void Flush() => _outgoing.Flush();
@@ -68,7 +79,8 @@ internal sealed class RingSession(
             {
                 var reason = await ServeAsync(ring, stopping).ConfigureAwait(false);
                 _ring = null;
-                listener.Disconnected(reason);
+                Interlocked.Increment(ref _unacknowledgedLosses);
+                listener.Disconnected(reason, () => Interlocked.Decrement(ref _unacknowledgedLosses));
             }
 
             ring = null;

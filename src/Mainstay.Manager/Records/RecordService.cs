@@ -81,7 +81,11 @@ internal sealed class RecordService : IRingListener
 
     public void Deliver(RingEvent item) => Post(() => Take(item));
 
-    public void Disconnected(string reason) => Post(() => _replica.ChangeMembers([], ended: []));
+    public void Disconnected(string reason, Action acknowledge)
+    {
+        Post(() => _replica.ChangeMembers([], ended: []));
+        Post(acknowledge);
+    }
 
     private void Post(Action work) => _work.Writer.TryWrite(work);
 

@@ -73,8 +73,9 @@ internal sealed class SecretExchange : IRingListener
     }
 
     /// <inheritdoc/>
-    public void Disconnected(string reason) => _work.Writer.TryWrite(() =>
+    public void Disconnected(string reason, Action acknowledge) => _work.Writer.TryWrite(() =>
     {
+        acknowledge();
         _members = [];
         foreach (var waiting in _waiting.Values) waiting.Answer.TrySetException(new IOException(reason));
         _waiting.Clear();

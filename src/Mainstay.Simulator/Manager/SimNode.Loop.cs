@@ -109,6 +109,9 @@ internal sealed partial class SimNode
         if (Core.State?.Data.Configuration != configuration) _cluster.Notify(checker => checker.Reconfigured(this, version, change));
         RemoteMutations.Forget(_cluster.Mutation, Core.State);
         _flight?.Add(Time, input, _outbox.After(before));
+        if (input is not DisconnectedInput) return;
+        _unhandledLosses--;
+        _staleOutputs = _outbox.Items.Count;
     }
 
     /// <summary>After a batch of inputs.</summary>
@@ -159,13 +162,15 @@ internal sealed partial class SimNode
     {
         if (_outbox.Items.Count == 0) return;
         CoreOutput[] outputs = [.. _outbox.Items];
+        var staleOutputs = _unhandledLosses > 0 ? outputs.Length : _staleOutputs;
+        _staleOutputs = 0;
         _outbox.Clear();
         var run = Run;
         _isCarryingOut = true;
-        foreach (var output in outputs)
+        foreach (var (index, output) in outputs.Index())
         {
             if (!IsRunning || Run != run) break;
-            CarryOut(output);
+            if (output is not Multicast || index >= staleOutputs) CarryOut(output);
             if (--_outputsLeft == 0) KillManager();
         }
 

@@ -15,6 +15,12 @@ internal sealed partial class SimNode : SimHost
     private readonly CoreOutbox _outbox = new();
     private readonly Queue<CoreInput> _held = new();
     private long _turnEndsAt;
+
+    /// <summary>The losses of the ring connection that the core has not handled yet. Its multicasts are lost meanwhile.</summary>
+    private int _unhandledLosses;
+
+    /// <summary>How many outputs at the start of the outbox belong to a ring connection that is lost.</summary>
+    private int _staleOutputs;
     private readonly Dictionary<long, Action<RequestAnswer>> _asked = [];
     private readonly SimRemoteBridge _remotes;
     private ManagerCore? _core;
@@ -288,7 +294,12 @@ internal sealed partial class SimNode : SimHost
         Inbox.Clear();
         Outgoing.Clear();
         Group = [];
-        if (IsRunning) Input(Run, new DisconnectedInput("the ring daemon closed the connection"));
+        if (IsRunning)
+        {
+            _unhandledLosses++;
+            Input(Run, new DisconnectedInput("the ring daemon closed the connection"));
+        }
+
         if (isMissed) _cluster.Ring.Form();
         else _cluster.Ring.Overlook();
     }
@@ -379,6 +390,8 @@ internal sealed partial class SimNode : SimHost
         Inbox.Clear();
         Outgoing.Clear();
         _held.Clear();
+        _unhandledLosses = 0;
+        _staleOutputs = 0;
         _asked.Clear();
         Agents.ManagerGone();
         _remotes.CloseAll();
