@@ -9,8 +9,8 @@ internal sealed class ResilienceTool : ITool
     private const string Usage = """
         Usage: mainstay check resilience [OPTIONS]
 
-        Plays the loss of every single node through (cluster, remote and guest nodes): fencing, recovery, and what would
-        not run any more, and why.
+        Simulates the loss of each cluster, remote and guest node, with its fencing and recovery. The report names the
+        services that would stay down, and the reasons.
 
           -f, --file FILE           a CIB file instead of the running cluster
               --pairs               every pair of nodes too
@@ -19,7 +19,7 @@ internal sealed class ResilienceTool : ITool
                                     whether the nodes that are left keep quorum: by the votes that the running
                                     cluster has now (for a file: by majority of the nodes, and of two nodes one
                                     is enough), always, or never
-              --full                say for harmless losses too what was played through
+              --full                also show the details of harmless losses
               --output-format text|json
 
         Exit status: 0 every service survives every loss, 1 some do not, a node or fence device is overtaxed, or the
