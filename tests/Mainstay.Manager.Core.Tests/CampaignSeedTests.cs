@@ -52,6 +52,7 @@ public sealed class CampaignSeedTests
     [InlineData(3291304529952702UL, "--profile=combined")] // A deleted resource with a fail count blocked its guest.
     [InlineData(2565048715492999UL, "--profile=combined")] // A service started before its guest was found again.
     [InlineData(3922085937004269UL, "--profile=combined")] // An unanswered start expired like a failure.
+    [InlineData(2198352935146705UL, "--profile=storm")] // A hung manager begins an action just as it is given up.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

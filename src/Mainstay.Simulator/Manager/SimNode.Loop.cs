@@ -99,6 +99,11 @@ internal sealed partial class SimNode
     private void Handle(CoreInput input)
     {
         if (_cluster.Mutation == ManagerMutation.PendingForgotten && input is SettleInput) Core.State?.Data.InFlight.Clear();
+        if (input is MessageInput { Decoded: ResultCommand { IsLost: true } lost })
+        {
+            _cluster.Notify(checker => checker.GivenUp(this, lost.Record.TransitionKey));
+        }
+
         var before = _outbox.Items.Count;
         var restore = input is SettleInput ? FencingMutations.Mislead(_cluster.Mutation, Core.State) : null;
         var configuration = Core.State?.Data.Configuration;

@@ -55,6 +55,9 @@ internal sealed partial class SimNode : SimHost
     /// <summary>The manager's process exists and handles nothing.</summary>
     public bool IsHung { get; private set; }
 
+    /// <summary>When the manager last went on after it had hung.</summary>
+    public long? HangEndedAtMs { get; private set; }
+
     public int Component { get; set; }
 
     /// <summary>The number of processors that the next manager finds.</summary>
@@ -254,6 +257,7 @@ internal sealed partial class SimNode : SimHost
         if (!IsRunning || !IsHung) return;
         _cluster.Note($"MOVE {Name}");
         IsHung = false;
+        HangEndedAtMs = _cluster.Now;
         Wake(Run, _wakeAt);
     }
 

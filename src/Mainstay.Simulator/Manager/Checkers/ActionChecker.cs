@@ -10,6 +10,9 @@ internal sealed class ActionChecker : ManagerChecker
 {
     private readonly Dictionary<uint, Orders> _orders = [];
 
+    /// <summary>The actions that have waited for a hanging manager, by their keys.</summary>
+    private readonly HashSet<string> _late = [];
+
     public override void Submitted(SimHost node, RunAction action)
     {
         if (!_orders.TryGetValue(node.Id, out var orders)) _orders[node.Id] = orders = new Orders([], []);
@@ -27,6 +30,15 @@ internal sealed class ActionChecker : ManagerChecker
         }
 
         orders.Open[action.ResourceId] = action;
+        if (node is SimNode member && member.HangEndedAtMs == Cluster.Now) _late.Add(action.TransitionKey);
+    }
+
+    /// <summary>The coordinator rightly gives up what a hanging manager begins too late. The next order queues behind it.</summary>
+    public override void GivenUp(SimNode node, string transitionKey)
+    {
+        if (!_late.Contains(transitionKey) || _orders.GetValueOrDefault(node.Id)?.Open is not { } open) return;
+        var action = open.Values.SingleOrDefault(candidate => candidate.TransitionKey == transitionKey);
+        if (action is not null) open.Remove(action.ResourceId);
     }
 
     public override void Ended(AgentRun run)

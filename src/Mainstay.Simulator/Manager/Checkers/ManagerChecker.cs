@@ -20,6 +20,11 @@ internal abstract class ManagerChecker
     {
     }
 
+    /// <summary>A manager has learnt that the coordinator no longer waits for the result of an action.</summary>
+    public virtual void GivenUp(SimNode node, string transitionKey)
+    {
+    }
+
     /// <summary>An agent begins.</summary>
     public virtual void Begun(AgentRun run)
     {
