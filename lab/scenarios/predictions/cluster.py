@@ -33,6 +33,7 @@ class Cluster:
 
         # The cluster does not start at boot, so a fenced node cannot come back and rescue a service.
         packaged.set_up(lab, HOSTS, "--without-watchdog")
+        packaged.allow_repeated_failures(lab)
         lab.run("n1", f"""
             echo {shlex.quote(CONFIGURATION)} | mainstay apply -
             cibadmin -Q -o configuration >/var/tmp/start.xml
