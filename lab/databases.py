@@ -54,7 +54,7 @@ def play(cluster: DatabaseCluster, case: Case) -> None:
     cluster.await_whole()
     pause = cluster.longest_pause(began)
     print(f"passed {case.__name__} in {time.time() - began:.0f} s; the longest pause was {pause:.1f} s", flush=True)
-    evidence.count(1, "cases")
+    evidence.count(1, "scenarios")
 
 
 def main() -> None:

@@ -130,8 +130,8 @@ def play_defects(package: Path, patterns: list[str], keep: bool) -> int:
         print(f"{title}: {dict(counts)}")
     total = sum(results.values(), Counter[str]())
     found = total["warning"] + total["notice"]
-    evidence.count(found, "defects found")
-    evidence.count(total["MISSED"], "missed")
+    evidence.count(found, "planted defects found")
+    evidence.count(total["MISSED"], "defects missed")
     rows = [(title, counts["warning"], counts["notice"], counts["MISSED"])
             for title, counts in results.items() if title != "controls"]
     evidence.publish("results", markdown.table(["cases", "warning", "only a notice", "not reported"], rows),

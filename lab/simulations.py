@@ -119,7 +119,7 @@ def decoders(simulator: Simulator) -> None:
     output = simulator.run("ring", *options)
     print(output)
     simulator.expect_complete(number_of("packets", output), count)
-    evidence.count(number_of("packets", output), "packets")
+    evidence.count(number_of("packets", output), "damaged packets")
 
 
 def quorum_devices(simulator: Simulator) -> None:

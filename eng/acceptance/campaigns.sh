@@ -88,15 +88,15 @@ compare_recorded_plans() {
 compare_recorded_tools() {
     local lists=("$root"/tests/Mainstay.Conformance.Tests/{cli,guides,crm}-passing.txt)
     run_tests Mainstay.Conformance.Tests --filter-class '*.CommandLineConformanceTests' || return 1
-    python3 "$evidence" count "$(count_entries "${lists[@]}")" 'cases as recorded'
+    python3 "$evidence" count "$(count_entries "${lists[@]}")" 'recorded cases of the tools'
 }
 
 # The test fails unless exactly the listed cases differ.
 compare_recorded_pcs() {
     lab_tests --filter-class '*.RecordedPcsTests' || return 1
-    python3 "$evidence" count "$(count_entries "$MAINSTAY_SHARED/cases/pcs/cases.jsonl")" 'command lines' || return 1
+    python3 "$evidence" count "$(count_entries "$MAINSTAY_SHARED/cases/pcs/cases.jsonl")" 'pcs commands' || return 1
     python3 "$evidence" count "$(count_entries "$root/tests/Mainstay.Lab.Tests/Hosts/pcs-differences.tsv")" \
-        'known differences'
+        'known differences from pcs'
 }
 
 compare_random_plans() {

@@ -1,4 +1,5 @@
 """Fills the generated blocks of the manual from the results."""
+import math
 import re
 from collections import Counter, defaultdict
 
@@ -72,7 +73,9 @@ class Pages:
         for subject, title in SUBJECTS.items():
             names = [part.name for part in self._parts if part.subject == subject]
             if names:
-                amounts = _amounts([self._valid[name] for name in names if name in self._valid])
+                # Each benchmark counts something else, and its own section states that.
+                results = [self._valid[name] for name in names if name in self._valid]
+                amounts = _amounts(results, shows_counts=subject != "benchmarks")
                 lines.append(f"| {title} | {amounts} | {self._outcome(names)} |")
         return "\n".join(lines)
 
@@ -109,14 +112,15 @@ class Pages:
         return lines
 
 
-def _amounts(results: list[Result]) -> str:
+def _amounts(results: list[Result], shows_counts: bool) -> str:
     if not results:
         return "nothing"
     counts: Counter[str] = Counter()
     for result in results:
         counts.update(result.counts)
-    minutes = sum(result.seconds for result in results) / 60
-    return "; ".join([*(f"{number:,} {label}" for label, number in counts.items()), f"{minutes:.0f} min"])
+    amounts = [f"{number:,} {label}" for label, number in counts.items()] if shows_counts else []
+    minutes = math.ceil(sum(result.seconds for result in results) / 60)
+    return "; ".join([*amounts, f"{minutes} min in all"])
 
 
 def _listed(names: list[str]) -> str:

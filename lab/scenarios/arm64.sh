@@ -74,7 +74,7 @@ compare_cases() {
             return 1
         fi
         read -r passed _ <"$work/total"
-        python3 "$evidence" count "$passed" 'recorded cases'
+        python3 "$evidence" count "$passed" 'recorded cases on arm64'
         echo "The cases of the $name have the same results on both architectures."
     done
 }
@@ -95,7 +95,7 @@ fail_over() {
     await "$2" 'ip -o address | grep 10.77.0.100/'
     "$lab" events | grep "fence reboot $1"
     echo "The address has moved from $1 to $2."
-    python3 "$evidence" count 1 failovers
+    python3 "$evidence" count 1 'failovers between architectures'
 }
 
 # n2 is the arm64 node. n3 only gives its vote.
@@ -154,7 +154,7 @@ start_programs() {
         mainstay-sim) "$lab" exec n1 timeout 180 "$work/bin/$name" quorum --seed=random --count=1 ;;
         *) expect_same_answer "$name" --version ;;
         esac
-        python3 "$evidence" count 1 programs
+        python3 "$evidence" count 1 'arm64 programs'
     done
     echo "Every program has started, and the web interface has served a page."
 }

@@ -143,7 +143,7 @@ def main() -> None:
     table = markdown.table(["algorithm, nodes", *STEPS], rows)
     print(table)
     evidence.publish("results", table)
-    evidence.count(len(rows) * len(PAIRINGS), "clusters")
+    evidence.count(len(rows) * len(PAIRINGS), "clusters with a quorum device")
 
 
 if __name__ == "__main__":
