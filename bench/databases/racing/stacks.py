@@ -122,6 +122,7 @@ class Mainstay(Stack):
             systemctl enable --now mainstay-node""")
         on("n1", """until mainstay host auth n1 n2 n3 -u hacluster -p race; do sleep 1; done
             mainstay cluster setup race n1 n2 n3 --start --enable --wait --without-watchdog
+            crm_attribute -n node-quarantine-time -v 0
             mainstay stonith create power fence_lab""")
 
     def create(self, agent: str, *orders: str) -> None:
