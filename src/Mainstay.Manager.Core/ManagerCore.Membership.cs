@@ -91,6 +91,7 @@ public sealed partial class ManagerCore
         }
 
         Mode = ReplicaMode.Disconnected;
+        foreach (var id in _group) _codec.Forget(id);
         _group.Clear();
         _ringQuorum = null;
         _undelivered = 0;

@@ -20,6 +20,18 @@ public sealed class StateExchangeTests
     }
 
     [Fact]
+    public void A_recording_can_begin_after_the_connection_broke_in_a_large_command()
+    {
+        var core = Core(2);
+        var fragments = new CommandCodec().Encode(new SyncStartCommand(new string('x', CoreLimits.FragmentSizeMax), []));
+        Assert.Equal(2, fragments.Count);
+
+        Handle(core, 2, [new MembershipInput([1, 2], [2], []), new MessageInput(1, fragments[0]), new DisconnectedInput("gone")]);
+
+        Assert.NotNull(core.TryDescribeStart(s_now));
+    }
+
+    [Fact]
     public void A_recording_can_begin_after_the_donor_was_lost_before_its_snapshot()
     {
         var donor = Core(1);
