@@ -48,8 +48,9 @@ play_live_part() {
     case $1 in
     live-members-1) play_live "$1" --only={a..f} --skip=bundle ;;
     live-members-2) play_live "$1" --skip={a..f} --skip={guest,haste,remote} ;;
-    live-worst-cases-1) play_live "$1" --only=haste-{a..p} ;;
+    live-worst-cases-1) play_live "$1" --only=haste-{a..p} --skip=haste-busy ;;
     live-worst-cases-2) play_live "$1" --only=haste --skip=haste-{a..p} ;;
+    live-busy) play_live "$1" --only=haste-busy ;;
     live-units) play_live "$1" --only=haste-unit --init systemd ;;
     live-remote-mainstay) play_live "$1" --only={remote,guest,bundle} --remote mainstay ;;
     live-remote-pacemaker2) play_live "$1" --only={remote,guest,bundle} --remote pacemaker ;;
