@@ -81,9 +81,7 @@ POWER_CUT = re.compile(r"/proc/sysrq-trigger")
 
 # Before the first of these commands, the cluster is complete. The health check must then give a good verdict.
 TRIAL = re.compile(r"sysrq-trigger|node standby|stonith fence")
-
-# An emulated host can exceed the time limit of the checks, so the check gets a second try.
-HEALTH_CHECK = "mainstay health || mainstay health"
+HEALTH_CHECK = "mainstay health"
 
 # These parts of the output differ from run to run. Spaces and empty lines are not compared either.
 VARIABLE_PARTS = [
