@@ -20,10 +20,11 @@ internal sealed class RepeatableSteps(HostSession session, Message remedy)
         }
     }
 
+    /// <summary>A signal also ends the programs that the step has started, so their failure is not the cause.</summary>
     private IReadOnlyList<Report> Causes(Exception error) => error switch
     {
         CommandFailure failure when !session.Context.Cancellation.IsCancellationRequested => failure.Reports,
-        HostException failure => [failure.ToReport()],
+        HostException failure when !session.Context.Cancellation.IsCancellationRequested => [failure.ToReport()],
         _ => [Report.Error("steps-interrupted", "the command was interrupted")],
     };
 }
