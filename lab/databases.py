@@ -32,7 +32,7 @@ LAYOUTS = {
         rebuilds.full_disk, administration.hindered_switchover, administration.write_on_standby,
         administration.meddling, administration.maintenance, administration.outdated_orders,
         administration.other_modes, administration.rolling_work, failures.ten_failovers, rebuilds.log_is_gone,
-        administration.release_and_refusals,
+        rebuilds.write_before_rebuild, administration.release_and_refusals,
     ]),
     "two": Layout({"n1": "n1", "n2": "n2"}, [
         administration.at_rest, administration.switchover, failures.power_cut, failures.harmless_crashes,
@@ -70,6 +70,8 @@ def main() -> None:
     cases = [case for case in layout.cases if options.only is None or case.__name__ in options.only]
     if not SERVERS[options.server].is_postgresql:
         cases = [case for case in cases if case is not rebuilds.failing_rewind]
+    if options.server != "mariadb":
+        cases = [case for case in cases if case is not rebuilds.write_before_rebuild]
     if options.only and len(cases) < len(options.only):
         parser.error(f"the layout '{options.layout}' does not have all these cases for {options.server}")
     cluster = DatabaseCluster(Lab(), SERVERS[options.server], scenario.find_package(options.package), layout.names)

@@ -23,6 +23,10 @@ public sealed class DatabaseSimulationTests
         Assert.Null(new DatabaseSimulation(seed).Run().Violation);
 
     [Fact]
+    public void A_write_on_a_standby_just_before_its_rebuild_is_kept() =>
+        Assert.Null(new DatabaseSimulation(3391324537954339UL).Run().Violation);
+
+    [Fact]
     public void The_quick_seeds_restore_a_primary_behind_a_standby_that_is_no_member() => Assert.Contains(
         Runs(40, DatabaseMutation.TrustsOutsiders), run => run.Violation?.Contains("restored primary", StringComparison.Ordinal) == true);
 

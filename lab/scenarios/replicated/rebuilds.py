@@ -95,7 +95,8 @@ def copy_without_room(cluster: DatabaseCluster) -> None:
     cluster.lab.run(standby, f"ls {data}/{cluster.choose('PG_VERSION', 'race')}; umount -l {data}.mainstay")
 
 
-def log_is_gone(cluster: DatabaseCluster) -> None:
+def _return_after_log_is_gone(cluster: DatabaseCluster) -> str:
+    """Returns a standby that has just been switched on, and needs changes that the primary no longer has."""
     megabytes = 32
     cluster.await_whole()
     cluster.run(f"mainstay resource update race log_size={megabytes} --wait; mainstay resource restart race-clone")
@@ -111,7 +112,35 @@ def log_is_gone(cluster: DatabaseCluster) -> None:
     measure = f"du -cm {cluster.server.data}/{cluster.choose('pg_wal', '*bin*.0*')} | tail -n 1 | cut -f 1"
     wait_for("the log to shrink", lambda: int(cluster.lab.run(primary, measure)) < 3 * megabytes, limit=90, pause=2)
     cluster.switch_on(standby)
+    return standby
+
+
+def _last_old_data(cluster: DatabaseCluster, host: str) -> str:
+    cluster.await_whole()
+    return cluster.lab.run(host, "journalctl -o cat | grep 'The old data is in' | tail -n 1")
+
+
+def log_is_gone(cluster: DatabaseCluster) -> None:
+    standby = _return_after_log_is_gone(cluster)
     cluster.await_activity(standby, "copying")
+    expect_text("/previous", _last_old_data(cluster, standby))
+
+
+def write_before_rebuild(cluster: DatabaseCluster) -> None:
+    """Root writes on a standby of MariaDB after the keeper's last look, while strace holds the signal to stop."""
+    cluster.await_whole()
+    cluster.run("mainstay resource update race auto_rebuild=false --wait")
+    standby = _return_after_log_is_gone(cluster)
+    cluster.await_activity(standby, "held")
+    calls = "kill,pidfd_send_signal"
+    cluster.lab.run(standby, f"""pid=$(pgrep --oldest mainstay-datab)
+        systemd-run --unit hold strace -f -o /run/trace -e trace={calls} -e inject={calls}:delay_enter=20s -p $pid""")
+    cluster.lab.until(standby, "journalctl -t strace | grep attached")
+    cluster.run("mainstay resource update race auto_rebuild=")
+    cluster.lab.until(standby, "grep SIGTERM /run/trace")
+    cluster.sql(standby, "INSERT INTO numbers VALUES (4)")
+    cluster.lab.run(standby, "systemctl stop hold")
+    expect_text("/kept-", _last_old_data(cluster, standby))
 
 
 def full_disk(cluster: DatabaseCluster) -> None:

@@ -57,7 +57,18 @@ public abstract record KeeperStep
     /// <param name="Source">The primary.</param>
     /// <param name="Rewinds">Whether an engine that can rewind should do that instead of a copy.</param>
     /// <param name="OldData">What becomes of the present data.</param>
-    public sealed record Rebuild(string Source, bool Rewinds, OldDataFate OldData) : KeeperStep;
+    public sealed record Rebuild(string Source, bool Rewinds, OldDataFate OldData) : KeeperStep
+    {
+        /// <summary>The changes that the keeper has found expendable; null if the fate does not depend on the changes.</summary>
+        public LogPosition? Expendable { get; init; }
+
+        /// <summary>A privileged client can write until the server has stopped. Nobody has judged such a change, so it is kept.</summary>
+        /// <param name="final">The changes of the stopped server; null if the engine does not tell them.</param>
+        public Rebuild AfterStop(LogPosition? final) =>
+            Expendable is null || final is null || Expendable.Contains(final)
+                ? this
+                : this with { Rewinds = false, OldData = OldDataFate.Keep };
+    }
 
     /// <summary>Ends the running rebuild.</summary>
     public sealed record CancelRebuild : KeeperStep;

@@ -98,9 +98,13 @@ internal sealed class Rebuilder
         var isTail = need == RebuildNeed.Surplus
             && suspect is { Surplus: SurplusKind.Unacknowledged, Fork: { } fork }
             && fork.KnowsOriginsOf(view.Server.Applied);
+        var isExpendable = isTail || need == RebuildNeed.LogGone;
         var fate = OldDataFate.Keep;
-        if (isTail || need == RebuildNeed.LogGone) fate = record.Members.Count > 0 ? OldDataFate.DeleteIfNeeded : OldDataFate.KeepForNow;
+        if (isExpendable) fate = record.Members.Count > 0 ? OldDataFate.DeleteIfNeeded : OldDataFate.KeepForNow;
         if (record.OrderOf(view.Node) is { Discards: true }) fate = OldDataFate.DeleteIfNeeded;
-        return new KeeperStep.Rebuild(record.Primary, Rewinds: isTail, fate);
+        return new KeeperStep.Rebuild(record.Primary, Rewinds: isTail, fate)
+        {
+            Expendable = isExpendable ? view.Server.Applied : null,
+        };
     }
 }

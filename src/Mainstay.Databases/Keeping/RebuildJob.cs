@@ -19,6 +19,7 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
     private readonly CancellationTokenSource _cancellation = new();
     private readonly string _data = database.Server.DataFolder;
     private readonly string _spare = database.SpareFolder;
+    private KeeperStep.Rebuild _order = order;
     private volatile int _percent = -1;
 
     public int? Percent => _percent < 0 ? null : _percent;
@@ -35,11 +36,12 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
     {
         database.CheckSpareFolder();
         database.Process.Stop(s_patience);
+        if (_order.Expendable is not null) ProtectLateChanges();
         database.User.CreateFolder(_data);
         database.User.CreateFolder(_spare);
         try
         {
-            if (order.Rewinds && server is IRewindingServer rewinding && TryPrepare(rewinding)) Rewind(rewinding);
+            if (_order.Rewinds && server is IRewindingServer rewinding && TryPrepare(rewinding)) Rewind(rewinding);
             else Copy();
             database.Note.Write(database.Server, CopyStage.Complete);
         }
@@ -55,6 +57,14 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
         }
     }
 
+    /// <summary>The note holds the node if this job fails. The next one could take the changes for those of a lost primary.</summary>
+    private void ProtectLateChanges()
+    {
+        var revised = _order.AfterStop(server.ReadFinalPosition());
+        if (revised != _order) database.Note.Write(database.Server, CopyStage.Diverged);
+        _order = revised;
+    }
+
     private void Shell(string script, params string[] arguments) =>
         ServerTool.Run(database.User.Script(script, arguments), cancellation: _cancellation.Token);
 
@@ -62,7 +72,7 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
     {
         try
         {
-            rewinding.PrepareRewind(order.Source, Path.Join(_spare, "rewound-log"), _cancellation.Token);
+            rewinding.PrepareRewind(_order.Source, Path.Join(_spare, "rewound-log"), _cancellation.Token);
             return true;
         }
         catch (DatabaseException error) when (!_cancellation.IsCancellationRequested)
@@ -75,8 +85,8 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
     private void Rewind(IRewindingServer rewinding)
     {
         database.Note.Write(database.Server, CopyStage.HalfBuilt);
-        rewinding.Rewind(order.Source, _cancellation.Token);
-        server.FinishRebuild(order.Source, _cancellation.Token);
+        rewinding.Rewind(_order.Source, _cancellation.Token);
+        server.FinishRebuild(_order.Source, _cancellation.Token);
     }
 
     private void Copy()
@@ -85,15 +95,15 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
         long? offered = null;
         new Waiter(TimeProvider.System, _cancellation.Token).Until(s_patience, () => (offered = sourceBytes()) is not null);
         var bytes = offered ?? throw new DatabaseException(Message.Of(
-            "database-copy-not-offered", $"{order.Source:node} does not offer a copy: see 'journalctl -t {database.LogTag:name}' there"));
+            "database-copy-not-offered", $"{_order.Source:node} does not offer a copy: see 'journalctl -t {database.LogTag:name}' there"));
         Shell("""rm -rf -- "$1"; mkdir -m 700 -- "$1" """, Work);
         if (database.Note.Read() is { Stage: CopyStage.HalfBuilt } note && note.Server.DataFolder == _data) DeleteData();
         MakeRoom(bytes + FolderFacts.ReserveBytes);
         var fresh = Path.Join(Work, "data");
-        Watch(OwnThread.Run(() => server.Fetch(order.Source, fresh, _cancellation.Token)), fresh, bytes);
+        Watch(OwnThread.Run(() => server.Fetch(_order.Source, fresh, _cancellation.Token)), fresh, bytes);
         SetAside();
         Shell($$"""{{Content}} -exec mv -t "$2" {} +; chmod go-w,o-rx "$2"; sync -f "$2" """, fresh, _data);
-        server.FinishRebuild(order.Source, _cancellation.Token);
+        server.FinishRebuild(_order.Source, _cancellation.Token);
     }
 
     private void DeleteData()
@@ -115,7 +125,7 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
         if (FolderFacts.FreeBytes(_spare) < withOld && database.Note.Read()?.Aside != Previous) Shell("""rm -rf -- "$1" """, Previous);
         var free = FolderFacts.FreeBytes(_spare);
         if (free >= withOld) return;
-        if (order.OldData != OldDataFate.DeleteIfNeeded || free < withOld - old)
+        if (_order.OldData != OldDataFate.DeleteIfNeeded || free < withOld - old)
         {
             throw new DatabaseException(FolderFacts.NoRoom(_spare, withOld));
         }
@@ -163,7 +173,7 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
         var aside = database.Note.Read()?.Aside;
         if (aside is null)
         {
-            aside = order.OldData == OldDataFate.Keep ? Path.Join(_spare, $"kept-{DateTime.UtcNow:yyyyMMdd-HHmmss}") : Previous;
+            aside = _order.OldData == OldDataFate.Keep ? Path.Join(_spare, $"kept-{DateTime.UtcNow:yyyyMMdd-HHmmss}") : Previous;
             if (aside == Previous) Shell("""rm -rf -- "$1" """, Previous);
             database.Note.Write(new CopyNote(CopyNote.CurrentFormat, database.Server, CopyStage.Outgoing) { Aside = aside });
         }

@@ -76,6 +76,9 @@ internal abstract class DatabaseServer(LocalDatabase database, PeerDirectory pee
     /// <summary>Copies a primary into a new folder. The folder above it is free for other files of the job.</summary>
     public abstract void Fetch(string source, string folder, CancellationToken cancellation);
 
+    /// <summary>The changes that the server has noted at its last clean stop; null if it leaves no such note.</summary>
+    public virtual LogPosition? ReadFinalPosition() => null;
+
     /// <summary>Starts the server on new or rewound data, and brings that into a state from which it can start alone.</summary>
     public abstract void FinishRebuild(string source, CancellationToken cancellation);
 

@@ -101,7 +101,10 @@ internal sealed class ModelKeeper(ModelHost host, DatabaseWorld world)
             case KeeperStep.Compare compare: _comparison = compare; break;
             case KeeperStep.Rebuild rebuild:
                 server.Kill();
-                _rebuild = rebuild;
+
+                // The model stands for MariaDB after a clean stop. The other engines refuse such writes, and tell no final position.
+                _rebuild = rebuild.AfterStop(server.Applied);
+                if (_rebuild != rebuild) host.Copy = CopyState.Diverged;
                 break;
             case KeeperStep.CancelRebuild: EndRebuild(s_failure); break;
             case KeeperStep.Fail:

@@ -30,6 +30,12 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
         _copied = before.Union(GtidText.ParseMariaDb(Database.User.ReadFile(file).Split('\t').ElementAtOrDefault(2) ?? ""));
     }
 
+    public override LogPosition? ReadFinalPosition()
+    {
+        var file = Path.Combine(Database.Server.DataFolder, $"{BinaryLog}.state");
+        return File.Exists(file) ? GtidText.ParseMariaDb(Database.User.ReadFile(file).Replace('\n', ',')) : null;
+    }
+
     public override void FinishRebuild(string source, CancellationToken cancellation)
     {
         Start(dropsWaitingCommits: false);

@@ -30,6 +30,9 @@ internal abstract class MySqlFamilyServer : DatabaseServer
     /// <summary>The strongest variable that refuses writes.</summary>
     protected abstract string ReadOnlyVariable { get; }
 
+    /// <summary>The base name of the binary log, which may be relative to the data folder.</summary>
+    protected string BinaryLog => Database.Server.BinaryLog ?? "mainstay-bin";
+
     /// <summary>The first words of a command line, which select the administrator's settings.</summary>
     public static string[] UsualArguments(ServerInstallation server) =>
         [.. server.Configuration is { } file ? [$"--defaults-file={file}"] : Array.Empty<string>(), .. server.Options ?? []];
@@ -142,7 +145,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         string[] settings =
         [
             $"datadir={server.DataFolder}", $"port={server.Port}", $"socket={server.Socket}", "bind-address=*", "skip-networking=0",
-            $"server-id={DatabaseNames.ServerId(Peers.Own)}", $"log-bin={server.BinaryLog ?? "mainstay-bin"}", "binlog-format=ROW",
+            $"server-id={DatabaseNames.ServerId(Peers.Own)}", $"log-bin={BinaryLog}", "binlog-format=ROW",
             $"log-{Dialect.Replica}-updates", "sync-binlog=1", "innodb-flush-log-at-trx-commit=1",
             "sync-relay-log=1", "relay-log-recovery=0", "max-relay-log-size=64M", $"{Dialect.Replica}-net-timeout=10",
             $"{ReadOnlyVariable}=1", $"skip-{Dialect.Replica}-start", "event-scheduler=OFF", $"rpl-semi-sync-{Dialect.Source}-enabled=0",
