@@ -10,6 +10,7 @@ from .results import Result, Results, State
 
 BLOCK = re.compile(r"^<!-- (?P<part>[\w.-]+)/(?P<name>[\w.-]+):begin -->$.*?^<!-- \1/\2:end -->$", re.M | re.S)
 SUMMARY = "qualification"
+LISTED_PARTS_MAX = 12
 
 # The rows of the summary, by the subjects of parts.txt.
 SUBJECTS = {
@@ -104,8 +105,7 @@ class Pages:
         for name, result in self._valid.items():
             if self._results.state(name) is State.KEPT:
                 kept[" ".join(result.kept_for.values())].append(name)
-        lines = [f"These parts were not repeated after a change: {_listed(names)}. {why}"
-                 for why, names in kept.items()]
+        lines = [f"{_describe_kept(names)} {why}" for why, names in kept.items()]
         repeated = [name for name, result in self._valid.items() if result.failures]
         if repeated:
             lines.append(f"These parts failed before they passed: {_listed(repeated)}. Their results name the causes.")
@@ -121,6 +121,12 @@ def _amounts(results: list[Result], shows_counts: bool) -> str:
     amounts = [f"{number:,} {label}" for label, number in counts.items()] if shows_counts else []
     minutes = math.ceil(sum(result.seconds for result in results) / 60)
     return "; ".join([*amounts, f"{minutes} min in all"])
+
+
+def _describe_kept(names: list[str]) -> str:
+    if len(names) > LISTED_PARTS_MAX:
+        return f"{len(names)} parts were not repeated after a change, and `eng/qualify.py --status` names them."
+    return f"These parts were not repeated after a change: {_listed(names)}."
 
 
 def _listed(names: list[str]) -> str:
