@@ -10,6 +10,8 @@ namespace Mainstay.Databases.Agent;
 /// </summary>
 internal sealed class DatabaseAgent
 {
+    private static readonly TimeSpan s_startPhase = TimeSpan.FromSeconds(10);
+
     private readonly LocalDatabase _database;
     private readonly KeeperFiles _files;
     private readonly KeeperClient _keeper;
@@ -87,10 +89,22 @@ internal sealed class DatabaseAgent
     {
         _keeper.Kill();
         if (File.Exists(_files.Promoted)) Demote();
-        if (OwnsServer()) _database.Process.Stop(_timeout / 2);
+        if (OwnsServer()) _database.Process.Stop(StopPatience());
         new KeeperLink(_database.Name).Withdraw();
         if (Directory.Exists(_files.Folder)) Directory.Delete(_database.InRun(""), recursive: true);
         return OcfExitCode.Success;
+    }
+
+    /// <summary>
+    /// MariaDB can hang if it gets the signal during its start, which would delay a restart of the database. A server that has only just
+    /// started has little to recover after a kill.
+    /// </summary>
+    private TimeSpan StopPatience()
+    {
+        var usual = _timeout / 2;
+        var age = DateTime.UtcNow - File.GetLastWriteTimeUtc(_files.Started);
+        var mayHang = _database.Server.Engine == DatabaseEngine.MariaDB && age.Duration() < s_startPhase;
+        return mayHang && s_startPhase < usual ? s_startPhase : usual;
     }
 
     private int Monitor()
