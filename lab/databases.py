@@ -32,7 +32,8 @@ LAYOUTS = {
         rebuilds.full_disk, administration.hindered_switchover, administration.write_on_standby,
         administration.meddling, administration.maintenance, administration.outdated_orders,
         administration.other_modes, administration.rolling_work, failures.ten_failovers, rebuilds.log_is_gone,
-        rebuilds.write_before_rebuild, administration.release_and_refusals,
+        rebuilds.write_before_rebuild, rebuilds.write_and_crash_before_rebuild, rebuilds.write_on_former_primary,
+        rebuilds.write_at_start, administration.release_and_refusals,
     ]),
     "two": Layout({"n1": "n1", "n2": "n2"}, [
         administration.at_rest, administration.switchover, failures.power_cut, failures.harmless_crashes,
@@ -44,6 +45,11 @@ LAYOUTS = {
         restores.restored_primary_starts_alone, restores.restored_primary_is_cut_off, restores.restored_former_primary,
         restores.only_copy_is_missing, rebuilds.failing_rewind, rebuilds.without_auto_rebuild,
     ], before_creation=replicas.replicate_by_hand),
+}
+
+ONLY_SERVER: dict[Case, str] = {
+    rebuilds.write_before_rebuild: "mariadb", rebuilds.write_and_crash_before_rebuild: "mariadb",
+    rebuilds.write_at_start: "mariadb", rebuilds.write_on_former_primary: "mysql",
 }
 
 
@@ -70,8 +76,7 @@ def main() -> None:
     cases = [case for case in layout.cases if options.only is None or case.__name__ in options.only]
     if not SERVERS[options.server].is_postgresql:
         cases = [case for case in cases if case is not rebuilds.failing_rewind]
-    if options.server != "mariadb":
-        cases = [case for case in cases if case is not rebuilds.write_before_rebuild]
+    cases = [case for case in cases if ONLY_SERVER.get(case, options.server) == options.server]
     if options.only and len(cases) < len(options.only):
         parser.error(f"the layout '{options.layout}' does not have all these cases for {options.server}")
     cluster = DatabaseCluster(Lab(), SERVERS[options.server], scenario.find_package(options.package), layout.names)

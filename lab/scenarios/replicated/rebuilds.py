@@ -126,7 +126,48 @@ def log_is_gone(cluster: DatabaseCluster) -> None:
     expect_text("/previous", _last_old_data(cluster, standby))
 
 
-def write_before_rebuild(cluster: DatabaseCluster) -> None:
+def _await_divergence(cluster: DatabaseCluster, host: str) -> None:
+    cluster.lab.until(host, "mainstay database status | grep 'changes that the primary lacks'")
+
+
+def _rebuild_held(cluster: DatabaseCluster, host: str, own_row: str) -> None:
+    _await_divergence(cluster, host)
+    expect(own_row in cluster.rows(host), f"{host} has not kept its own row")
+    cluster.run(f"mainstay database rebuild race {cluster.names[host]} --yes")
+
+
+def write_on_former_primary(cluster: DatabaseCluster) -> None:
+    """MySQL awaits its copy. The write has the same origin as the commit that was never acknowledged."""
+    primary, *_ = cluster.await_whole()
+    cluster.run("mainstay resource update race auto_rebuild=false --wait")
+    cluster.lose_with_surplus(primary)
+    cluster.switch_on(primary)
+    cluster.await_activity(primary, "held")
+    cluster.sql(primary, "SET GLOBAL super_read_only = 0; INSERT INTO numbers VALUES (5)")
+    _await_divergence(cluster, primary)
+    with _stopped(cluster, primary):
+        cluster.run("mainstay resource update race auto_rebuild= --wait")
+    _rebuild_held(cluster, primary, own_row="5")
+
+
+def write_at_start(cluster: DatabaseCluster) -> None:
+    """A former primary of MariaDB gets a write before the keeper has read its position."""
+    primary, *_ = cluster.await_whole()
+    settings = "/etc/mysql/conf.d/early.cnf"
+    cluster.lab.run(primary, f"""echo 'INSERT INTO race.numbers VALUES (6);' >/etc/mysql/early.sql
+        printf '%s\\n' '[mysqld]' init-file=/etc/mysql/early.sql >{settings}""")
+    cluster.lose_with_surplus(primary)
+    cluster.switch_on(primary)
+    _await_divergence(cluster, primary)
+    cluster.lab.run(primary, f"rm {settings}")
+    _rebuild_held(cluster, primary, own_row="6")
+
+
+def write_and_crash_before_rebuild(cluster: DatabaseCluster) -> None:
+    write_before_rebuild(cluster, crashes=True)
+
+
+def write_before_rebuild(cluster: DatabaseCluster, crashes: bool = False) -> None:
     """Root writes on a standby of MariaDB after the keeper's last look, while strace holds the signal to stop."""
     cluster.await_whole()
     cluster.run("mainstay resource update race auto_rebuild=false --wait")
@@ -135,11 +176,15 @@ def write_before_rebuild(cluster: DatabaseCluster) -> None:
     calls = "kill,pidfd_send_signal"
     cluster.lab.run(standby, f"""pid=$(pgrep --oldest mainstay-datab)
         systemd-run --unit hold strace -f -o /run/trace -e trace={calls} -e inject={calls}:delay_enter=20s -p $pid""")
-    cluster.lab.until(standby, "journalctl -t strace | grep attached")
+    cluster.lab.until(standby, "grep 'TracerPid:.[1-9]' /proc/$(pgrep --oldest mainstay-datab)/status")
     cluster.run("mainstay resource update race auto_rebuild=")
     cluster.lab.until(standby, "grep SIGTERM /run/trace")
     cluster.sql(standby, "INSERT INTO numbers VALUES (4)")
+    if crashes:
+        cluster.signal_server(standby, "KILL")
     cluster.lab.run(standby, "systemctl stop hold")
+    if crashes:
+        _rebuild_held(cluster, standby, own_row="4")
     expect_text("/kept-", _last_old_data(cluster, standby))
 
 

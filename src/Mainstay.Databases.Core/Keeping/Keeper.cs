@@ -16,6 +16,7 @@ public sealed class Keeper(bool wasPromoted)
     private readonly StandbyScore _score = new();
     private readonly DataWatch _watch = new();
     private Follower _follower = new();
+    private LocalWriteWatch _localWrites = new();
     private PrimaryRole? _primary;
     private Candidacy? _candidacy;
     private KeeperReport _report = new(KeeperPhase.Starting);
@@ -36,6 +37,7 @@ public sealed class Keeper(bool wasPromoted)
     public KeeperDecision Decide(KeeperView view)
     {
         _watch.Observe(view, _report.Phase);
+        _localWrites.Observe(view.Server, MayAcceptWrites || view.IsPromoted);
         var decision = Choose(view with { IsDataWatched = _watch.IsUnbroken });
         if (_failure is var (kind, reason, time) && decision.Step?.GetType() == kind)
         {
@@ -53,6 +55,8 @@ public sealed class Keeper(bool wasPromoted)
         if (step is KeeperStep.WriteRecord) _ownsRecord = failure is null;
         else _failure = failure is null ? null : (step.GetType(), failure, now);
         if (step is KeeperStep.Demote && failure is null) MayAcceptWrites = false;
+        if (step is KeeperStep.Follow or KeeperStep.Promote) _localWrites = new LocalWriteWatch();
+        if (step is KeeperStep.Start && failure is null) _localWrites.NoteStart();
         _supervision.NoteStep(step);
     }
 
@@ -65,6 +69,7 @@ public sealed class Keeper(bool wasPromoted)
     {
         _rebuilder.NoteEnd(now, failure);
         _follower = new Follower();
+        if (failure is null) _localWrites = new LocalWriteWatch();
     }
 
     private KeeperDecision Choose(KeeperView view)
@@ -130,6 +135,8 @@ public sealed class Keeper(bool wasPromoted)
             return Stuck(KeeperPhase.Held, KeeperProblems.Diverged, view.Server.Source is null ? null : new KeeperStep.Detach(false));
         }
 
-        return _follower.Decide(view, _rebuilder);
+        return _localWrites.HasSeenWrite && record?.SuspectOf(view.Node) is not null
+            ? Stuck(KeeperPhase.Held, KeeperProblems.Diverged, new KeeperStep.NoteCopy(CopyState.Diverged))
+            : _follower.Decide(view, _rebuilder);
     }
 }

@@ -63,9 +63,9 @@ public abstract record KeeperStep
         public LogPosition? Expendable { get; init; }
 
         /// <summary>A privileged client can write until the server has stopped. Nobody has judged such a change, so it is kept.</summary>
-        /// <param name="final">The changes of the stopped server; null if the engine does not tell them.</param>
-        public Rebuild AfterStop(LogPosition? final) =>
-            Expendable is null || final is null || Expendable.Contains(final)
+        /// <param name="final">The changes of the stopped server.</param>
+        public Rebuild AfterStop(LogPosition final) =>
+            Expendable is null || Expendable.Contains(final)
                 ? this
                 : this with { Rewinds = false, OldData = OldDataFate.Keep };
     }

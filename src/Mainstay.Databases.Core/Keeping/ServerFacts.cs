@@ -50,6 +50,9 @@ public sealed record ServerFacts(ServerState State)
     /// <summary>Whether it is connected to its source.</summary>
     public bool IsReceiving { get; init; }
 
+    /// <summary>Whether its process has logged a commit. Only MariaDB tells that, and only while no source is configured.</summary>
+    public bool HasCommittedSinceStart { get; init; }
+
     /// <summary>Why replication has stopped.</summary>
     public ReplicationFault Fault { get; init; }
 

@@ -35,8 +35,7 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
     public void Run()
     {
         database.CheckSpareFolder();
-        database.Process.Stop(s_patience);
-        if (_order.Expendable is not null) ProtectLateChanges();
+        StopServer();
         database.User.CreateFolder(_data);
         database.User.CreateFolder(_spare);
         try
@@ -57,10 +56,11 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
         }
     }
 
-    /// <summary>The note holds the node if this job fails. The next one could take the changes for those of a lost primary.</summary>
-    private void ProtectLateChanges()
+    private void StopServer()
     {
-        var revised = _order.AfterStop(server.ReadFinalPosition());
+        var revised = server.StopFor(_order, s_patience);
+
+        // The note holds the node if this job fails. The next job could take late changes for those of a lost primary.
         if (revised != _order) database.Note.Write(database.Server, CopyStage.Diverged);
         _order = revised;
     }

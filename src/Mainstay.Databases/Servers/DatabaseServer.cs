@@ -76,8 +76,12 @@ internal abstract class DatabaseServer(LocalDatabase database, PeerDirectory pee
     /// <summary>Copies a primary into a new folder. The folder above it is free for other files of the job.</summary>
     public abstract void Fetch(string source, string folder, CancellationToken cancellation);
 
-    /// <summary>The changes that the server has noted at its last clean stop; null if it leaves no such note.</summary>
-    public virtual LogPosition? ReadFinalPosition() => null;
+    /// <summary>Stops the server, and returns the order that suits its final data. Most servers refuse all writes until then.</summary>
+    public virtual KeeperStep.Rebuild StopFor(KeeperStep.Rebuild order, TimeSpan patience)
+    {
+        database.Process.Stop(patience);
+        return order;
+    }
 
     /// <summary>Starts the server on new or rewound data, and brings that into a state from which it can start alone.</summary>
     public abstract void FinishRebuild(string source, CancellationToken cancellation);

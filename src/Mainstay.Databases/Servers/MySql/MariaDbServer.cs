@@ -30,10 +30,20 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
         _copied = before.Union(GtidText.ParseMariaDb(Database.User.ReadFile(file).Split('\t').ElementAtOrDefault(2) ?? ""));
     }
 
-    public override LogPosition? ReadFinalPosition()
+    /// <summary>The server writes its position to a file at a clean stop. An unchanged file says nothing about this stop.</summary>
+    public override KeeperStep.Rebuild StopFor(KeeperStep.Rebuild order, TimeSpan patience)
     {
+        if (order.Expendable is null) return base.StopFor(order, patience);
         var file = Path.Combine(Database.Server.DataFolder, $"{BinaryLog}.state");
-        return File.Exists(file) ? GtidText.ParseMariaDb(Database.User.ReadFile(file).Replace('\n', ',')) : null;
+        var lastWritten = File.GetLastWriteTimeUtc(file);
+        Database.Process.Stop(patience);
+        if (!File.Exists(file) || File.GetLastWriteTimeUtc(file) == lastWritten)
+        {
+            throw new DatabaseException(Message.Of(
+                "database-stop-unclean", "the server did not stop cleanly, so the keeper checks its data again before the copy"));
+        }
+
+        return order.AfterStop(GtidText.ParseMariaDb(Database.User.ReadFile(file).Replace('\n', ',')));
     }
 
     public override void FinishRebuild(string source, CancellationToken cancellation)
@@ -72,6 +82,8 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
         _recoveryBegan = Stopwatch.GetTimestamp();
         _recovery = OwnThread.Run(Recover);
     }
+
+    protected override bool HasCommittedSinceStart() => Session.Row("SHOW GLOBAL STATUS LIKE 'Binlog_commits'").Number("Value") > 0;
 
     protected override void ForgetSource()
     {

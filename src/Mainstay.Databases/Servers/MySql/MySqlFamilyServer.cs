@@ -132,6 +132,8 @@ internal abstract class MySqlFamilyServer : DatabaseServer
 
     protected abstract void ChangeSource(string options);
 
+    protected virtual bool HasCommittedSinceStart() => false;
+
     /// <summary>Drops the relay log, which the server has applied.</summary>
     protected virtual void ForgetSource()
     {
@@ -206,7 +208,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         var status = Dialect.StatusOf(Session);
         var applied = Dialect.Applied(Session, isPrimary: false);
         var facts = new ServerFacts(ServerState.ReadOnly) { Applied = applied, Received = applied };
-        if (status is null) return facts;
+        if (status is null) return facts with { HasCommittedSinceStart = HasCommittedSinceStart() };
         var acknowledges = status.User == DatabaseNames.Standby(Peers.Own)
             && Session.Row($"SELECT @@rpl_semi_sync_{Dialect.Replica}_enabled AND @@sync_relay_log = 1 AS sound").IsOn("sound");
         facts = facts with
