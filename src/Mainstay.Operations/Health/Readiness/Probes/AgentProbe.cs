@@ -68,6 +68,11 @@ internal static partial class AgentProbe
             case { Provider: "heartbeat", Type: "Filesystem" }:
                 new FileSystemProbe(probe).Check();
                 break;
+            case { Provider: "linbit", Type: "drbd" }:
+                // The configuration also names the disks of other hosts and of other resources.
+                probe.Created.Add("/dev");
+                parameters.CheckRemaining();
+                break;
             case var _ when DatabaseParameters.EngineOf(agent.Provider, agent.Type) is { } engine:
                 DatabaseProbe.Check(probe, parameters, engine);
                 break;

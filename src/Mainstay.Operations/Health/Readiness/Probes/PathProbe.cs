@@ -9,6 +9,8 @@ internal sealed class PathProbe(ServiceCheck probe, ServiceUser? user)
 
     private static readonly string[] s_kernelFolders = ["/proc", "/sys", "/dev/null", "/dev/log", "/dev/pts"];
     private static readonly string[] s_volatileFolders = ["/run", "/tmp", "/var/tmp", "/dev/shm"];
+    private static readonly string[] s_assembledDevices =
+        ["/dev/drbd", "/dev/md", "/dev/mapper/", "/dev/dm-", "/dev/loop", "/dev/nbd", "/dev/rbd", "/dev/zvol/"];
     private static readonly string[] s_outputEndings = [".log", ".pid", ".sock", ".socket", ".lock", ".out", ".state"];
     private static readonly string[] s_codeEndings = [".jar", ".war", ".so", ".py", ".sh", ".pl", ".rb", ".js", ".php"];
     private static readonly string[] s_settingEndings =
@@ -141,6 +143,10 @@ internal sealed class PathProbe(ServiceCheck probe, ServiceUser? user)
         {
             return !exists && (probe.Question.FollowsUnknownProvider || (need != Need.Required && MayBeCreated(found)));
         }
+
+        // A setting that names such a device may well tell the service to create it.
+        var isAssembled = Array.Exists(s_assembledDevices, prefix => path.StartsWith(prefix, StringComparison.Ordinal));
+        if (isAssembled && !exists && need <= Need.Possible) return true;
 
         // An earlier resource brings devices such as a volume or a mirror, and cannot stop while one is open.
         return PathResolver.IsWithin(found, "/dev") && probe.Question.FollowsUnknownProvider;
