@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 
 namespace Mainstay.Browser.Tests;
@@ -9,6 +10,7 @@ namespace Mainstay.Browser.Tests;
 public sealed class RealHostTests : IAsyncLifetime
 {
     private const float PatienceMs = 400_000;
+    private readonly ConcurrentQueue<string> _events = new();
     private IPlaywright _playwright = null!;
     private IBrowser _browser = null!;
     private IPage _page = null!;
@@ -20,12 +22,18 @@ public sealed class RealHostTests : IAsyncLifetime
         SetDefaultExpectTimeout(PatienceMs);
         _page = await _browser.NewPageAsync(new() { IgnoreHTTPSErrors = true, ViewportSize = new() { Width = 1400, Height = 900 } });
         _page.SetDefaultTimeout(PatienceMs / 4);
+        _page.Console += (_, message) => _events.Enqueue(message.Text);
+        _page.PageError += (_, error) => _events.Enqueue(error);
+        _page.Load += (_, page) => _events.Enqueue($"The browser has loaded {new Uri(page.Url).AbsolutePath}");
         await _page.GotoAsync(Environment.GetEnvironmentVariable("MAINSTAY_HOST_PAGE")!);
         await _page.SignInAsync();
     }
 
     public async ValueTask DisposeAsync()
     {
+        // The hosts are gone after the run, so the output of a failed test is all that explains it.
+        _events.Enqueue(await _page.Locator("body").AriaSnapshotAsync());
+        TestContext.Current.TestOutputHelper?.WriteLine(string.Join('\n', _events));
         await _page.ShootAsync("real-hosts-end");
         await _browser.DisposeAsync();
         _playwright.Dispose();
