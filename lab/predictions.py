@@ -131,7 +131,7 @@ def play_defects(package: Path, patterns: list[str], keep: bool) -> int:
     total = sum(results.values(), Counter[str]())
     found = total["warning"] + total["notice"]
     evidence.count(found, "planted defects found")
-    evidence.count(total["MISSED"], "defects missed")
+    evidence.count(total["MISSED"], "not found")
     rows = [(title, counts["warning"], counts["notice"], counts["MISSED"])
             for title, counts in results.items() if title != "controls"]
     evidence.publish("results", markdown.table(["cases", "warning", "only a notice", "not reported"], rows),
