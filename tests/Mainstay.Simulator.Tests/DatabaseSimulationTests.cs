@@ -23,6 +23,10 @@ public sealed class DatabaseSimulationTests
         Assert.Null(new DatabaseSimulation(seed).Run().Violation);
 
     [Fact]
+    public void An_unacknowledged_change_may_have_the_number_of_a_commit_that_a_restore_has_erased() =>
+        Assert.Null(new DatabaseSimulation(3554354025874727UL).Run().Violation);
+
+    [Fact]
     public void A_write_on_a_standby_just_before_its_rebuild_is_kept() =>
         Assert.Null(new DatabaseSimulation(3391324537954339UL).Run().Violation);
 

@@ -44,7 +44,10 @@ internal sealed class DatabaseChecker(DatabaseWorld world)
         if (!data.Contains(_promised))
         {
             Require(AcceptsLoss, $"{host.Name} is promoted with {data}, but clients have seen {_promised} succeed");
-            _precious.AddRange(_commits.Where(commit => !data.Contains(commit)));
+
+            // A restore may have erased the only copy of a commit. Its number will then belong to another change.
+            var dropped = _commits.Where(commit => !data.Contains(commit));
+            _precious.AddRange(dropped.Where(commit => world.Hosts.Exists(other => other.Server.Received.Contains(commit))));
             _commits.RemoveAll(commit => !data.Contains(commit));
             _promised = new LogPosition(_commits.SelectMany(commit => commit.Ranges));
         }
