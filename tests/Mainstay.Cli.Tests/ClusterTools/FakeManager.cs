@@ -33,6 +33,9 @@ internal sealed class FakeManager : IDisposable
     /// <summary>Requests are refused because another writer was quicker.</summary>
     public bool IsOvertaken { get; set; }
 
+    /// <summary>Whether requests get no answer, so that the client has to give up.</summary>
+    public bool IsSilent { get; set; }
+
     /// <summary>Prepares the answer to a method and path, such as <c>GET /v1/status</c>.</summary>
     public FakeManager Answer(string request, string body)
     {
@@ -106,6 +109,12 @@ internal sealed class FakeManager : IDisposable
         var request = lines[0][..lines[0].LastIndexOf(' ')];
         Requests.Add($"{request} {Encoding.UTF8.GetString(buffer, head + 4, wanted - head - 4)}".TrimEnd());
         OnRequest?.Invoke(request);
+        if (IsSilent)
+        {
+            await stream.CopyToAsync(Stream.Null);
+            return;
+        }
+
         var body = Encoding.UTF8.GetBytes(_answers.GetValueOrDefault(request, ""));
         var status = _answers.ContainsKey(request) ? "200 OK" : "404 Not Found";
         if (DeniedText is not null && Requests[^1].Contains(DeniedText, StringComparison.Ordinal))

@@ -144,8 +144,22 @@ public sealed class InterruptedCommandTests : IDisposable
         Assert.Empty(Writes);
     }
 
+    [Fact]
+    public void After_a_signal_during_an_unanswered_write_the_command_names_its_doubt()
+    {
+        _manager.OnRequest += request =>
+        {
+            _manager.IsSilent = request.StartsWith(Write, StringComparison.Ordinal);
+            if (_manager.IsSilent) _signal.Cancel();
+        };
+
+        var exitCode = Run("pcs resource delete web");
+
+        Assert.Contains("may have disabled web", _text.ToString(), StringComparison.Ordinal);
+        Assert.Equal(130, exitCode);
+    }
+
     [Theory]
-    [InlineData("pcs resource delete web", Write, "may have disabled web")]
     [InlineData("pcs resource delete web", "GET /v1/idle", "has disabled web")]
     [InlineData("pcs resource move shop beta", Write, "'constraint delete cli-prefer-shop'")]
     [InlineData("pcs resource move shop beta", "GET /v1/idle", "'constraint delete cli-prefer-shop'")]
