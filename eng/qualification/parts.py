@@ -11,6 +11,7 @@ DEFAULT_JOBS = 3
 class Load(Enum):
     ALONE = "alone"
     SHARED = "shared"
+    BACKGROUND = "background"   # It only computes, so it can use the processor time that the shared parts leave.
 
 
 @dataclass(frozen=True)
@@ -50,10 +51,28 @@ def select(parts: list[Part], words: list[str]) -> list[Part]:
 def expected_minutes(parts: list[Part]) -> int:
     """The length of a run that starts the parts in their order."""
     lanes = [0] * DEFAULT_JOBS
+    background = 0
     for part in parts:
         lanes.sort()
         if part.load is Load.ALONE:
-            lanes = [lanes[-1] + part.minutes] * DEFAULT_JOBS
+            background = max(background, *lanes) + part.minutes
+            lanes = [background] * DEFAULT_JOBS
+        elif part.load is Load.BACKGROUND:
+            background += part.minutes
         else:
             lanes[0] += part.minutes
-    return max(lanes)
+    return max(background, *lanes)
+
+
+def next_part(waiting: list[Part], running: list[Part], jobs: int) -> Part | None:
+    """The first waiting part that has room. No part overtakes one that needs the machine for itself."""
+    loads = [part.load for part in running]
+    if Load.ALONE in loads:
+        return None
+    room = {Load.SHARED: max(jobs, 1), Load.BACKGROUND: 1}
+    for part in waiting:
+        if part.load is Load.ALONE:
+            return None if running else part
+        if loads.count(part.load) < room[part.load]:
+            return part
+    return None

@@ -14,11 +14,12 @@ from pathlib import Path
 
 from . import Refusal
 from .checkout import Build, Checkout
-from .parts import Load, Part
+from .parts import Load, Part, next_part
 from .results import Result, Results
 
 POLL_SECONDS = 0.1
 CLEANUP_SECONDS = 120
+LOWEST_PRIORITY = 19
 
 # Many variables select other programs, fewer cases or fixed seeds, so a part inherits only those of the machine.
 INHERITED = re.compile(
@@ -26,15 +27,22 @@ INHERITED = re.compile(
     r"|(DOTNET|MSBUILD|NUGET|MAMBA|CONDA|SSL).*|.*_(PROXY|CA_BUNDLE)", re.IGNORECASE)
 
 
+def lower_priority() -> None:
+    os.nice(LOWEST_PRIORITY)
+    # A kernel with autogroups divides the time between sessions first, whatever the priority of their processes.
+    with suppress(OSError):
+        Path("/proc/self/autogroup").write_text(str(LOWEST_PRIORITY))
+
+
 class Process:
     """A script in a process group of its own, so that it can be ended with its children."""
 
-    def __init__(self, command: list[str], log: Path, **variables: str) -> None:
+    def __init__(self, command: list[str], log: Path, in_background: bool = False, **variables: str) -> None:
         inherited = {name: value for name, value in os.environ.items() if INHERITED.fullmatch(name)}
         with log.open("w") as output:
             self.child = subprocess.Popen(
                 ["bash", *command], env=inherited | variables, stdin=subprocess.DEVNULL, stdout=output,
-                stderr=subprocess.STDOUT, start_new_session=True)
+                stderr=subprocess.STDOUT, start_new_session=True, preexec_fn=lower_priority if in_background else None)
 
     def stop(self) -> None:
         for number in (signal.SIGTERM, signal.SIGKILL):
@@ -79,7 +87,7 @@ class Job:
         self._figures = Path(tempfile.mkdtemp(prefix=f"{part.name}.figures-", dir=checkout.work))
         self._began = time.monotonic()
         self.process = Process(
-            [str(checkout.root / "eng/acceptance.sh"), part.name], self.log,
+            [str(checkout.root / "eng/acceptance.sh"), part.name], self.log, in_background=part.load is Load.BACKGROUND,
             MAINSTAY_PACKAGE=str(build.package), MAINSTAY_EVIDENCE=str(self._figures), PYTHONUNBUFFERED="1")
 
     def poll(self) -> Result | None:
@@ -116,16 +124,17 @@ class Runner:
         self._running: list[Job] = []
 
     def run(self, parts: list[Part], jobs: int, deadline: float) -> None:
+        waiting = list(parts)
         try:
-            for part in parts:
-                while time.monotonic() + 60 * part.minutes <= deadline:
-                    if self._has_room(part, jobs):
-                        print(f"{part.name} starts, and should take {part.minutes} min.", flush=True)
-                        self._running.append(Job(self._checkout, self._build, part))
-                        break
+            while waiting or self._running:
+                waiting = [part for part in waiting if time.monotonic() + 60 * part.minutes <= deadline]
+                part = next_part(waiting, [job.part for job in self._running], jobs)
+                if part is None:
                     self._collect()
-            while self._running:
-                self._collect()
+                    continue
+                waiting.remove(part)
+                print(f"{part.name} starts, and should take {part.minutes} min.", flush=True)
+                self._running.append(Job(self._checkout, self._build, part))
         finally:
             for job in self._running:
                 print(f"{job.part.name} is being stopped.", flush=True)
@@ -136,10 +145,6 @@ class Runner:
         self._checkout.require_committed()
         if self._checkout.sources() != self._build.sources:
             raise Refusal("the product's sources have changed during the run: start it again")
-
-    def _has_room(self, part: Part, jobs: int) -> bool:
-        loads = {part.load, *(job.part.load for job in self._running)}
-        return not self._running or (len(self._running) < jobs and Load.ALONE not in loads)
 
     def _collect(self) -> None:
         time.sleep(POLL_SECONDS)

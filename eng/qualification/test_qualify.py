@@ -9,7 +9,7 @@ from pathlib import Path
 
 from .checkout import Checkout
 from .pages import SUBJECTS, Pages
-from .parts import expected_minutes, read_parts
+from .parts import Load, Part, expected_minutes, next_part, read_parts
 from .results import Results
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -102,6 +102,13 @@ class CommandTests(unittest.TestCase):
     def test_a_part_that_would_end_too_late_is_not_started(self) -> None:
         self.assertIn("1 passed, 0 failed, 1 not run", self.qualify(1, "--minutes", "8"))
 
+    def test_a_background_part_has_the_lowest_priority(self) -> None:
+        self.commit({
+            "eng/acceptance/parts.txt": "one | 1 | background | faults | x\n",
+            "eng/acceptance.sh": f"nice | '{ROOT}/lab/labkit/evidence.py' publish table"})
+        self.qualify(0)
+        self.assertIn("\n19\n", self.page())
+
     def qualify(self, code: int, *arguments: str) -> str:
         command = [sys.executable, "eng/qualify.py", *arguments]
         done = subprocess.run(command, cwd=self.root, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
@@ -124,6 +131,25 @@ class CommandTests(unittest.TestCase):
 
     def page(self) -> str:
         return (self.root / "page.md").read_text()
+
+
+class OrderTests(unittest.TestCase):
+    alone = Part("alone", 5, Load.ALONE, "faults")
+    shared = Part("shared", 10, Load.SHARED, "faults")
+    background = Part("background", 8, Load.BACKGROUND, "faults")
+
+    def test_a_background_part_has_a_place_of_its_own(self) -> None:
+        self.assertIs(self.background, next_part([self.shared, self.background], [self.shared], jobs=1))
+        self.assertIs(self.shared, next_part([self.background, self.shared], [self.background], jobs=1))
+
+    def test_a_part_that_runs_alone_has_no_company(self) -> None:
+        self.assertIsNone(next_part([self.alone, self.shared], [self.background], jobs=3))
+        self.assertIsNone(next_part([self.background, self.shared], [self.alone], jobs=3))
+        self.assertIs(self.alone, next_part([self.alone, self.shared], [], jobs=3))
+
+    def test_the_expected_time_is_that_of_the_longest_lane(self) -> None:
+        self.assertEqual(15, expected_minutes([self.background, self.shared, self.alone]))
+        self.assertEqual(21, expected_minutes([self.background, self.background, self.shared, self.alone]))
 
 
 class RepositoryTests(unittest.TestCase):
