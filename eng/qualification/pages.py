@@ -104,7 +104,7 @@ class Pages:
         kept = defaultdict(list)
         for name, result in self._valid.items():
             if self._results.state(name) is State.KEPT:
-                kept[" ".join(result.kept_for.values())].append(name)
+                kept[result.kept_for[self._results.sources]].append(name)
         lines = [f"{_describe_kept(names)} {why}" for why, names in kept.items()]
         repeated = [name for name, result in self._valid.items() if result.failures]
         if repeated:

@@ -72,6 +72,8 @@ class CommandTests(unittest.TestCase):
         self.assertIn("`one`. Only a help text has changed.", self.page())
         self.commit({"src/product": "third"})
         self.qualify(1, "one", "--status")
+        self.qualify(0, "one", "--keep", "Only two help texts have changed.")
+        self.assertIn("`one`. Only two help texts have changed.", self.page())
 
     def test_a_failure_stays_until_somebody_names_its_cause(self) -> None:
         (self.root / "artifacts/fail-one").touch()
