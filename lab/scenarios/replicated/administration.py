@@ -88,7 +88,7 @@ def meddling(cluster: DatabaseCluster) -> None:
     cluster.await_whole()
     cluster.run(f"mainstay node standby {cluster.names[standby]} --wait")
     cluster.lab.run_on(hosts, f"systemctl restart {cluster.server.unit}")
-    expect(not cluster.lab.try_run(standby, f"pgrep -x {cluster.server.process}").succeeded, "the unit runs a server")
+    expect(not cluster.runs_server(standby), "the unit runs a server")
     cluster.run(f"mainstay node unstandby {cluster.names[standby]}")
     expect(cluster.await_whole() == hosts, "the primary has moved")
 
@@ -96,10 +96,11 @@ def meddling(cluster: DatabaseCluster) -> None:
 def maintenance(cluster: DatabaseCluster) -> None:
     _, standby, *_ = cluster.await_whole()
     cluster.run("mainstay property set maintenance-mode=true; crm_resource --wait")
+    expect(cluster.runs_server(standby), "the maintenance has stopped the server")
     cluster.signal_server(standby, cluster.choose("INT", "TERM"), only_main=True)
     cluster.await_activity(standby, "stopped")
     cluster.await_writes(60)
-    expect(not cluster.lab.try_run(standby, f"pgrep -x {cluster.server.process}").succeeded, "the server was started")
+    expect(not cluster.runs_server(standby), "the server was started")
     cluster.run("mainstay property set maintenance-mode=false")
 
 

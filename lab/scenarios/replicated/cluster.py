@@ -242,6 +242,11 @@ class DatabaseCluster:
     def hold_replay(self, host: str) -> None:
         self.hold_session(host, self.choose("SELECT pg_wal_replay_pause()", "LOCK TABLES numbers READ"))
 
+    def runs_server(self, host: str) -> bool:
+        """The checks of readiness run `postgres -C`, which only reads the configuration."""
+        processes = self.lab.try_run(host, f"pgrep --list-full -x {self.server.process}").output.splitlines()
+        return any({"-C", "<defunct>"}.isdisjoint(process.split()) for process in processes)
+
     def signal_server(self, host: str, signal: str, only_main: bool = False) -> None:
         self.lab.run(host, f"pkill -{signal} {'--oldest' if only_main else ''} -x {self.server.process}")
 
