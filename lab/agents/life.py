@@ -14,10 +14,21 @@ LIMIT_SECONDS = 300
 QUIET_SECONDS = 3
 
 # The daemon is stopped first, so that it neither replaces its children nor cleans up.
-CRASH = 'crash() { pid=$(head -n 1 "$1"); kill -STOP $pid; kill -KILL $(ps -o pid= --ppid $pid) $pid; }'
+CRASH = """crash() {
+    pid=$(head -n 1 "$1")
+    kill -STOP $pid
+    kill -KILL $(ps -o pid= --ppid $pid) $pid
+    tail --pid $pid --sleep-interval 0.05 --follow /dev/null
+}"""
 
 # A phase is over when this function names no agent that it still waits for.
 Awaited = Callable[[], list[str]]
+
+
+def fault_between_calls(subject: Subject) -> str:
+    """A monitor that runs during the fault can report another code than the next one. recorder.sh holds this lock."""
+    _, provider, name = subject.agent.split(":")
+    return f"{{ flock 9; {subject.fault}; }} 9</usr/lib/ocf/real/{provider}/{name}"
 
 
 class Life:
@@ -41,7 +52,7 @@ class Life:
         self.change(lambda subject: subject.fixed)
         yield self.finish("fixed", self.not_running_on("n1"))
 
-        self.lab.run("n1", "\n".join([CRASH, *(subject.fault for subject in RESOURCE_AGENTS)]))
+        self.lab.run("n1", "\n".join([CRASH, *map(fault_between_calls, RESOURCE_AGENTS)]), limit=LIMIT_SECONDS)
         control_devices(self.lab, "stop")
         yield self.finish("fail", self.without_call(RESOURCE_AGENTS, lambda call: call.action == "start"),
                           self.not_recovered)

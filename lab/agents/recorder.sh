@@ -10,7 +10,9 @@ case $0 in
     "/usr/libexec/real-fence-agents/${0##*/}" "$@" <"$call.input"
     ;;
 *)
-    "/usr/lib/ocf/real/${0#*/resource.d/}" "$@"
+    # life.py takes this lock for a fault, so that no call sees the service first alive and then dead.
+    agent=/usr/lib/ocf/real/${0#*/resource.d/}
+    flock --shared --close "$agent" "$agent" "$@"
     ;;
 esac
 status=$?
