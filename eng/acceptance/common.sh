@@ -63,7 +63,8 @@ build_release() {
     [ ! -e "$2/built" ] || return 0
     mkdir -p "$2"
     git -C "$root" archive "$1" | tar -x -C "$2" || return 1
-    RunAnalyzers=false bash "$2/eng/package.sh" && touch "$2/built"
+    # The parts install only the Debian package. Release 0.2.0 builds no other, and ignores these options.
+    RunAnalyzers=false bash "$2/eng/package.sh" --format deb --fast && touch "$2/built"
 }
 
 need_earlier_package() {
