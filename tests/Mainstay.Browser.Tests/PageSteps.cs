@@ -22,6 +22,9 @@ internal static class PageSteps
         if (await closedGroup.CountAsync() > 0) await closedGroup.ClickAsync();
         await page.Locator($"nav a[href='{path}']").ClickAsync();
         await Expect(page.Locator($"nav a[href='{path}']")).ToHaveAttributeAsync("aria-current", "page");
+
+        // Just after signing in, a link can still load the whole page. Its buttons then do nothing until it has connected again.
+        await page.UntilLiveAsync();
     }
 
     public static ILocator Button(this IPage page, string name) => page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
