@@ -1,4 +1,5 @@
 using System.Globalization;
+using Mainstay.Cib;
 using Mainstay.Manager.Core;
 
 namespace Mainstay.Simulator.Manager;
@@ -221,6 +222,7 @@ internal sealed class SimOperator
         {
             if (!setting.IsHarmless) _cluster.Disturb();
             setting.Answer(value, answer);
+            if (answer is CibChanged { Changed: false }) DoubtNewerDisks(node, setting);
             if (answer is Refused { Code: not (AnswerCodes.Disconnected or AnswerCodes.NoQuorum or AnswerCodes.InputOutput) } refused)
             {
                 // Deleting what is not there is fine; nothing else here may be refused for its content.
@@ -228,6 +230,19 @@ internal sealed class SimOperator
             }
         });
         Watch(node, run, setting, attempt, value);
+    }
+
+    /// <summary>
+    /// A request that changes nothing stores no revision. An absent node with a newer configuration therefore returns with its own value.
+    /// </summary>
+    private void DoubtNewerDisks(SimNode answering, Setting setting)
+    {
+        if (answering.Disk is not { } own) return;
+        var ancestry = own.Ancestry ?? Ancestry.Unknown(CibVersion.OfPrinted(own.Xml));
+        foreach (var disk in _cluster.Nodes.Select(node => node.Disk).OfType<StoredConfiguration>())
+        {
+            if (ancestry.Drops(disk.Ancestry) && !setting.Allows(disk.Xml, out _)) setting.Doubt(disk.Xml);
+        }
     }
 
     /// <summary>Who waits for an answer of a manager that has ended waits in vain.</summary>
