@@ -54,6 +54,7 @@ public sealed class CampaignSeedTests
     [InlineData(3922085937004269UL, "--profile=combined")] // An unanswered start expired like a failure.
     [InlineData(2198352935146705UL, "--profile=storm")] // A hung manager begins an action just as it is given up.
     [InlineData(2272736321379855UL, "--profile=combined")] // A deletion finds nothing on disks that were rolled back.
+    [InlineData(1561265621768406UL, "--profile=remote --time=2m")] // A short split prolongs a loss of carrier.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -1,8 +1,8 @@
 namespace Mainstay.Simulator.Manager;
 
 /// <summary>
-/// Takes the carrier from one host or from all, for less than the pause that the ring tolerates. Such a loss excuses nothing, so it
-/// also comes in the calm periods, in which the cluster must leave its services alone.
+/// Takes the carrier from one host or from all, for less than the pause that the ring tolerates. Alone, such a loss excuses
+/// nothing, so it also comes in the calm periods, in which the cluster must leave its services alone.
 /// </summary>
 internal sealed class CarrierLosses(SimCluster cluster, RealRing ring, long[] counts, Prng random)
 {
@@ -31,6 +31,7 @@ internal sealed class CarrierLosses(SimCluster cluster, RealRing ring, long[] co
 
         var interruptedMs = lengthMs + ring.File.Timings.TokenMs;
         ring.InterruptedUntilMs = cluster.Now + interruptedMs;
+        ring.InterruptedHost = hosts is [var only] ? only : null;
         cluster.At(interruptedMs + (LeastGapInPauses * toleratedMs), Begin);
     }
 }

@@ -36,6 +36,9 @@ internal sealed class RealRing : SimRing
     /// <summary>Until when the ring may still be catching up after a loss of carrier.</summary>
     public long InterruptedUntilMs { get; set; }
 
+    /// <summary>The host of the last loss of carrier; null if all hosts have lost theirs.</summary>
+    public RingHost? InterruptedHost { get; set; }
+
     public override RingTimings? Timings
     {
         get => File.Timings;
@@ -91,6 +94,7 @@ internal sealed class RealRing : SimRing
     public override void Form()
     {
         if (Device is not null) Arbiter.Start();
+        SeparateInterruptedHost();
         foreach (var host in _hosts) host.Side = SideOf(host.Node);
         foreach (var part in _hosts.GroupBy(host => (host.Node.Component, host.Side)).ToList())
         {
@@ -144,6 +148,15 @@ internal sealed class RealRing : SimRing
     private RingHost HostOf(SimNode node) => _hosts[node.Id - 1];
 
     private void Separate(SimNode node) => node.Component = ++_lastComponent;
+
+    /// <summary>
+    /// A split that begins or ends during a loss of carrier prolongs that loss for the other side. That side may rightly give the host up.
+    /// </summary>
+    private void SeparateInterruptedHost()
+    {
+        if (InterruptedHost is not { } interrupted || InterruptedUntilMs <= Cluster.Now) return;
+        if (Array.Exists(_hosts, host => host.Side != SideOf(host.Node))) Separate(interrupted.Node);
+    }
 
     /// <summary>Whether the host's daemon works in one ring with all that it can reach, and has the vote that it can get.</summary>
     private bool IsSettled(RingHost host)
