@@ -55,6 +55,8 @@ public sealed class CampaignSeedTests
     [InlineData(2198352935146705UL, "--profile=storm")] // A hung manager begins an action just as it is given up.
     [InlineData(2272736321379855UL, "--profile=combined")] // A deletion finds nothing on disks that were rolled back.
     [InlineData(1561265621768406UL, "--profile=remote --time=2m")] // A short split prolongs a loss of carrier.
+    [InlineData(1561265621767952UL, "--profile=combined")] // A new manager waits for a ring that is still forming.
+    [InlineData(1561265621769133UL, "--profile=combined")] // A guest is cut off just before its machine migrates.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

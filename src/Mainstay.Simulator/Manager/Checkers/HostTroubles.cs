@@ -6,6 +6,9 @@ internal sealed class HostTroubles : ManagerChecker
     /// <summary>The others wait longer for a killed manager, but the host's own watchdog may not.</summary>
     private const int ManagerReturnMs = 2500;
 
+    /// <summary>The others wait 8 s for a new manager to join. This leaves room for a clock that is fast by a tenth.</summary>
+    private const int ManagerJoinMs = 7200;
+
     private readonly HashSet<SimHost> _failed = [];
 
     /// <summary>The hosts that were told to shut down or to go into standby.</summary>
@@ -73,6 +76,12 @@ internal sealed class HostTroubles : ManagerChecker
         Cluster.At(ManagerReturnMs, () =>
         {
             if (!node.IsRunning) Fail(node);
+        });
+
+        // A new manager cannot join while another fault keeps the ring from forming.
+        Cluster.At(ManagerJoinMs, () =>
+        {
+            if (member is { IsRunning: true, Core.State: null } && Cluster.Ring.IsSilent) Fail(node);
         });
     }
 
