@@ -239,7 +239,8 @@ internal sealed class SimOperator
     {
         if (answering.Disk is not { } own) return;
         var ancestry = own.Ancestry ?? Ancestry.Unknown(CibVersion.OfPrinted(own.Xml));
-        foreach (var disk in _cluster.Nodes.Select(node => node.Disk).OfType<StoredConfiguration>())
+        var absent = _cluster.Nodes.Where(node => !node.IsInGroup || node.Component != answering.Component);
+        foreach (var disk in absent.Select(node => node.Disk).OfType<StoredConfiguration>())
         {
             if (ancestry.Drops(disk.Ancestry) && !setting.Allows(disk.Xml, out _)) setting.Doubt(disk.Xml);
         }

@@ -18,6 +18,7 @@ internal sealed class HostTroubles : ManagerChecker
     private readonly HashSet<(SimHost Host, SimHost Owner, int Run)> _connections = [];
 
     private int _faults;
+    private bool _hasSplit;
 
     public bool MayBeFenced(SimHost host) => _failed.Contains(host);
 
@@ -29,11 +30,13 @@ internal sealed class HostTroubles : ManagerChecker
         _leaving.Clear();
         _connections.Clear();
         _faults = 0;
+        _hasSplit = false;
     }
 
     public override void FaultDrawn(ManagerFault kind)
     {
         if (kind != ManagerFault.RingReload) _faults++;
+        _hasSplit |= kind is ManagerFault.Partition or ManagerFault.Blip;
         foreach (var host in Cluster.Remotes) host.Owners.ForEach(owner => _connections.Add((host, owner, owner.Run)));
     }
 
@@ -78,10 +81,10 @@ internal sealed class HostTroubles : ManagerChecker
             if (!node.IsRunning) Fail(node);
         });
 
-        // A new manager cannot join while another fault keeps the ring from forming.
+        // A new manager cannot join while the ring forms again after a split.
         Cluster.At(ManagerJoinMs, () =>
         {
-            if (member is { IsRunning: true, Core.State: null } && Cluster.Ring.IsSilent) Fail(node);
+            if (_hasSplit && member is { IsRunning: true, Core.State: null } && Cluster.Ring.IsSilent) Fail(node);
         });
     }
 

@@ -11,20 +11,11 @@ internal sealed class MigrationChecker : ManagerChecker
     /// <summary>A ring that stands still can deliver a node's request to shut down after a migration to it has begun.</summary>
     private readonly HashSet<string?> _leaving = new(StringComparer.Ordinal);
 
-    /// <summary>The machines of guests that have had a fault. The cluster may first notice it during a migration, and then fences them.</summary>
-    private readonly HashSet<string?> _struck = new(StringComparer.Ordinal);
-
-    public override void Struck(SimRemoteHost host) => _struck.Add(host.Machine);
-
     public override void ShutdownOrdered(SimHost node) => _leaving.Add(node.Name);
 
     public override void ManagerGone(SimHost node) => _leaving.Remove(node.Name);
 
-    public override void Recovered()
-    {
-        _leaving.Clear();
-        _struck.Clear();
-    }
+    public override void Recovered() => _leaving.Clear();
 
     public override void Begun(AgentRun run)
     {
@@ -35,9 +26,9 @@ internal sealed class MigrationChecker : ManagerChecker
         }
 
         if (run.Action.Name != "stop" || !_begun.TryGetValue(resource, out var migration)) return;
-        if (run.Node.Agents.IsActive(resource))
+        if (run.Node.Agents.IsActive(resource) && !HasUnreachableGuest(resource, run.Node))
         {
-            if (Cluster.LastDisturbance < migration.Since && !_leaving.Contains(migration.Target) && !_struck.Contains(resource))
+            if (Cluster.LastDisturbance < migration.Since && !_leaving.Contains(migration.Target))
             {
                 Report("MIG-1", $"{resource} is stopped on {run.Node.Name} while it is on its way");
             }
@@ -60,4 +51,8 @@ internal sealed class MigrationChecker : ManagerChecker
             if (migration.Source == node || migration.Target == node) _begun.Remove(resource);
         }
     }
+
+    /// <summary>The cluster may first notice a cut when it moves the guest's connection. It then fences the guest by a stop.</summary>
+    private bool HasUnreachableGuest(string machine, SimHost host) =>
+        host is SimNode member && Cluster.Remotes.Exists(guest => guest.Machine == machine && guest.IsCutFrom(member));
 }

@@ -31,7 +31,6 @@ internal sealed class CarrierLosses(SimCluster cluster, RealRing ring, long[] co
 
         var interruptedMs = lengthMs + ring.File.Timings.TokenMs;
         ring.InterruptedUntilMs = cluster.Now + interruptedMs;
-        ring.InterruptedHost = hosts is [var only] ? only : null;
         cluster.At(interruptedMs + (LeastGapInPauses * toleratedMs), Begin);
     }
 }

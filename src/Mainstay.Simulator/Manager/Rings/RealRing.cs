@@ -36,9 +36,6 @@ internal sealed class RealRing : SimRing
     /// <summary>Until when the ring may still be catching up after a loss of carrier.</summary>
     public long InterruptedUntilMs { get; set; }
 
-    /// <summary>The host of the last loss of carrier; null if all hosts have lost theirs.</summary>
-    public RingHost? InterruptedHost { get; set; }
-
     public override RingTimings? Timings
     {
         get => File.Timings;
@@ -94,7 +91,7 @@ internal sealed class RealRing : SimRing
     public override void Form()
     {
         if (Device is not null) Arbiter.Start();
-        SeparateInterruptedHost();
+        SeparateHostWithoutCarrier();
         foreach (var host in _hosts) host.Side = SideOf(host.Node);
         foreach (var part in _hosts.GroupBy(host => (host.Node.Component, host.Side)).ToList())
         {
@@ -150,11 +147,11 @@ internal sealed class RealRing : SimRing
     private void Separate(SimNode node) => node.Component = ++_lastComponent;
 
     /// <summary>
-    /// A split that begins or ends during a loss of carrier prolongs that loss for the other side. That side may rightly give the host up.
+    /// A split that begins or ends during one host's loss of carrier prolongs that loss for the other side, which may give the host up.
     /// </summary>
-    private void SeparateInterruptedHost()
+    private void SeparateHostWithoutCarrier()
     {
-        if (InterruptedHost is not { } interrupted || InterruptedUntilMs <= Cluster.Now) return;
+        if (Array.FindAll(_hosts, host => !host.HasCarrier) is not [var interrupted]) return;
         if (Array.Exists(_hosts, host => host.Side != SideOf(host.Node))) Separate(interrupted.Node);
     }
 
