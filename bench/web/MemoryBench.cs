@@ -42,6 +42,8 @@ internal sealed class MemoryBench(IBrowser browser, DemoCluster cluster)
         var links = await page.Locator("nav a").AllAsync();
         foreach (var link in links.Append(links[0]))
         {
+            // Most links are in groups of the menu that start closed.
+            await link.EvaluateAsync("link => link.closest('details')?.setAttribute('open', '')");
             await link.ClickAsync();
             await Task.Delay(TimeSpan.FromSeconds(1.5));
         }

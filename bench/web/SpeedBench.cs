@@ -78,7 +78,10 @@ internal sealed class SpeedBench(IBrowser browser, DemoCluster cluster)
             var painted = await page.EvaluateAsync<double>("probe.updated");
             _figures.Add(($"{name}, a group is stopped or started: from the command's end to the paint", painted - written));
             await cluster.SettleAsync();
-            await page.WaitForFunctionAsync("state => probe.stateOfFirstGroup().includes(state)", role == "Started" ? "started" : "disabled");
+
+            // The overview shows a healthy service only as "running" in its node's column.
+            var pattern = role == "Started" ? "started|running" : "disabled";
+            await page.WaitForFunctionAsync("pattern => new RegExp(pattern).test(probe.stateOfFirstGroup())", pattern);
         }
     }
 }
