@@ -169,7 +169,7 @@ class Run:
         self.results["daemon_rss"] = int(status.split()[1]) / 1024
 
     def _processor_seconds(self, hosts: list[str]) -> float:
-        command = f"python3 -c '{PROCESSOR_TIME}' $(pgrep '^(corosync|pacemaker|mainstay-)')"
+        command = f"python3 -c '{PROCESSOR_TIME}' $(pgrep '^(corosync|pacemaker|sbd|pcsd|ruby|mainstay-)')"
         return sum(float(self._lab.run(host, command)) for host in hosts)
 
     def _measure_lost_member(self) -> None:
