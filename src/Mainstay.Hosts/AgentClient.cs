@@ -76,7 +76,7 @@ public sealed class AgentClient : IDisposable
             throw new HostException(Message.Of(
                 "host-call-timed-out",
                 $"no answer to '{call.Name:call}' in {limit.TotalSeconds.ToString("0"):seconds} s; "
-                + $"raise the limit with --request-timeout"), HostLayer.Route);
+                + $"check that host's load, or use --request-timeout if the command has it"), HostLayer.Route);
         }
         catch (HttpRequestException error)
         {

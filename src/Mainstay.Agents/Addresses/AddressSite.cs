@@ -44,7 +44,8 @@ internal sealed class AddressSite(BuiltInCall call, AddressSettings settings, Ho
     /// <summary>Why <see cref="FindPlace"/> finds nothing.</summary>
     public string WhyNoPlace() => settings.Interface is not null && FindNamedLink() is null
         ? $"this host has no interface {settings.Interface}: correct nic"
-        : $"no address of this host is in the network of {settings.Address}: set nic and cidr_netmask";
+        : $"no address of this host is in the network of {settings.Address}: "
+            + "choose a free address in one of its networks, or set the resource's nic and cidr_netmask";
 
     /// <summary>What keeps an interface from carrying the address, or null.</summary>
     public string? FaultOf(HostLink link)
