@@ -58,10 +58,11 @@ stage_documents() {
     install -D -m 644 packaging/completions/mainstay.bash "$completions/mainstay"
     for name in pcs crm; do ln -s mainstay "$completions/$name"; done
     install -D -m 644 -t "$doc" packaging/debian/copyright
+    local notice='*Only the repository has these results, because they are written after the packages are built.*'
     while read -r page; do
-        # These pages are generated from tests of the finished package, so here they would describe an earlier one.
-        if grep -qx '<!-- .*:begin -->' "$page"; then continue; fi
         install -D -m 644 "$page" "$doc/${page#docs/}"
+        # These blocks are generated from tests of the finished package, so here they would describe an earlier one.
+        sed -i "/^<!-- .*:begin -->\$/,/^<!-- .*:end -->\$/c$notice" "$doc/${page#docs/}"
     done < <(find docs -path docs/spec -prune -o -name '*.md' -print)
     install -D -m 644 -t "$root/usr/share/mainstay/metrics" packaging/metrics/*
     gzip -9n <CHANGELOG.md >"$doc/NEWS.gz"
