@@ -77,7 +77,9 @@ def report(parts: list[Part], results: Results, lists_all: bool) -> bool:
     states = {part: results.state(part.name) for part in parts}
     for part, state in states.items():
         if lists_all or state is State.FAILED:
-            print(f"{part.name:34} {state.value}")
+            kept = results.read(part.name) if state is State.KEPT else None
+            origin = f" (commit {kept.commit[:8]})" if kept else ""
+            print(f"{part.name:34} {state.value}{origin}")
     rest = [part for part, state in states.items() if not state.counts]
     if rest:
         print(f"The parts that have not passed should take {expected_minutes(rest)} min.")

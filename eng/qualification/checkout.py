@@ -1,5 +1,6 @@
 """The sources that are qualified, and the packages that are built from them."""
 import hashlib
+import re
 import subprocess
 from dataclasses import dataclass
 from pathlib import Path
@@ -10,6 +11,9 @@ from . import Refusal
 PRODUCT = (
     "src", "packaging", "eng/package", "eng/package.sh", "eng/native.sh", "eng/sysroot.sh", "global.json",
     "Directory.Build.props", "Directory.Build.targets", "Directory.Packages.props")
+
+# The qualification writes this part of a page.
+BLOCK = re.compile(r"^<!-- (?P<part>[\w.-]+)/(?P<name>[\w.-]+):begin -->$.*?^<!-- \1/\2:end -->$", re.M | re.S)
 
 
 @dataclass(frozen=True)
@@ -56,12 +60,19 @@ class Checkout:
         return Build(self.sources(), commit, checksum, next(folder.glob("*_amd64.deb")))
 
     def pages_changed_since(self, build: Build) -> list[str]:
-        """The pages of which the packages hold an older version. They leave out the generated ones."""
+        """The pages of which the packages hold an older version. They leave out the generated blocks."""
         changed = self._git("diff", "--name-only", "--diff-filter=d", build.commit, "--", "docs/*.md", "CHANGELOG.md")
-        return [name for name in changed.splitlines() if b":begin -->\n" not in (self.root / name).read_bytes()]
+        return [name for name in changed.splitlines() if self._differs_outside_blocks(name, build.commit)]
 
     def package_folder(self) -> Path:
         return self.work / f"packages-{self.sources()[:12]}"
+
+    def _differs_outside_blocks(self, page: str, commit: str) -> bool:
+        if not self._git("ls-tree", commit, "--", page):
+            return True
+        packaged = self._git("show", f"{commit}:{page}")
+        present = (self.root / page).read_text(encoding="utf-8").rstrip()
+        return BLOCK.sub("", packaged) != BLOCK.sub("", present)
 
     def _git(self, *arguments: str) -> str:
         return subprocess.check_output(["git", *arguments], cwd=self.root, text=True).rstrip()

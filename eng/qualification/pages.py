@@ -4,13 +4,11 @@ import re
 from collections import Counter, defaultdict
 
 from . import Refusal
-from .checkout import Checkout
+from .checkout import BLOCK, Checkout
 from .parts import Part
 from .results import Result, Results, State
 
-BLOCK = re.compile(r"^<!-- (?P<part>[\w.-]+)/(?P<name>[\w.-]+):begin -->$.*?^<!-- \1/\2:end -->$", re.M | re.S)
 SUMMARY = "qualification"
-LISTED_PARTS_MAX = 12
 
 # The rows of the summary, by the subjects of parts.txt.
 SUBJECTS = {
@@ -49,7 +47,7 @@ class Pages:
 
     def _content(self, part: str, name: str) -> str:
         if part == SUMMARY:
-            return "\n\n".join([self._verdict(), self._table(), *self._origin(), *self._exceptions()])
+            return "\n\n".join([self._verdict(), self._table(), *self._origins(), *self._repetitions()])
         if all(known.name != part for known in self._parts):
             raise Refusal(f"a page has the block {part}/{name}, but parts.txt has no such part: correct one of them")
         if self._results.state(part) is State.FAILED:
@@ -65,9 +63,13 @@ class Pages:
         builds = {result.packages for result in self._valid.values() if result.sources == self._results.sources}
         if len(builds) > 1:
             sources += f", which were built {len(builds)} times,"
+        verdict = f"{sources} are **not qualified**: {len(self._valid)} of {len(self._parts)} parts have passed."
         if len(self._valid) == len(self._parts):
-            return f"{sources} are **qualified**: all {len(self._parts)} parts have passed."
-        return f"{sources} are **not qualified**: {len(self._valid)} of {len(self._parts)} parts have passed."
+            verdict = f"{sources} are **qualified**: all {len(self._parts)} parts have passed."
+        kept = [name for name in self._valid if self._results.state(name) is State.KEPT]
+        if not kept:
+            return verdict
+        return f"{verdict}\n**{len(kept)} of those parts ran on earlier sources.** The second table has the reasons."
 
     def _table(self) -> str:
         lines = ["| what | how much has passed | parts |", "|---|---|---|"]
@@ -91,25 +93,29 @@ class Pages:
             phrases.append(f"**failed:** {_listed(failed)}")
         return "; ".join(phrases)
 
-    def _origin(self) -> list[str]:
-        dates = defaultdict(list)
+    def _origins(self) -> list[str]:
+        """Describes each build of the packages. The build of the present sources comes first."""
+        builds = defaultdict(list)
         for result in self._valid.values():
-            dates[result.commit, result.packages, result.hardware].append(result.date)
-        return [
-            f"{len(days)} of the results are for the packages of commit {commit[:8]}. The last is from {max(days)}.\n"
-            f"The SHA-256 of their `SHA256SUMS` begins with `{packages[:12]}`. The machine had {hardware}."
-            for (commit, packages, hardware), days in dates.items()]
+            reason = result.kept_for.get(self._results.sources, "")
+            builds[reason, result.commit, result.packages].append(result)
+        rows = [
+            f"| {commit[:8]} | `{packages[:12]}` | {len(results)} | {max(result.date for result in results)} "
+            f"| {reason or 'These are the present sources.'} |"
+            for (reason, commit, packages), results in sorted(builds.items(), key=lambda build: len(build[0][0]))]
+        if not rows:
+            return []
+        heading = "| packages of commit | SHA-256 of `SHA256SUMS` | parts | last run | why the results count |"
+        machines = sorted({result.hardware for result in self._valid.values()})
+        return ["\n".join([heading, "|---|---|---|---|---|", *rows]), f"The machine had {'; or '.join(machines)}."]
 
-    def _exceptions(self) -> list[str]:
-        kept = defaultdict(list)
-        for name, result in self._valid.items():
-            if self._results.state(name) is State.KEPT:
-                kept[result.kept_for[self._results.sources]].append(name)
-        lines = [f"{_describe_kept(names)} {why}" for why, names in kept.items()]
+    def _repetitions(self) -> list[str]:
         repeated = [name for name, result in self._valid.items() if result.failures]
-        if repeated:
-            lines.append(f"These parts failed before they passed: {_listed(repeated)}. Their results name the causes.")
-        return lines
+        if not repeated:
+            return []
+        return [
+            f"These parts failed before they passed: {_listed(repeated)}. "
+            "[Their results](../evidence) name the causes."]
 
 
 def _amounts(results: list[Result], shows_counts: bool) -> str:
@@ -121,12 +127,6 @@ def _amounts(results: list[Result], shows_counts: bool) -> str:
     amounts = [f"{number:,} {label}" for label, number in counts.items()] if shows_counts else []
     minutes = math.ceil(sum(result.seconds for result in results) / 60)
     return "; ".join([*amounts, f"{minutes} min in all"])
-
-
-def _describe_kept(names: list[str]) -> str:
-    if len(names) > LISTED_PARTS_MAX:
-        return f"{len(names)} parts were not repeated after a change, and `eng/qualify.py --status` names them."
-    return f"These parts were not repeated after a change: {_listed(names)}."
 
 
 def _listed(names: list[str]) -> str:

@@ -69,11 +69,13 @@ class CommandTests(unittest.TestCase):
         self.qualify(0)
         self.commit({"src/product": "second"})
         self.qualify(0, "one", "--keep", "Only a help text has changed.")
-        self.assertIn("`one`. Only a help text has changed.", self.page())
+        self.assertIn("| Only a help text has changed. |", self.page())
+        self.assertIn("**1 of those parts ran on earlier sources.**", self.page())
+        self.assertIn("kept from other sources (commit ", self.qualify(0, "one", "--status"))
         self.commit({"src/product": "third"})
         self.qualify(1, "one", "--status")
         self.qualify(0, "one", "--keep", "Only two help texts have changed.")
-        self.assertIn("`one`. Only two help texts have changed.", self.page())
+        self.assertIn("| Only two help texts have changed. |", self.page())
 
     def test_a_failure_stays_until_somebody_names_its_cause(self) -> None:
         (self.root / "artifacts/fail-one").touch()
@@ -91,6 +93,12 @@ class CommandTests(unittest.TestCase):
         self.commit({"src/product": "second"})
         self.assertIn("nothing was kept", self.qualify(1, "one", "two", "--keep", "A reason."))
         self.qualify(1, "one", "--status")
+
+    def test_only_text_outside_the_generated_blocks_outdates_a_packaged_page(self) -> None:
+        self.commit({"docs/page.md": FILES["page.md"]})
+        self.assertNotIn("They lack", self.qualify(0))
+        self.commit({"docs/page.md": FILES["page.md"] + "A new sentence.\n"})
+        self.assertIn("such as docs/page.md", self.qualify(0))
 
     def test_changed_packages_are_refused(self) -> None:
         self.qualify(0, "one")
