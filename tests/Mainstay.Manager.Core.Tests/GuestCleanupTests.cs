@@ -32,9 +32,11 @@ public sealed class GuestCleanupTests
     }
 
     [Theory]
-    [InlineData(0)]
-    [InlineData(1)]
-    public void A_refresh_during_the_migration_of_a_machine_starts_no_second_copy(int batchLimit)
+    [InlineData(0, false)]
+    [InlineData(1, false)]
+    [InlineData(0, true)]
+    [InlineData(1, true)]
+    public void A_refresh_during_the_migration_of_a_machine_neither_doubles_nor_restarts_it(int batchLimit, bool endsStandby)
     {
         for (var afterMs = 0; afterMs < 2500; afterMs += 50)
         {
@@ -47,13 +49,16 @@ public sealed class GuestCleanupTests
             cluster.RunFor(30_000);
             cluster.Nodes.ForEach(node => node.Agents.DurationMs = 400);
             var guest = cluster.Remotes[0];
+            var boot = guest.Boot;
             var standby = new AttributeChange { Name = "standby", Node = guest.Carrier!.Name, Value = "true" };
             cluster[1].Request(id => new SetAttribute(id, standby, DampeningMs: null));
             cluster.RunFor(afterMs);
 
             Refresh(cluster, resource: null);
+            if (endsStandby) cluster[1].Request(id => new SetAttribute(id, standby with { Value = "false" }, DampeningMs: null));
             cluster.RunFor(60_000);
 
+            Assert.True(boot == guest.Boot, $"after {afterMs} ms:\n{cluster.Tail()}");
             Assert.True(cluster.Violations.Count == 0, $"after {afterMs} ms:\n{cluster.Tail()}");
             Assert.Single(cluster.Where("svc1"));
         }

@@ -60,6 +60,26 @@ public sealed class InterruptedMigrationTests
     }
 
     [Theory]
+    [InlineData(500)]
+    [InlineData(1900)]
+    [InlineData(2500)]
+    [InlineData(4500)]
+    public void A_refresh_restarts_no_service_whose_source_is_wanted_again(int afterMs)
+    {
+        _cluster.Nodes.ForEach(each => each.Agents.DurationMs = 2000);
+        Standby("node3");
+        _cluster.RunFor(afterMs);
+
+        _cluster[1].Request(id => new CleanUp(id, Resource: null, Node: null, null, null, IsRefresh: true));
+        Standby("node3", "false");
+        _cluster.RunFor(60_000);
+
+        Assert.Single(_cluster.Where("vm"));
+        Assert.Empty(_cluster.Violations);
+        Assert.True(_cluster.Nodes.SelectMany(each => each.Agents.History).Count(call => call == "start vm") == 1, _cluster.Tail());
+    }
+
+    [Theory]
     [InlineData(3313ul, 4)]
     [InlineData(6112ul, 23)]
     [Suite(Suite.Long)]
@@ -148,6 +168,9 @@ public sealed class InterruptedMigrationTests
         node.StartManager();
     }
 
-    private void Standby(string node) =>
-        _cluster[1].Request(id => new SetAttribute(id, new AttributeChange { Name = "standby", Node = node, Value = "true" }, DampeningMs: null));
+    private void Standby(string node, string value = "true")
+    {
+        var change = new AttributeChange { Name = "standby", Node = node, Value = value };
+        _cluster[1].Request(id => new SetAttribute(id, change, DampeningMs: null));
+    }
 }

@@ -25,6 +25,21 @@ internal static class BegunMigrations
         }
     }
 
+    /// <summary>
+    /// Whether a monitor on the source must wait for the probe on the target. After a refresh, the scheduler takes the service to
+    /// run on the source until that probe has answered. The monitor would fail there, and the failure would restart the service.
+    /// </summary>
+    public static bool Delay(GraphRun run, Step step, uint nodeId, ReplicatedState state)
+    {
+        if (!run.HasOpenProbes || step.Action.Task != "monitor" || step.IsProbe || step.Resource is not { } resource) return false;
+        if (!state.Data.Nodes.TryGetValue(nodeId, out var source)) return false;
+        if (source.OpenMigrations?.GetValueOrDefault(resource) is not { } migration) return false;
+        if (!IsSourcesLastSuccess(source, migration)) return false;
+        var target = migration.Attribute("CRM_meta_migrate_target");
+        return run.Steps.Any(probe =>
+            probe is { IsProbe: true, IsOpen: true } && probe.Resource == resource && probe.Action.NodeName == target);
+    }
+
     private static IEnumerable<InFlightAction> HalfDone(NodeRecord source) =>
         source.OpenMigrations?.Values.Where(migration => IsSourcesLastSuccess(source, migration)) ?? [];
 

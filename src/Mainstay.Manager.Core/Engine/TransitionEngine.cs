@@ -392,6 +392,7 @@ internal sealed class TransitionEngine
 
         if (run.UnseenGuests.Delay(step, nodeId, firing.State)) return false;
         if (AwaitedProbes.Delay(run, step, nodeId, firing.State)) return false;
+        if (BegunMigrations.Delay(run, step, nodeId, firing.State)) return false;
         if (_notified.IsExhausted(step))
         {
             run.Move(step, StepState.Confirmed);
