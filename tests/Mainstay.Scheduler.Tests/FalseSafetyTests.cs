@@ -58,6 +58,22 @@ public sealed class FalseSafetyTests
         Assert.Contains(WithoutFirstNode(cluster, new LiveFacts()).FencingGaps, gap => gap.Node == "n1");
     }
 
+    [Theory]
+    [InlineData("ignore", true)]
+    [InlineData("block", true)]
+    [InlineData("restart", false)]
+    public void A_forecast_doubts_a_failed_start_that_leaves_the_service_active(string onFail, bool isDoubted)
+    {
+        var options = new ForecastOptions(new PlannerOptions { Now = TestCluster.Now }, Live: null);
+        var cib = ClusterForecast.Of(WithUnit(3, onFail).Document(), options).Cib;
+        cib.Section("constraints")!.Elements().First().SetAttributeValue("score", "-INFINITY");
+
+        var forecast = ClusterForecast.Of(cib, options with { Live = new LiveFacts { Unrunnable = [s_defect] } });
+
+        string[] expected = isDoubted ? ["the start of web on n2 may fail: no unit"] : [];
+        Assert.Equal(expected, forecast.Doubts.Select(doubt => doubt.Text));
+    }
+
     private static TestCluster WithUnit(int nodes, string onFail)
     {
         var cluster = new TestCluster(nodes, fencing: true).Resource($"""

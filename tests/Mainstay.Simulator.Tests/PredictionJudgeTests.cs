@@ -22,8 +22,9 @@ public sealed class PredictionJudgeTests
     [InlineData(4085)] // An instance on a full node is promoted, so its address finds no room.
     [InlineData(5654)] // The cluster is idle although a new plan would move resources to make room.
     [InlineData(7829)] // After a loss, a newly started instance on a full node is promoted.
+    [InlineData(3589079943407807)] // The agent is missing, and the failure of its start is ignored.
     [Suite(Suite.Long)]
-    public void A_cluster_that_was_once_called_safe_wrongly_gets_a_doubt(int seed)
+    public void A_cluster_that_was_once_called_safe_wrongly_gets_a_doubt(long seed)
     {
         var verdicts = Seeds(seed, count: 1).Select(comparison => comparison.Verdict).ToList();
 
@@ -79,6 +80,6 @@ public sealed class PredictionJudgeTests
         Assert.Equal(PredictionVerdict.FalseSafe, found);
     }
 
-    private static IEnumerable<Comparison> Seeds(int first, int count, string? blindness = null) =>
-        Enumerable.Range(first, count).SelectMany(seed => new PredictionJudge((ulong)seed, blindness).Run());
+    private static IEnumerable<Comparison> Seeds(long first, int count, string? blindness = null) =>
+        Enumerable.Range(0, count).SelectMany(index => new PredictionJudge((ulong)(first + index), blindness).Run());
 }

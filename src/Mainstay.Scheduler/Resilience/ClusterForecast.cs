@@ -55,6 +55,9 @@ public sealed class ClusterForecast
     /// <summary>What is planned again and again, as <c>KEY on NODE</c>; empty if the cluster comes to rest.</summary>
     public IReadOnlyList<string> Remaining => RemainingWithout([]);
 
+    /// <summary>The doubts about services that <see cref="State"/> shows as active although their starts would fail.</summary>
+    internal IReadOnlyList<Message> HiddenFailures { get; init; } = [];
+
     /// <summary>The work that the forecast took, as <see cref="WorkCounter"/> counts it.</summary>
     internal long Steps { get; set; }
 
@@ -70,6 +73,7 @@ public sealed class ClusterForecast
     public static ClusterForecast Of(CibDocument cib, ForecastOptions options)
     {
         var forecast = new Forecaster(cib, options).Run();
+        forecast.AddDoubts(forecast.HiddenFailures);
         if (CapacityRisk.Applies(forecast.State)) forecast.AddCapacityDoubts(cib, options);
         return forecast;
     }

@@ -16,6 +16,7 @@ internal sealed class Forecaster(CibDocument start, ForecastOptions options, Pla
     private readonly PromotionAssumption _promotions = new(options.Planning.Now);
     private readonly List<ForecastTransition> _transitions = [];
     private readonly List<Message> _doubts = [];
+    private readonly List<GraphAction> _failed = [];
     private readonly List<string> _fenced = [];
     private readonly List<string> _unfenced = [];
     private long _steps;
@@ -80,6 +81,7 @@ internal sealed class Forecaster(CibDocument start, ForecastOptions options, Pla
         var execution = new SimulatedExecution(next, plan.State, options.Planning.Now);
         execution.Run(graph, _defects.Failures(Work(graph)));
         var done = execution.Results.Where(result => result.IsSuccess).Select(result => result.Action).ToList();
+        _failed.AddRange(execution.Results.Where(result => !result.IsSuccess).Select(result => result.Action));
         _hasIdled = execution.Results.All(result => result.Action.Kind == GraphActionKind.PseudoEvent);
         bookkeeping.Apply(done);
         if (interruptions is not null) PromotionAssumption.DeleteScoresOfStopped(status, done);
@@ -110,6 +112,7 @@ internal sealed class Forecaster(CibDocument start, ForecastOptions options, Pla
             Fenced = _fenced,
             Unfenced = _unfenced,
             Doubts = [.. _doubts.DistinctBy(doubt => doubt.Text, StringComparer.Ordinal)],
+            HiddenFailures = [.. _defects.HiddenFailures(_failed, plan.State)],
             Steps = _steps,
             IsStuck = _hasIdled && Work(graph).Any(),
         };

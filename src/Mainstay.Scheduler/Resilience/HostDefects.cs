@@ -25,17 +25,35 @@ internal sealed class HostDefects(LiveFacts live)
             }
             else if (DoubtAbout(action) is { } defect)
             {
-                yield return Message.Of(
-                    "loss-action-uncertain",
-                    $"the {action.Task:action} of {defect.Resource:resource} on {defect.Node:node} may fail: "
-                    + $"{defect.Reason:reason}");
+                yield return MayFail(action, defect);
             }
+        }
+    }
+
+    /// <summary>
+    /// The doubts about failed starts after which the scheduler still counts the service as active, as it does with
+    /// on-fail=block or ignore.
+    /// </summary>
+    public IEnumerable<Message> HiddenFailures(IEnumerable<GraphAction> failed, ClusterState end)
+    {
+        foreach (var start in failed.Where(IsStart))
+        {
+            if (DefectOf(start) is not { } defect) continue;
+            bool seemsActive = end.Primitives().Any(instance =>
+                ResourceStatus.BaseId(instance.Id) == defect.Resource
+                && instance.Active.Any(node => node.Name == start.NodeName));
+            if (seemsActive) yield return MayFail(start, defect);
         }
     }
 
     /// <summary>The doubt about a node whose agents were not inspected.</summary>
     public static Message Unchecked(string node, Message reason) =>
         Message.Of("loss-node-unchecked", $"the agents of {node:node} were not inspected: {reason:reason}");
+
+    private static Message MayFail(GraphAction action, UnrunnableResource defect) => Message.Of(
+        "loss-action-uncertain",
+        $"the {action.Task:action} of {defect.Resource:resource} on {defect.Node:node} may fail: "
+        + $"{defect.Reason:reason}");
 
     private static bool IsStart(GraphAction action) => action.Task is "start" or "migrate_from";
 
