@@ -8,7 +8,32 @@ internal sealed class WokenNodeChecker : ManagerChecker
 {
     private readonly Dictionary<uint, int> _runAtPause = [];
 
-    public override void Paused(SimNode node) => _runAtPause[node.Id] = node.Run;
+    /// <summary>The nodes that have had the quorum device's vote without another running node, and have not met it since.</summary>
+    private readonly HashSet<(SimNode Node, SimNode Other)> _quorateApart = [];
+
+    /// <summary>The same at each node's last pause. The device can then give its vote to the other, and neither state is the newer one.</summary>
+    private readonly HashSet<(SimNode Node, SimNode Other)> _rivalsAtPause = [];
+
+    public override void ConditionChanged()
+    {
+        if (Cluster.Ring.Device is null) return;
+        foreach (var node in Cluster.Nodes)
+        {
+            var isQuorate = node.IsRunning && node.Core.State?.Data.Quorum is { IsQuorate: true, IsCurrent: true };
+            foreach (var other in Cluster.Nodes)
+            {
+                if (!other.IsRunning || AreMembers(node, other)) _quorateApart.Remove((node, other));
+                else if (isQuorate) _quorateApart.Add((node, other));
+            }
+        }
+    }
+
+    public override void Paused(SimNode node)
+    {
+        _runAtPause[node.Id] = node.Run;
+        _rivalsAtPause.RemoveWhere(pair => pair.Node == node);
+        _rivalsAtPause.UnionWith(_quorateApart.Where(pair => pair.Node == node && !AreMembers(node, pair.Other)));
+    }
 
     /// <summary>A cluster that has let the node in finds the two copies and stops them.</summary>
     public override void Begun(AgentRun run)
@@ -19,7 +44,8 @@ internal sealed class WokenNodeChecker : ManagerChecker
         foreach (var woken in owners.Where(node => node.IsRunning && _runAtPause.GetValueOrDefault(node.Id) == node.Run))
         {
             var successor = owners.Find(node => node != woken && AreMembers(node, woken) && AreMembers(woken, node));
-            if (successor is not null) Report("RES-3", $"{woken.Name} has rejoined with {resource}, which runs on {successor.Name}");
+            if (successor is null || _rivalsAtPause.Contains((woken, successor))) continue;
+            Report("RES-3", $"{woken.Name} has rejoined with {resource}, which runs on {successor.Name}");
         }
     }
 
