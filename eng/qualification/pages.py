@@ -102,7 +102,7 @@ class Pages:
         rows = [
             f"| {commit[:8]} | `{packages[:12]}` | {len(results)} | {max(result.date for result in results)} "
             f"| {reason or 'These are the present sources.'} |"
-            for (reason, commit, packages), results in sorted(builds.items(), key=lambda build: len(build[0][0]))]
+            for (reason, commit, packages), results in sorted(builds.items(), key=lambda build: bool(build[0][0]))]
         if not rows:
             return []
         heading = "| packages of commit | SHA-256 of `SHA256SUMS` | parts | last run | why the results count |"
