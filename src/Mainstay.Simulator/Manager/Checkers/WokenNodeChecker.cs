@@ -11,7 +11,9 @@ internal sealed class WokenNodeChecker : ManagerChecker
     /// <summary>The nodes that have had the quorum device's vote without another running node, and have not met it since.</summary>
     private readonly HashSet<(SimNode Node, SimNode Other)> _quorateApart = [];
 
-    /// <summary>The same at each node's last pause. The device can then give its vote to the other, and neither state is the newer one.</summary>
+    /// <summary>
+    /// The same at each node's last pause. The device can then give its vote to the other, and neither state is the newer one.
+    /// </summary>
     private readonly HashSet<(SimNode Node, SimNode Other)> _rivalsAtPause = [];
 
     public override void ConditionChanged()
