@@ -8,11 +8,12 @@ internal sealed class WokenNodeChecker : ManagerChecker
 {
     private readonly Dictionary<uint, int> _runAtPause = [];
 
-    /// <summary>The nodes that have had the quorum device's vote without another running node, and have not met it since.</summary>
+    /// <summary>Each pair is a node that has had quorum, and a running node that has not been its member since then.</summary>
     private readonly HashSet<(SimNode Node, SimNode Other)> _quorateApart = [];
 
     /// <summary>
-    /// The same at each node's last pause. The device can then give its vote to the other, and neither state is the newer one.
+    /// These pairs were still apart when the first node was paused. A quorum device can then vote for the other node.
+    /// Neither node then has the newer state, so the cluster stops both copies instead of resetting the woken node.
     /// </summary>
     private readonly HashSet<(SimNode Node, SimNode Other)> _rivalsAtPause = [];
 
