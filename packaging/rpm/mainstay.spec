@@ -94,5 +94,5 @@ if [ "$1" != 0 ]; then /usr/lib/mainstay/keep-settings save; fi
 %files -f %{file_list}
 
 %changelog
-* Sat Jan 02 2027 The Mainstay developers <developers@mainstay.invalid> - %{mainstay_version}-1
+* Sun Jan 03 2027 The Mainstay developers <developers@mainstay.invalid> - %{mainstay_version}-1
 - NEWS.gz in /usr/share/doc/mainstay lists the changes.
