@@ -59,7 +59,7 @@ public sealed partial class RingCore
             else
             {
                 _lasting = message.Lasting;
-                HandleService(message.Origin.Value, message.Bytes, order, outbox);
+                HandleService(now, message.Origin.Value, message.Bytes, order, outbox);
                 _lasting = default;
             }
         }
@@ -187,7 +187,7 @@ public sealed partial class RingCore
             $"totem.config_version is {_options.ConfigVersion} here and {newest} on other members: copy their corosync.conf to this node");
     }
 
-    private void HandleService(uint sender, ReadOnlySpan<byte> bytes, WireOrder order, RingOutbox outbox)
+    private void HandleService(Instant now, uint sender, ReadOnlySpan<byte> bytes, WireOrder order, RingOutbox outbox)
     {
         if (!ServiceHeader.TryRead(bytes, order, out var header))
         {
@@ -201,7 +201,7 @@ public sealed partial class RingCore
             ServiceId.Cpg => HandleCpg(sender, header.Function, bytes, order, outbox),
             ServiceId.Votequorum => HandleVotes(sender, header.Function, bytes, order),
             ServiceId.Cmap => HandleCmap(sender, bytes, order),
-            ServiceId.Cfg => HandleCfg(sender, header.Function, bytes, order, outbox),
+            ServiceId.Cfg => HandleCfg(now, sender, header.Function, bytes, order, outbox),
             _ => Ignore(),
         };
         if (!understood) Counters.MalformedMessages++;
@@ -221,7 +221,7 @@ public sealed partial class RingCore
         return true;
     }
 
-    private bool HandleCfg(uint sender, ushort function, ReadOnlySpan<byte> bytes, WireOrder order, RingOutbox outbox)
+    private bool HandleCfg(Instant now, uint sender, ushort function, ReadOnlySpan<byte> bytes, WireOrder order, RingOutbox outbox)
     {
         switch (function)
         {
@@ -237,7 +237,7 @@ public sealed partial class RingCore
                 outbox.Add(new RingOutput { Kind = RingOutputKind.ReloadRequested, Number = sender });
                 return true;
             case CfgFunction.CryptoReconfigure:
-                return HandleCryptoPhase(sender, bytes, order, outbox);
+                return HandleCryptoPhase(now, sender, bytes, order, outbox);
             case CfgFunction.RingReenable:
                 return true;
             default:

@@ -149,7 +149,7 @@ public sealed partial class RingCore
 
     /// <summary>When <see cref="HandleTimeout"/> must be called.</summary>
     public Instant NextDeadline => Earlier(
-        Earlier(Earlier(_totem.NextDeadline, WatchDeadline), _windowDeadline),
+        Earlier(Earlier(_totem.NextDeadline, WatchDeadline), Earlier(_windowDeadline, _cryptoDeadline)),
         Earlier(Earlier(_deviceDeadline, _shutdown?.Deadline ?? Instant.Never), Earlier(_leaveDeadline, _shutdownDeadline)));
 
     /// <summary>Whether the node has left the ring for good: nothing more is sent.</summary>
@@ -202,6 +202,7 @@ public sealed partial class RingCore
             Terminate(outbox, "shutdown was requested", isFailure: false);
         }
 
+        if (_cryptoDeadline <= now) ActivateCrypto(outbox);
         if (_leaveDeadline <= now) LeaveNow(now, outbox);
         if (_totem.NextDeadline <= now) _totem.HandleTimeout(now, outbox.Network);
         WatchPeers(now, outbox);

@@ -52,8 +52,8 @@ public enum RingOutputKind : byte
     ProbePeer,
 
     /// <summary>
-    /// This node's own message about phase <see cref="RingOutput.Number"/> of a change of crypto was delivered: 1 begins to send with the
-    /// new settings, 2 ends the old ones.
+    /// This node's change of crypto has reached phase <see cref="RingOutput.Number"/>: 1 begins to send with the new settings, and
+    /// 2 ends the old ones.
     /// </summary>
     CryptoPhase,
 

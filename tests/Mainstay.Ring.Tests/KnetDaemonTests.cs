@@ -91,7 +91,7 @@ public sealed class KnetDaemonTests
         for (var node = 1; node <= Nodes; node++) cluster.Start(node);
         var clients = new List<RingClient>();
         for (var node = 1; node <= Nodes; node++) clients.Add(await cluster.ConnectAsync(node));
-        await DaemonCluster.UntilAsync<RingQuorumChange>(clients[0], q => q.Members.Count == Nodes);
+        await UntilUniformAsync(clients);
         for (var key = 2; key <= 6; key++)
         {
             cluster.Configure(Crypto("aes256", key % 2 == 0 ? "sha512" : "sha1", key), transport: "knet");
@@ -101,9 +101,31 @@ public sealed class KnetDaemonTests
 
         foreach (var client in clients)
         {
-            Assert.Equal(0, (await client.GetStatusAsync(Cancellation)).Counters["knet.dropped.NotAuthentic"]);
+            var dropped = (await client.GetStatusAsync(Cancellation)).Counters["knet.dropped.NotAuthentic"];
+            Assert.True(dropped == 0, string.Join("\n\n", Enumerable.Range(1, Nodes).Select(cluster.Log)));
             await client.DisposeAsync();
         }
+    }
+
+    [Fact]
+    [Suite(Suite.Long)]
+    public async Task A_key_that_only_one_node_has_loaded_can_be_taken_back()
+    {
+        using var cluster = new DaemonCluster(2);
+        string Crypto(string hash) => $"    token: 10000\n    crypto_hash: {hash}\n    keyfile: {cluster.WriteKey(1)}\n";
+        cluster.Configure(Crypto("sha256"), transport: "knet");
+        for (var node = 1; node <= 2; node++) cluster.Start(node);
+        await using var first = await cluster.ConnectAsync(1);
+        await using var second = await cluster.ConnectAsync(2);
+        await UntilUniformAsync([first, second]);
+        cluster.Configure(Crypto("sha512"), transport: "knet");
+        cluster.HangUpSignal(1);
+        await cluster.UntilLoggedAsync(1, "crypto settings none/sha512 are loaded");
+
+        cluster.Configure(Crypto("sha256"), transport: "knet");
+        cluster.HangUpSignal(1);
+
+        await cluster.UntilLoggedAsync(1, "crypto settings none/sha256 are loaded");
     }
 
     [Fact]
@@ -198,6 +220,13 @@ public sealed class KnetDaemonTests
 
         await cluster.UntilLoggedAsync(1, "the address is not configured there");
         Assert.Equal("Operational", (await ring.GetStatusAsync(Cancellation)).State);
+    }
+
+    /// <summary>A node announces itself before it serves its clients, so a complete group shows that all nodes run Mainstay.</summary>
+    private static async Task UntilUniformAsync(List<RingClient> clients)
+    {
+        foreach (var client in clients) await client.JoinAsync("g", Cancellation);
+        foreach (var client in clients) await DaemonCluster.UntilAsync<RingGroupChange>(client, g => g.Members.Count == clients.Count);
     }
 
     private static string LinkAddress(DaemonCluster cluster, int node, int link) => cluster.Address((link * 20) + node);

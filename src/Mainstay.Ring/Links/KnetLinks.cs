@@ -28,6 +28,9 @@ internal sealed class KnetLinks : IRingLink
     private int[] _descriptors = [];
     private KnetSection _section;
     private TimeSpan _token;
+
+    /// <summary>The newest settings. They may still wait for the other nodes, and a further reload must then replace them.</summary>
+    private CryptoSettings _loadedCrypto;
     private Instant _finishesCrypto = Instant.Never;
     private int _turn;
     private int _queued;
@@ -38,6 +41,7 @@ internal sealed class KnetLinks : IRingLink
     {
         _log = log;
         _section = section;
+        _loadedCrypto = section.Settings.Crypto;
         _token = TimeSpan.FromMilliseconds(configuration.Totem.Token);
         _transport = new KnetTransport(section.Settings, RandomNumberGenerator.GetBytes(SeedSize));
         Report = new KnetReport(_transport, configuration);
@@ -212,13 +216,17 @@ internal sealed class KnetLinks : IRingLink
     public bool TryBeginCryptoChange()
     {
         var wanted = _section.Settings.Crypto;
-        if (wanted.IsSameAs(_transport.Crypto)) return false;
+        if (wanted.IsSameAs(_loadedCrypto)) return false;
         _transport.LoadCrypto(wanted);
+        _loadedCrypto = wanted;
+
+        // The last step of an earlier change would drop the settings that are in use now, before the other nodes have left them.
+        _finishesCrypto = Instant.Never;
         _log.Notice($"crypto settings {wanted} are loaded");
         return true;
     }
 
-    /// <summary>This node's own message about a phase of the change was delivered.</summary>
+    /// <summary>The ring has reached a phase of this node's change.</summary>
     public void HandleCryptoPhase(Instant now, uint phase)
     {
         if (phase == 1)
