@@ -285,6 +285,7 @@ public sealed partial class ManagerCore
         StartState.Apply(document.Section("nodes"), state);
         if (!RunsRemotes) UnsupportedResources.Disable(document.Section("resources"));
         BegunMigrations.PreferTargets(document.Section("constraints"), state);
+        BegunMigrations.MarkConnectedRemotes(document.PackedRoot.Element("status"), state);
         var recheckMs = options.Milliseconds("cluster-recheck-interval");
         LeftNodes.KeepDown(document.PackedRoot.Element("status"), state, _eventAges, _now, recheckMs);
         _failureAges.Date(document.PackedRoot.Element("status"), state, _now);

@@ -21,7 +21,7 @@ internal static class AwaitedProbes
         // migrated service are elsewhere.
         if (step.Action.Attribute("CRM_meta_notify") is "true") return false;
         if (step.Inputs.Any(input => run.Find(input)?.Action.Task is "migrate_from")) return false;
-        step.AwaitedProbe = FindProbe(run, run.Beginnings(resource));
+        step.AwaitedProbe = run.WithUnfinishedInputs(run.Beginnings(resource)).FirstOrDefault(input => input.IsProbe && input.IsOpen);
 
         // Without quorum, all starts are blocked whatever the probes find.
         if (state.Data.Quorum.IsQuorate && !run.Beginnings(resource).Any())
@@ -49,20 +49,4 @@ internal static class AwaitedProbes
         run.Find(input) is { Action: { Task: "stop", NodeName: { } member } stop, Resource: { } connection }
         && stop.Attribute("CRM_meta_container") == step.Resource
         && ReplicatedState.EntryOf(state.FindNode(member), connection, "last_failure")?.Operation == "start");
-
-    private static Step? FindProbe(GraphRun run, IEnumerable<Step> beginnings)
-    {
-        var open = new Stack<Step>(beginnings);
-        var seen = new HashSet<Step>(open);
-        while (open.TryPop(out var step))
-        {
-            if (step.IsProbe && step.IsOpen) return step;
-            foreach (var number in step.Inputs)
-            {
-                if (run.Find(number) is { State: StepState.Waiting or StepState.Fired } input && seen.Add(input)) open.Push(input);
-            }
-        }
-
-        return null;
-    }
 }

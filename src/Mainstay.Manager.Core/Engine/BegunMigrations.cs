@@ -1,4 +1,6 @@
 using System.Xml.Linq;
+using Mainstay.Cib;
+using Mainstay.Scheduler;
 
 namespace Mainstay.Manager.Core;
 
@@ -26,6 +28,23 @@ internal static class BegunMigrations
     }
 
     /// <summary>
+    /// Tells the scheduler which remote nodes are connected. Like Pacemaker's, it otherwise takes a remote target for lost. It would
+    /// restart the service after a successful <c>migrate_to</c>, and would not stop it on the target after a failed one.
+    /// </summary>
+    public static void MarkConnectedRemotes(XElement? status, ReplicatedState state)
+    {
+        var connected = state.RemoteNodes
+            .Where(node => node.Remote is { IsUp: true, Owner: not 0 })
+            .Select(node => node.CibId)
+            .ToHashSet(StringComparer.Ordinal);
+        if (connected.Count == 0) return;
+        foreach (var node in status?.Elements("node_state") ?? [])
+        {
+            if (connected.Contains(node.Id() ?? "")) node.SetAttributeValue(ClusterNode.ConnectedAttribute, "true");
+        }
+    }
+
+    /// <summary>
     /// Whether a monitor on the source must wait for the probe on the target. After a refresh, the scheduler takes the service to
     /// run on the source until that probe has answered. The monitor would fail there, and the failure would restart the service.
     /// </summary>
@@ -36,8 +55,11 @@ internal static class BegunMigrations
         if (source.OpenMigrations?.GetValueOrDefault(resource) is not { } migration) return false;
         if (!IsSourcesLastSuccess(source, migration)) return false;
         var target = migration.Attribute("CRM_meta_migrate_target");
-        return run.Steps.Any(probe =>
-            probe is { IsProbe: true, IsOpen: true } && probe.Resource == resource && probe.Action.NodeName == target);
+        var probes = run.Steps.Where(probe => probe is { IsProbe: true, State: StepState.Waiting or StepState.Fired }).ToList();
+        if (probes.Exists(probe => probe.IsOpen && probe.Resource == resource && probe.Action.NodeName == target)) return true;
+
+        // That probe may wait for a connection or an unfencing. In a guest, it is not even planned until the machine has been probed.
+        return run.WithUnfinishedInputs(probes).Any(awaited => awaited != step && awaited is { IsOpen: true, IsSkipped: false });
     }
 
     private static IEnumerable<InFlightAction> HalfDone(NodeRecord source) =>

@@ -43,6 +43,9 @@ internal sealed class Step(GraphAction action, Synapse synapse, long transition,
     /// <summary>Whether the step is running or ready. It then depends on no step, so waiting for it cannot deadlock.</summary>
     public bool IsOpen => State == StepState.Fired || (State == StepState.Waiting && Missing == 0);
 
+    /// <summary>Whether this plan will not fire the step, although it is open.</summary>
+    public bool IsSkipped { get; set; }
+
     /// <summary>Whether the action fences a node. Unfencing and the pseudo fencing of a guest do not count.</summary>
     public bool TakesNodeDown =>
         Action is { Kind: GraphActionKind.CrmEvent, Task: "stonith" }
@@ -155,7 +158,11 @@ internal sealed class GraphRun
     }
 
     /// <summary>Skips a ready step. It counts as incomplete, and the next plan decides again.</summary>
-    public void Skip(Step step) => _ready.Remove(step.Action.Id);
+    public void Skip(Step step)
+    {
+        step.IsSkipped = true;
+        _ready.Remove(step.Action.Id);
+    }
 
     /// <summary>Makes as many deferred probes ready again as each node has room for. It returns whether there were any.</summary>
     public bool Resume(Func<uint, int> roomOf)
@@ -187,6 +194,21 @@ internal sealed class GraphRun
         }
 
         return _beginnings.GetValueOrDefault(resource) ?? [];
+    }
+
+    /// <summary>The given steps, and all unfinished steps that they wait for, directly or through further steps.</summary>
+    public IEnumerable<Step> WithUnfinishedInputs(IEnumerable<Step> steps)
+    {
+        var pending = new Stack<Step>(steps);
+        var seen = new HashSet<Step>(pending);
+        while (pending.TryPop(out var step))
+        {
+            yield return step;
+            foreach (var number in step.Inputs)
+            {
+                if (Find(number) is { State: StepState.Waiting or StepState.Fired } input && seen.Add(input)) pending.Push(input);
+            }
+        }
     }
 
     /// <summary>Whether a fencing that takes a node down is under way, or waits for no other step.</summary>

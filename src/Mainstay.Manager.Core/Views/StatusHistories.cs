@@ -130,10 +130,18 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
         ResourceAttributes attributes, IList<OperationRecord> finished, IEnumerable<InFlightAction> pending, NodeRecord node)
     {
         var records = pending.Any() ? WithPending(finished, pending, node) : finished;
+        if (forScheduler && node.Remote is not null && HasMigrated(attributes.Id)) records = WithOwnName(records, node);
         var operations = new RecordedOperation[records.Count];
         for (var i = 0; i < operations.Length; i++) operations[i] = OperationAttributes.Describe(records[i]);
         return RecordedResource.Of(attributes.Id, attributes, operations);
     }
+
+    /// <summary>
+    /// The results of a remote node name its owner, and the scheduler orders results with the same name by their call ids. The two
+    /// ends of a migration count their calls separately, so an old migration could pass for the newest action and be resumed.
+    /// </summary>
+    private static List<OperationRecord> WithOwnName(IList<OperationRecord> records, NodeRecord remote) =>
+        [.. records.Select(record => record with { Node = $"{remote.Name}@{record.Node}" })];
 
     private List<OperationRecord> WithPending(IList<OperationRecord> finished, IEnumerable<InFlightAction> pending, NodeRecord node)
     {

@@ -8,6 +8,9 @@ public sealed class ClusterNode
     /// <summary>The attribute by which a manager says that it refuses starts and promotions, because its sbd does not run.</summary>
     public const string MissingSbdAttribute = "#sbd-missing";
 
+    /// <summary>The attribute of a <c>node_state</c> by which the manager says that a member is connected to that remote node.</summary>
+    public const string ConnectedAttribute = "connected";
+
     private bool? _hasFailures;
     private Dictionary<string, SortedHistory>? _historiesById;
 
@@ -108,6 +111,9 @@ public sealed class ClusterNode
 
     /// <summary>The remote node was connected, and its connection has been stopped since.</summary>
     internal bool RemoteLeft { get; set; }
+
+    /// <summary>Whether the node has the <see cref="ConnectedAttribute"/>.</summary>
+    internal bool IsConnected { get; set; }
 
     /// <summary>A failed start of the remote node's connection is on record.</summary>
     internal bool HasFailedToConnect { get; set; }

@@ -6,6 +6,9 @@ internal sealed partial class HistoryPass
     private static bool IsRecordedOn(string? name, ClusterNode node) =>
         string.Equals(name, node.Name, StringComparison.OrdinalIgnoreCase);
 
+    /// <summary>A remote node counts as online only once its turn has come, which is usually after the source of the migration.</summary>
+    private static bool IsReachable(ClusterNode? target) => target is { Online: true } or { IsConnected: true };
+
     private static HistoryEntry[] Entries(ClusterResource resource, ClusterNode? node) =>
         node?.FindHistory(resource.HistoryName)?.Entries ?? [];
 
@@ -73,7 +76,7 @@ internal sealed partial class HistoryPass
         }
 
         resource.CurrentRole = Role.Started;
-        bool activeOnTarget = !targetNewer && target is { Online: true };
+        bool activeOnTarget = !targetNewer && IsReachable(target);
         if (from is not null && from.Status != RecordedStatus.Pending)
         {
             if (activeOnTarget) AddActive(resource, target!, true);
@@ -81,7 +84,7 @@ internal sealed partial class HistoryPass
             return;
         }
 
-        if (target is { Online: true } && IsUnknownOn(resource, target)) return;
+        if (IsReachable(target) && IsUnknownOn(resource, target)) return;
         if (activeOnTarget)
         {
             AddActive(resource, target!, false);
@@ -113,7 +116,7 @@ internal sealed partial class HistoryPass
         var from = Find(resource, target, TaskKind.MigrateFrom, entry.MigrateSource, null, true);
         if (!IsUnknownOn(resource, target) && !NewerState(resource, target, entry, from))
         {
-            if (target is { Online: true }) AddActive(resource, target, false);
+            if (IsReachable(target)) AddActive(resource, target!, false);
         }
         else if (!NonMonitorAfter(resource, run.Node, entry))
         {

@@ -79,6 +79,7 @@ internal sealed class StatusPass(ClusterState state, ConfigReader config, Action
         if (node.IsRemoteOrGuest)
         {
             node.RemoteFenced = ConfigReader.Integer(element.Value("node_fenced")) != 0;
+            node.IsConnected = CibBoolean.IsTrue(element.Value(ClusterNode.ConnectedAttribute));
             return;
         }
 
