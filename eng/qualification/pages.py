@@ -114,8 +114,8 @@ class Pages:
         if not repeated:
             return []
         return [
-            f"These parts failed before they passed: {_listed(repeated)}. "
-            "[Their results](../evidence) name the causes."]
+            f"These parts failed before they passed on the same sources: {_listed(repeated)}. "
+            "[Their results](../evidence) name the causes. The list leaves out failures on earlier sources."]
 
 
 def _amounts(results: list[Result], shows_counts: bool) -> str:
