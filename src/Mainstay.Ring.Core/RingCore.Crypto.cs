@@ -6,7 +6,7 @@ namespace Mainstay.Ring.Core;
 /// <content>Change of crypto at run time (spec/knet-wire.md section 2.1, spec/ring-wire.md section 4.4).</content>
 public sealed partial class RingCore
 {
-    /// <summary>The nodes that have announced new settings since this node last changed its own.</summary>
+    /// <summary>The nodes that have announced new settings, and have not finished their change.</summary>
     private readonly SortedSet<uint> _cryptoAnnouncers = [];
 
     private Instant _cryptoDeadline = Instant.Never;
@@ -17,6 +17,8 @@ public sealed partial class RingCore
     /// </summary>
     public void AnnounceCrypto(Instant now, RingOutbox outbox)
     {
+        // The announcements of a change that this one replaces say nothing about the new settings.
+        if (!_cryptoDeadline.IsNever) EndCryptoWait();
         SendCryptoPhase(CfgFunction.CryptoActivate);
         Drain(now, outbox);
     }
@@ -31,8 +33,14 @@ public sealed partial class RingCore
     private bool HandleCryptoPhase(Instant now, uint sender, ReadOnlySpan<byte> bytes, WireOrder order, RingOutbox outbox)
     {
         if (!CfgFunction.TryReadCryptoReconfigure(bytes, order, out var phase)) return false;
-        if (phase == CfgFunction.CryptoActivate) NoteCryptoAnnouncement(now, sender, outbox);
-        else if (sender == Self.Value) outbox.Add(new RingOutput { Kind = RingOutputKind.CryptoPhase, Number = phase });
+        if (phase == CfgFunction.CryptoActivate)
+        {
+            NoteCryptoAnnouncement(now, sender, outbox);
+            return true;
+        }
+
+        _cryptoAnnouncers.Remove(sender);
+        if (sender == Self.Value) outbox.Add(new RingOutput { Kind = RingOutputKind.CryptoPhase, Number = phase });
         return true;
     }
 
@@ -52,9 +60,14 @@ public sealed partial class RingCore
 
     private void ActivateCrypto(RingOutbox outbox)
     {
-        _cryptoAnnouncers.Clear();
-        _cryptoDeadline = Instant.Never;
+        EndCryptoWait();
         outbox.Add(new RingOutput { Kind = RingOutputKind.CryptoPhase, Number = CfgFunction.CryptoActivate });
         SendCryptoPhase(CfgFunction.CryptoCleanUp);
+    }
+
+    private void EndCryptoWait()
+    {
+        _cryptoAnnouncers.Clear();
+        _cryptoDeadline = Instant.Never;
     }
 }

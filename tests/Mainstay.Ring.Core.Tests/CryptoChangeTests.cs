@@ -35,6 +35,35 @@ public sealed class CryptoChangeTests
     }
 
     [Fact]
+    public void The_announcements_of_a_change_that_a_node_has_refused_do_not_count()
+    {
+        var ring = Formed(runsMainstay: _ => true);
+        Announce(ring, 1);
+        Announce(ring, 2);
+        ring.Run(1000);
+
+        Announce(ring, 3);
+        ring.Run(200);
+
+        Assert.Empty(ring.Answers(3));
+    }
+
+    [Fact]
+    public void A_further_change_begins_the_wait_again()
+    {
+        var ring = Formed(runsMainstay: _ => true);
+        Announce(ring, 1);
+        Announce(ring, 2);
+        ring.Run(100);
+
+        Announce(ring, 1);
+        Announce(ring, 3);
+        ring.Run(100);
+
+        Assert.Empty(ring.Answers(1));
+    }
+
+    [Fact]
     public void A_member_that_announces_nothing_delays_the_change_by_one_token_timeout()
     {
         var ring = Formed(runsMainstay: _ => true);
