@@ -19,6 +19,8 @@ public sealed class RemoteMigrationTests
     public static MatrixTheoryData<string, string> Faults { get; } =
         new(s_routes, ["source's power", "target's power", "remote's daemon", "owner's power", "owner's manager"]);
 
+    public static MatrixTheoryData<string, string> Discoveries { get; } = new([.. s_routes, "node3 node2"], ["always", "never"]);
+
     public static TheoryData<string> Routes { get; } = new(s_routes);
 
     [Theory]
@@ -86,15 +88,46 @@ public sealed class RemoteMigrationTests
     }
 
     [Theory]
-    [MemberData(nameof(Routes))]
-    public void A_failed_migration_is_stopped_on_its_target_too(string route)
+    [MemberData(nameof(Discoveries))]
+    public void A_failed_migration_is_stopped_on_its_target_too(string route, string discovery)
     {
-        var migration = new Migration(route);
+        var migration = new Migration(route, discovery);
         migration.Source.Agents.FailOnce["vm_migrate_to"] = 1;
 
         migration.Begin().RunFor(60_000);
 
         Assert.Contains("stop vm", migration.Target.Agents.History);
+    }
+
+    [Theory]
+    [MemberData(nameof(Discoveries))]
+    public void A_migration_goes_on_whether_or_not_its_target_was_probed(string route, string discovery)
+    {
+        var migration = new Migration(route, discovery);
+        var cluster = migration.Begin();
+        cluster.RunFor(500);
+
+        migration.SetAttribute(migration.Source, "leave", null);
+        cluster.RunFor(60_000);
+
+        Assert.True(migration.Calls.Count(call => call == "start vm") == 1, cluster.Tail());
+        Assert.Equal([migration.Source.Name], cluster.Where("vm"));
+        Assert.Empty(cluster.Violations);
+    }
+
+    [Theory]
+    [MemberData(nameof(Routes))]
+    public void A_target_in_maintenance_is_left_alone(string route)
+    {
+        var migration = new Migration(route);
+        var cluster = migration.Begin();
+        cluster.RunFor(500);
+
+        migration.SetAttribute(migration.Target, "maintenance", "true");
+        cluster.RunFor(60_000);
+
+        Assert.DoesNotContain("stop vm", migration.Calls);
+        Assert.Equal([migration.Target.Name], cluster.Where("vm"));
     }
 
     /// <summary>The member node1 holds all connections.</summary>
@@ -108,14 +141,14 @@ public sealed class RemoteMigrationTests
 
         private readonly SimCluster _cluster;
 
-        public Migration(string route)
+        public Migration(string route, string discovery = "always")
         {
             var ends = route.Split(' ');
             var setup = new RemoteSetup { Remotes = 2, Guests = ends.Contains("guest1") ? 1 : 0, Singles = 0 };
             var plans = setup.Compose(3);
             plans.AddMigratable("vm", 3);
             plans.Locate("vm", ends[0], "200");
-            plans.Locate("vm", ends[1], "100");
+            plans.Locate("vm", ends[1], "100", discovery);
             setup.RemoteNames.ForEach(connection => plans.Locate(connection, "node1", "1000"));
             if (setup.Guests > 0) plans.Locate("guest1-vm", "node1", "1000");
             _cluster = new SimCluster(3, plans.ToXml(3).Replace("</constraints>", Ban + "</constraints>", StringComparison.Ordinal));

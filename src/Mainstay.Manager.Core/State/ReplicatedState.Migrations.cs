@@ -35,6 +35,32 @@ internal sealed partial class ReplicatedState
     {
         (Data.Nodes[migration.NodeId].OpenMigrations ??= [])[migration.ResourceId] = migration;
         Migrated.Add(migration.ResourceId);
+        if (AllKnowNewRules) RecordAbsenceFromTarget(migration);
+    }
+
+    /// <summary>
+    /// With <c>resource-discovery=never</c>, a target is not probed and counts as empty. The scheduler ignores a target without a
+    /// history, so a new plan would start the service beside the migrated copy. This record says what the plan has assumed.
+    /// </summary>
+    private void RecordAbsenceFromTarget(InFlightAction migration)
+    {
+        const int NotRunning = 7;
+        var resource = migration.ResourceId;
+        if (TargetOf(migration) is not { IsMember: true } target || target.History.ContainsKey(resource)) return;
+        if (!TransitionKey.TryParse(migration.TransitionKey, out var key)) return;
+        var history = new ResourceHistory { Class = migration.Class, Provider = migration.Provider, Type = migration.Type };
+        target.History[resource] = history;
+        Put(history, $"{resource}_last_0", new OperationRecord
+        {
+            Key = $"{resource}_monitor_0",
+            Operation = "monitor",
+            TransitionKey = (key with { ExpectedResult = NotRunning }).ToString(),
+            CallId = 0,
+            ExitCode = NotRunning,
+            Node = target.Name,
+            LastChange = migration.Since,
+            Digest = OperationDigest.All(migration.Attributes, 0),
+        });
     }
 
     private static void CloseMigration(NodeRecord source, string resource)

@@ -6,8 +6,23 @@ internal sealed partial class HistoryPass
     private static bool IsRecordedOn(string? name, ClusterNode node) =>
         string.Equals(name, node.Name, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>A remote node counts as online only once its turn has come, which is usually after the source of the migration.</summary>
-    private static bool IsReachable(ClusterNode? target) => target is { Online: true } or { IsConnected: true };
+    /// <summary>
+    /// A remote node counts as online only once its turn has come, which is usually after the source of the migration. If the source has
+    /// acted since, a stop on the target comes too late. An earlier release may have recovered the service without one.
+    /// </summary>
+    private static bool IsReachable(ClusterNode? target, bool sourceNewer) =>
+        target is { Online: true } || (target is { IsConnected: true } && !sourceNewer);
+
+    /// <summary>Applies a remote node's maintenance to the resources that migrations put there before its attributes were read.</summary>
+    private static void ApplyMaintenanceToArrivals(ClusterNode node)
+    {
+        if (node is not { IsConnected: true, Maintenance: true }) return;
+        foreach (var resource in node.Running)
+        {
+            resource.IsManaged = false;
+            resource.IsInMaintenance = true;
+        }
+    }
 
     private static HistoryEntry[] Entries(ClusterResource resource, ClusterNode? node) =>
         node?.FindHistory(resource.HistoryName)?.Entries ?? [];
@@ -76,7 +91,7 @@ internal sealed partial class HistoryPass
         }
 
         resource.CurrentRole = Role.Started;
-        bool activeOnTarget = !targetNewer && IsReachable(target);
+        bool activeOnTarget = !targetNewer && IsReachable(target, sourceNewer);
         if (from is not null && from.Status != RecordedStatus.Pending)
         {
             if (activeOnTarget) AddActive(resource, target!, true);
@@ -84,7 +99,7 @@ internal sealed partial class HistoryPass
             return;
         }
 
-        if (IsReachable(target) && IsUnknownOn(resource, target)) return;
+        if (IsReachable(target, sourceNewer) && IsUnknownOn(resource, target)) return;
         if (activeOnTarget)
         {
             AddActive(resource, target!, false);
@@ -114,11 +129,12 @@ internal sealed partial class HistoryPass
         resource.CurrentRole = Role.Started;
         var target = state.FindNode(entry.MigrateTarget);
         var from = Find(resource, target, TaskKind.MigrateFrom, entry.MigrateSource, null, true);
+        bool sourceNewer = NonMonitorAfter(resource, run.Node, entry);
         if (!IsUnknownOn(resource, target) && !NewerState(resource, target, entry, from))
         {
-            if (IsReachable(target)) AddActive(resource, target!, false);
+            if (IsReachable(target, sourceNewer)) AddActive(resource, target!, false);
         }
-        else if (!NonMonitorAfter(resource, run.Node, entry))
+        else if (!sourceNewer)
         {
             resource.DanglingSources.Insert(0, run.Node);
         }

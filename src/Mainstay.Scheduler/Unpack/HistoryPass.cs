@@ -12,6 +12,7 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
 
     public void Run(ClusterNode node)
     {
+        ApplyMaintenanceToArrivals(node);
         if (node.Histories is not { } histories) return;
         var removedLaunched = new List<(ClusterResource Resource, string Container)>();
         foreach (var history in histories)
