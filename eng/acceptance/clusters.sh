@@ -34,7 +34,7 @@ ci_of_clone() {
     rm -rf "$clone"
     git clone --quiet "file://$root" "$clone" || return 1
     env -u MAINSTAY_PACKAGE -u MAINSTAY_PROGRAMS -u MAINSTAY_EVIDENCE -u MAINSTAY_LAB_FOLDER \
-        bash "$clone/.ci/run" | tee "$clone.log" &&
+        bash "$clone/.ci/run" --full | tee "$clone.log" &&
         "$evidence" count "$(tail -n 1 "$clone.log" | cut -d ' ' -f 1)" tests
 }
 

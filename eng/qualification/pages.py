@@ -21,7 +21,7 @@ SUBJECTS = {
     "conformance": "[Comparisons with Corosync and Pacemaker](internals/conformance.md)",
     "simulation": "[Simulated clusters](internals/reliability.md) and [rings](internals/reliability-ring.md)",
     "benchmarks": "[Benchmarks](internals/benchmarks.md)",
-    "ci": "The tests of every commit",
+    "ci": "The test suites",
 }
 
 
