@@ -18,8 +18,7 @@ from qualification.pages import Pages
 from qualification.parts import DEFAULT_JOBS, Part, expected_minutes, read_parts, select
 from qualification.results import Results, State
 from qualification.runner import Runner, build_once
-
-STOP_SIGNALS = (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)
+from qualification.signals import STOP_SIGNALS
 
 
 def parse_arguments() -> argparse.Namespace:

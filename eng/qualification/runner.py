@@ -9,13 +9,14 @@ import subprocess
 import tempfile
 import time
 from collections import Counter
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from pathlib import Path
 
 from . import Refusal
 from .checkout import Build, Checkout
 from .parts import Load, Part, next_part
 from .results import Result, Results
+from .signals import stop_deferred
 
 POLL_SECONDS = 0.1
 CLEANUP_SECONDS = 120
@@ -57,11 +58,11 @@ def build_once(checkout: Checkout) -> Build:
         log = checkout.work / "build.log"
         print(f"Building all packages. The log is {log}.", flush=True)
         script = checkout.root / "eng/qualification/build.sh"
-        process = Process([str(script), checkout.commit(), str(checkout.package_folder())], log)
-        try:
+        with ExitStack() as cleanup:
+            with stop_deferred():
+                process = Process([str(script), checkout.commit(), str(checkout.package_folder())], log)
+                cleanup.callback(process.stop)
             process.child.wait()
-        finally:
-            process.stop()
     build = checkout.find_build()
     if build is None:
         raise Refusal(f"the present sources have no packages: read {checkout.work}/build.log")
@@ -134,7 +135,9 @@ class Runner:
                     continue
                 waiting.remove(part)
                 print(f"{part.name} starts, and should take {part.minutes} min.", flush=True)
-                self._running.append(Job(self._checkout, self._build, part))
+                # A stop between the start of a job and its entry in the list would leave the job running.
+                with stop_deferred():
+                    self._running.append(Job(self._checkout, self._build, part))
         finally:
             for job in self._running:
                 print(f"{job.part.name} is being stopped.", flush=True)

@@ -51,7 +51,9 @@ class CommandTests(unittest.TestCase):
 
     def test_a_stopped_run_resumes_with_the_same_packages(self) -> None:
         (self.root / "artifacts/stop-two").touch()
-        self.assertIn("resumes", self.qualify(1))
+        output = self.qualify(1)
+        self.assertIn("two is being stopped", output)
+        self.assertIn("resumes", output)
         (self.root / "artifacts/stop-two").unlink()
         self.qualify(0)
         self.assertEqual(["build", "one", "two", "two"], self.calls())
