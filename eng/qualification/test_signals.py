@@ -7,7 +7,8 @@ from qualification.signals import stop_deferred
 
 class SignalTests(unittest.TestCase):
     def handle_hangup(self, handler: Callable[..., None] | signal.Handlers) -> None:
-        self.addCleanup(signal.signal, signal.SIGHUP, signal.signal(signal.SIGHUP, handler))
+        previous = signal.signal(signal.SIGHUP, handler)
+        self.addCleanup(signal.signal, signal.SIGHUP, previous)
 
     def test_a_stop_takes_effect_after_the_block(self) -> None:
         events = []
