@@ -1,7 +1,11 @@
+import math
 import signal
 import unittest
 from collections.abc import Callable
+from unittest import mock
 
+from qualification.parts import Load, Part
+from qualification.runner import Runner
 from qualification.signals import stop_deferred
 
 
@@ -22,3 +26,18 @@ class SignalTests(unittest.TestCase):
         self.handle_hangup(signal.SIG_IGN)
         with stop_deferred():
             self.assertIs(signal.SIG_IGN, signal.getsignal(signal.SIGHUP))
+
+    def test_a_part_is_stopped_although_the_signal_comes_during_its_start(self) -> None:
+        job = mock.Mock()
+
+        def start_job(*_arguments: object) -> mock.Mock:
+            signal.raise_signal(signal.SIGHUP)
+            return job
+
+        self.handle_hangup(signal.default_int_handler)
+        self.enterContext(mock.patch("qualification.runner.Job", start_job))
+        self.enterContext(mock.patch("builtins.print"))
+        runner = Runner(mock.Mock(), mock.Mock(), mock.Mock(), cause="")
+        with self.assertRaises(KeyboardInterrupt):
+            runner.run([Part("one", 1, Load.SHARED, "ci")], jobs=1, deadline=math.inf)
+        job.process.stop.assert_called_once()
