@@ -20,6 +20,7 @@ namespace Mainstay.Lab.Tests.Hosts;
 /// n1 exits 1: COMMAND       has to end with that code
 /// n1 until: COMMAND         is repeated until it succeeds
 ///   ~ PATTERN, !~ PATTERN   what the command before has, or has not, printed
+///   known-fault NAME ~ PATTERN   what it should have printed, or with !~ should not; see <see cref="KnownFault"/>
 /// </code>
 /// </summary>
 internal sealed class HostScript : IDisposable
@@ -80,13 +81,20 @@ internal sealed class HostScript : IDisposable
                 case ["install", var nodes]: _hosts!.Install(nodes); break;
                 case ["lab", .. var words]: _printed = _hosts!.Lab.Lab(words); break;
                 case ["play", var name]: await PlayLinesAsync(ReadLines(name)); break;
-                case [("~" or "!~") and var sign, ..]:
-                    Assert.True(
-                        Regex.IsMatch(_printed, line[(sign.Length + 1)..], RegexOptions.Multiline) == (sign == "~"), $"{line}\n{_printed}");
+                case ["~" or "!~", ..]: AssertPrinted(line); break;
+                case ["known-fault", var fault, "~" or "!~", ..]:
+                    KnownFault.Expect(fault, () => AssertPrinted(line.Split(' ', 3)[2]));
                     break;
                 default: await TypeAsync(line); break;
             }
         }
+    }
+
+    private void AssertPrinted(string expectation)
+    {
+        var signAndPattern = expectation.Split(' ', 2);
+        var isPrinted = Regex.IsMatch(_printed, signAndPattern[1], RegexOptions.Multiline);
+        Assert.True(isPrinted == (signAndPattern[0] == "~"), $"{expectation}\n{_printed}");
     }
 
     private async Task TypeAsync(string line)
