@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the checks that are too long for .ci/run. eng/acceptance/parts.txt describes them.
-# eng/qualify.py runs all of them for a release, and keeps their results.
+# eng/qualify.py runs those that a release needs, and keeps their results.
 #
 # Usage: eng/acceptance.sh PART...   runs these parts; "all" runs every part, which takes many hours
 #        eng/acceptance.sh --list    prints the names of the parts
@@ -20,11 +20,15 @@ root=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd)
 . "$root/eng/acceptance/clusters.sh"
 # shellcheck source=acceptance/installation.sh
 . "$root/eng/acceptance/installation.sh"
+# shellcheck source=acceptance/suites.sh
+. "$root/eng/acceptance/suites.sh"
 
 mapfile -t parts < <(grep -o '^[a-z][^ ]*' "$root/eng/acceptance/parts.txt")
 
 run_part() {
     case $1 in
+    ci) ci_of_clone ;;
+    suite-*) run_suite "${1#suite-}" ;;
     *-forms) run_clusters "$1" ;;
     bench-* | failover-soak) run_benchmarks "$1" ;;
     upgrade-* | install-* | arm64-*) run_installation "$1" ;;

@@ -131,7 +131,7 @@ run_campaigns() {
     case $1 in
     sim-*) "$root/lab/simulations.py" "${1#sim-}" ;;
     nemesis-life)
-        need_earlier_package 8adc3c2 &&
+        need_earlier_package "$previous_release" &&
             play_nemesis "$1" --upgrade-from "$earlier_package" --clusters 6 --jobs 3 --minutes 10 ;;
     nemesis-mixed)
         need_earlier_package 8adc3c2 &&

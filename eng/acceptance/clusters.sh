@@ -1,4 +1,4 @@
-# The parts of eng/acceptance.sh that play fixed scenarios on clusters, and the checks of a clone.
+# The parts of eng/acceptance.sh that play fixed scenarios on clusters.
 # shellcheck shell=bash disable=SC2154 # common.sh sets the variables.
 
 # Usage: cluster_scenario SCRIPT [OPTION...]
@@ -28,19 +28,8 @@ vm_tutorial() {
         --package "$MAINSTAY_PACKAGE" --logs "$results/$1" && "$evidence" count 1 tutorials
 }
 
-# CI builds its own packages, as it does for every commit.
-ci_of_clone() {
-    local clone=$root/artifacts/clone
-    rm -rf "$clone"
-    git clone --quiet "file://$root" "$clone" || return 1
-    env -u MAINSTAY_PACKAGE -u MAINSTAY_PROGRAMS -u MAINSTAY_EVIDENCE -u MAINSTAY_LAB_FOLDER \
-        bash "$clone/.ci/run" --full | tee "$clone.log" &&
-        "$evidence" count "$(tail -n 1 "$clone.log" | cut -d ' ' -f 1)" tests
-}
-
 run_clusters() {
     case $1 in
-    ci) ci_of_clone ;;
     packages) need_all_packages && bash "$root/eng/package/check.sh" "$packages" ;;
     power-cut) cluster_scenario scenarios/power_cut.py ;;
     sbd-arbiter) cluster_scenario scenarios/sbd_arbiter.py ;;
@@ -54,7 +43,6 @@ run_clusters() {
     takeover-zypper) need_debian zypper && host_script "$1.long" ;;
     takeover-remote) lab_tests --filter-class '*.TakeoverTests' --explicit only ;;
     takeover-*) need_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/$1.sh" "$MAINSTAY_PACKAGE" ;;
-    situations) need_programs && run_tests Mainstay.Browser.Tests --filter-class '*.SituationTests' ;;
     *-forms) need_tests Mainstay.Browser.Tests && host_script "$1.long" ;;
     tutorials) tutorials ;;
     vm-tutorial-*) need_package && vm_tutorial "$1" ;;

@@ -5,6 +5,9 @@ export MAINSTAY_SHARED=${MAINSTAY_SHARED:-$root/../shared}
 results=$root/artifacts/acceptance
 evidence=$root/lab/labkit/evidence.py
 
+# This is release 0.4.0. The gates upgrade from it.
+previous_release=bb78421
+
 # The lab's hosts must see their state, so it cannot be below /tmp or /var.
 labs=/srv/lab-acceptance-$$
 export MAINSTAY_LAB_FOLDER=$labs

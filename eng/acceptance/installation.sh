@@ -40,6 +40,7 @@ run_installation() {
     case $1 in
     upgrade-0.2.0) upgrade_from "$1" 005d047 ;;
     upgrade-0.3.0) upgrade_from "$1" 8adc3c2 ;;
+    upgrade-0.4.0) upgrade_from "$1" bb78421 ;;
     install-deb | install-rpm | install-tar) first_tutorial_from "${1#install-}" ;;
     install-debian-13) install_on_debian_13 ;;
     arm64-programs | arm64-cases | arm64-cluster) emulate_arm64 "$1" ;;

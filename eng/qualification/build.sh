@@ -11,6 +11,12 @@ clone=$folder.clone
 bash "$root/eng/install-lab-packages.sh" gcc-aarch64-linux-gnu libc6-dev-arm64-cross qemu-user-static mmdebstrap zypper \
     corosync-notifyd keepalived python3-cryptography
 bash "$root/eng/install-databases.sh"
+
+# A part that built this package would make the others wait, and their time limits would pass.
+# shellcheck source=../acceptance/common.sh
+. "$root/eng/acceptance/common.sh"
+need_earlier_package "$previous_release"
+
 rm -rf "$clone"
 git clone --quiet --no-checkout "file://$root" "$clone"
 git -C "$clone" checkout --quiet --detach "$commit"

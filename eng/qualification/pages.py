@@ -5,31 +5,61 @@ from collections import Counter, defaultdict
 
 from . import Refusal
 from .checkout import BLOCK, Checkout
-from .parts import Part
-from .results import Result, Results, State
+from .parts import Kind, Part
+from .results import Result, Results
+from .standing import Standing, State
 
+# The blocks of docs/evidence.md have this word where the others have the name of a part.
 SUMMARY = "qualification"
 
 # The rows of the summary, by the subjects of parts.txt.
 SUBJECTS = {
+    "suites": "The test suites",
+    "packages": "Packages, installation and upgrades",
+    "simulation": "[Simulated clusters](internals/reliability.md) and [rings](internals/reliability-ring.md)",
     "faults": "Real clusters under faults",
     "work": "Setting up, routine work and tutorials",
     "databases": "[Replicated databases](internals/databases.md)",
     "kernels": "[Storage and watchdogs on real kernels](../lab/VM.md)",
     "takeover": "Moving a running Pacemaker cluster",
-    "packages": "Packages, installation and upgrades",
     "conformance": "[Comparisons with Corosync and Pacemaker](internals/conformance.md)",
-    "simulation": "[Simulated clusters](internals/reliability.md) and [rings](internals/reliability-ring.md)",
     "benchmarks": "[Benchmarks](internals/benchmarks.md)",
-    "ci": "The test suites",
 }
 
 
+def describe_verdict(version: str, standings: dict[Part, Standing]) -> str:
+    """Only this block depends on the present sources. The others show the last results, whether they count or not."""
+    gates = [standing.state for part, standing in standings.items() if part.kind is Kind.GATE]
+    if all(standing.state.counts for standing in standings.values()):
+        verdict = f"**Version {version} is qualified.** All {len(gates)} gates have passed, and no survey is due."
+        return "\n".join([verdict, *_tested_packages(standings)])
+
+    sentences = [f"**Version {version} is not qualified for a release.**"]
+    passed = gates.count(State.PASSED)
+    if passed == len(gates):
+        sentences.append("Its gates have passed, but some surveys have no result that counts.")
+    elif passed or State.FAILED in gates:
+        sentences.append(f"Of its {len(gates)} gates, {passed} have passed.")
+    else:
+        sentences.append("Its gates have not run on the present sources.")
+    if failed := [part.name for part, standing in standings.items() if standing.state.has_failed]:
+        sentences.append(f"These parts failed in their last run: {_listed(failed)}.")
+    return " ".join(sentences)
+
+
+def _tested_packages(standings: dict[Part, Standing]) -> list[str]:
+    results = [standing.result for part, standing in standings.items() if part.runs_for_each_build]
+    builds = sorted({(result.commit, result.packages) for result in results if result})
+    return [
+        f"The packages are of commit {commit[:8]}, and their file `SHA256SUMS` has the SHA-256 `{checksum}`."
+        for commit, checksum in builds]
+
+
 class Pages:
-    def __init__(self, parts: list[Part], results: Results) -> None:
+    def __init__(self, parts: list[Part], results: Results, verdict: str) -> None:
         self._parts = parts
-        self._results = results
-        self._valid = {part.name: result for part in parts if (result := results.valid(part.name))}
+        self._results = {part.name: result for part in parts if (result := results.read(part.name))}
+        self._verdict = verdict
 
     def write(self, checkout: Checkout) -> None:
         texts = {page: page.read_text(encoding="utf-8") for page in checkout.pages()}
@@ -40,82 +70,79 @@ class Pages:
 
     def fill(self, text: str) -> str:
         def replace(block: re.Match[str]) -> str:
-            mark = f"{block['part']}/{block['name']}"
-            return f"<!-- {mark}:begin -->\n\n{self._content(block['part'], block['name'])}\n\n<!-- {mark}:end -->"
+            part, name = block["part"], block["name"]
+            content = self._summary(name) if part == SUMMARY else self._published(part, name)
+            return f"<!-- {part}/{name}:begin -->\n\n{content}\n\n<!-- {part}/{name}:end -->"
 
         return BLOCK.sub(replace, text)
 
-    def _content(self, part: str, name: str) -> str:
-        if part == SUMMARY:
-            return "\n\n".join([self._verdict(), self._table(), *self._origins(), *self._repetitions()])
+    def _published(self, part: str, name: str) -> str:
         if all(known.name != part for known in self._parts):
             raise Refusal(f"a page has the block {part}/{name}, but parts.txt has no such part: correct one of them")
-        if self._results.state(part) is State.FAILED:
-            return f"**The part `{part}` has failed on these sources.**"
-        if part not in self._valid:
-            return f"The part `{part}` has no result for these sources."
-        if name not in self._valid[part].blocks:
+        result = self._results.get(part)
+        if result is None:
+            return f"The part `{part}` has no result."
+        origin = f"on {result.date} with version {result.version} (commit {result.commit[:8]})"
+        if not result.has_passed:
+            return f"**The part `{part}` failed {origin}.**"
+        if name not in result.blocks:
             raise Refusal(f"a page has the block {part}/{name}, which that part has not published: correct one of them")
-        return self._valid[part].blocks[name]
+        return f"{result.blocks[name]}\n\nThis ran {origin}.\nThe machine had {result.hardware}."
 
-    def _verdict(self) -> str:
-        sources = f"The sources with the digest `{self._results.sources[:12]}`"
-        builds = {result.packages for result in self._valid.values() if result.sources == self._results.sources}
-        if len(builds) > 1:
-            sources += f", which were built {len(builds)} times,"
-        verdict = f"{sources} are **not qualified**: {len(self._valid)} of {len(self._parts)} parts have passed."
-        if len(self._valid) == len(self._parts):
-            verdict = f"{sources} are **qualified**: all {len(self._parts)} parts have passed."
-        kept = [name for name in self._valid if self._results.state(name) is State.KEPT]
-        if not kept:
-            return verdict
-        return f"{verdict}\n**{len(kept)} of those parts ran on earlier sources.** The second table has the reasons."
+    def _summary(self, name: str) -> str:
+        match name:
+            case "verdict":
+                return self._verdict
+            case "gates":
+                return self._totals(Kind.GATE)
+            case "surveys":
+                return self._totals(Kind.SURVEY)
+            case "each-survey":
+                return self._each_survey()
+        raise Refusal(f"a page has the unknown block {SUMMARY}/{name}: use verdict, gates, surveys or each-survey")
 
-    def _table(self) -> str:
-        lines = ["| what | how much has passed | parts |", "|---|---|---|"]
-        for subject, title in SUBJECTS.items():
-            names = [part.name for part in self._parts if part.subject == subject]
-            if names:
-                # Each benchmark counts something else, and its own section states that.
-                results = [self._valid[name] for name in names if name in self._valid]
-                amounts = _amounts(results, shows_counts=subject != "benchmarks")
-                lines.append(f"| {title} | {amounts} | {self._outcome(names)} |")
+    def _totals(self, kind: Kind) -> str:
+        parts = [part for part in self._parts if part.kind is kind]
+        results = {part.name: self._results[part.name] for part in parts if part.name in self._results}
+        lines = [f"| what | version | last run | {kind.plural} | how much has passed |", "|---|---|---|---|---|"]
+        for subject in SUBJECTS:
+            by_version = defaultdict(list)
+            for part in parts:
+                if part.subject == subject and part.name in results:
+                    by_version[results[part.name].version].append(results[part.name])
+            lines += [_row(subject, version, group) for version, group in sorted(by_version.items())]
+
+        paragraphs = ["\n".join(lines)]
+        if missing := [part.name for part in parts if part.name not in results]:
+            paragraphs.append(f"These {kind.plural} have no result yet: {_listed(missing)}.")
+        if repeated := [name for name, result in results.items() if result.has_passed and result.failures]:
+            paragraphs.append(
+                f"These {kind.plural} failed before they passed on the same sources: {_listed(repeated)}. "
+                "[Their results](../evidence) name the causes.")
+        if machines := sorted({result.hardware for result in results.values()}):
+            paragraphs.append(f"The machine had {'; or '.join(machines)}.")
+        return "\n\n".join(paragraphs)
+
+    def _each_survey(self) -> str:
+        lines = ["| survey | what runs | result | version | date |", "|---|---|---|---|---|"]
+        surveys = [part for part in self._parts if part.kind is Kind.SURVEY]
+        for part in sorted(surveys, key=lambda survey: survey.name):
+            cells = ["none", "", ""]
+            if result := self._results.get(part.name):
+                cells = ["passed" if result.has_passed else "**failed**", result.version, result.date]
+            lines.append(f"| `{part.name}` | {part.description} | {' | '.join(cells)} |")
         return "\n".join(lines)
 
-    def _outcome(self, names: list[str]) -> str:
-        passed = [name for name in names if name in self._valid]
-        failed = [name for name in names if self._results.state(name) is State.FAILED]
-        rest = len(names) - len(passed) - len(failed)
-        phrases = [f"{len(passed)} of {len(names)} passed"]
-        if rest:
-            phrases.append(f"{rest} not run")
-        if failed:
-            phrases.append(f"**failed:** {_listed(failed)}")
-        return "; ".join(phrases)
 
-    def _origins(self) -> list[str]:
-        """Describes each build of the packages. The build of the present sources comes first."""
-        builds = defaultdict(list)
-        for result in self._valid.values():
-            reason = result.kept_for.get(self._results.sources, "")
-            builds[reason, result.commit, result.packages].append(result)
-        rows = [
-            f"| {commit[:8]} | `{packages[:12]}` | {len(results)} | {max(result.date for result in results)} "
-            f"| {reason or 'These are the present sources.'} |"
-            for (reason, commit, packages), results in sorted(builds.items(), key=lambda build: bool(build[0][0]))]
-        if not rows:
-            return []
-        heading = "| packages of commit | SHA-256 of `SHA256SUMS` | parts | last run | why the results count |"
-        machines = sorted({result.hardware for result in self._valid.values()})
-        return ["\n".join([heading, "|---|---|---|---|---|", *rows]), f"The machine had {'; or '.join(machines)}."]
+def _row(subject: str, version: str, results: list[Result]) -> str:
+    passed = [result for result in results if result.has_passed]
+    outcome = f"{len(passed)} passed"
+    if len(passed) < len(results):
+        outcome += f", **{len(results) - len(passed)} failed**"
 
-    def _repetitions(self) -> list[str]:
-        repeated = [name for name, result in self._valid.items() if result.failures]
-        if not repeated:
-            return []
-        return [
-            f"These parts failed before they passed on the same sources: {_listed(repeated)}. "
-            "[Their results](../evidence) name the causes. The list leaves out failures on earlier sources."]
+    # Each benchmark counts something else, and its own section states that.
+    amounts = _amounts(passed, shows_counts=subject != "benchmarks")
+    return f"| {SUBJECTS[subject]} | {version} | {max(result.date for result in results)} | {outcome} | {amounts} |"
 
 
 def _amounts(results: list[Result], shows_counts: bool) -> str:

@@ -14,13 +14,12 @@ from pathlib import Path
 
 from . import Refusal
 from .checkout import Build, Checkout
-from .parts import Load, Part, next_part
-from .results import Result, Results
+from .parts import Part, has_room
+from .results import Result, Results, Step
 from .signals import stop_deferred
 
 POLL_SECONDS = 0.1
 CLEANUP_SECONDS = 120
-LOWEST_PRIORITY = 19
 
 # Many variables select other programs, fewer cases or fixed seeds, so a part inherits only those of the machine.
 INHERITED = re.compile(
@@ -28,22 +27,15 @@ INHERITED = re.compile(
     r"|(DOTNET|MSBUILD|NUGET|MAMBA|CONDA|SSL).*|.*_(PROXY|CA_BUNDLE)", re.IGNORECASE)
 
 
-def lower_priority() -> None:
-    os.nice(LOWEST_PRIORITY)
-    # A kernel with autogroups divides the time between sessions first, whatever the priority of their processes.
-    with suppress(OSError):
-        Path("/proc/self/autogroup").write_text(str(LOWEST_PRIORITY))
-
-
 class Process:
     """A script in a process group of its own, so that it can be ended with its children."""
 
-    def __init__(self, command: list[str], log: Path, in_background: bool = False, **variables: str) -> None:
+    def __init__(self, command: list[str], log: Path, **variables: str) -> None:
         inherited = {name: value for name, value in os.environ.items() if INHERITED.fullmatch(name)}
         with log.open("w") as output:
             self.child = subprocess.Popen(
                 ["bash", *command], env=inherited | variables, stdin=subprocess.DEVNULL, stdout=output,
-                stderr=subprocess.STDOUT, start_new_session=True, preexec_fn=lower_priority if in_background else None)
+                stderr=subprocess.STDOUT, start_new_session=True)
 
     def stop(self) -> None:
         for number in (signal.SIGTERM, signal.SIGKILL):
@@ -53,19 +45,24 @@ class Process:
                 self.child.wait(CLEANUP_SECONDS)
 
 
-def build_once(checkout: Checkout) -> Build:
-    if not checkout.package_folder().exists():
-        log = checkout.work / "build.log"
+def build_packages(checkout: Checkout) -> Build:
+    commit = checkout.commit()
+    folder = checkout.package_folder(commit)
+    log = checkout.work / "build.log"
+    if not folder.exists():
         print(f"Building all packages. The log is {log}.", flush=True)
         script = checkout.root / "eng/qualification/build.sh"
         with ExitStack() as cleanup:
             with stop_deferred():
-                process = Process([str(script), checkout.commit(), str(checkout.package_folder())], log)
+                process = Process([str(script), commit, str(folder)], log)
                 cleanup.callback(process.stop)
             process.child.wait()
+    if not folder.exists():
+        raise Refusal(f"the build of the packages has failed: read {log}")
+    checkout.choose_packages(folder)
     build = checkout.find_build()
     if build is None:
-        raise Refusal(f"the present sources have no packages: read {checkout.work}/build.log")
+        raise Refusal("the product's sources have changed during the build: start it again")
     return build
 
 
@@ -84,11 +81,12 @@ class Job:
         self.part = part
         self.log = checkout.work / f"{part.name}.log"
         self._build = build
+        self._version = checkout.version()
         self._tests_commit = checkout.commit()
         self._figures = Path(tempfile.mkdtemp(prefix=f"{part.name}.figures-", dir=checkout.work))
         self._began = time.monotonic()
         self.process = Process(
-            [str(checkout.root / "eng/acceptance.sh"), part.name], self.log, in_background=part.load is Load.BACKGROUND,
+            [str(checkout.root / "eng/acceptance.sh"), part.name], self.log,
             MAINSTAY_PACKAGE=str(build.package), MAINSTAY_EVIDENCE=str(self._figures), PYTHONUNBUFFERED="1")
 
     def poll(self) -> Result | None:
@@ -101,9 +99,15 @@ class Job:
             self.process.stop()
         blocks = {file.stem: file.read_text(encoding="utf-8").strip() for file in sorted(self._figures.glob("*.md"))}
         return Result(
-            has_passed=code == 0, sources=self._build.sources, commit=self._build.commit,
+            has_passed=code == 0, version=self._version, commit=self._build.commit,
             packages=self._build.checksum, tests_commit=self._tests_commit, date=str(datetime.date.today()),
-            seconds=seconds, hardware=describe_hardware(), counts=self._read_counts(), blocks=blocks, failures=[])
+            seconds=seconds, hardware=describe_hardware(), counts=self._read_counts(), blocks=blocks, failures=[],
+            steps=self._read_steps())
+
+    def _read_steps(self) -> list[Step]:
+        path = self._figures / "steps.json"
+        steps: list[Step] = json.loads(path.read_text(encoding="utf-8")) if path.exists() else []
+        return steps
 
     def _read_counts(self) -> dict[str, int]:
         path = self._figures / "counts.jsonl"
@@ -117,11 +121,12 @@ class Job:
 class Runner:
     """Starts parts in their order. An interrupted part leaves no result, so the next run starts it again."""
 
-    def __init__(self, checkout: Checkout, build: Build, results: Results, cause: str) -> None:
+    def __init__(self, checkout: Checkout, build: Build, results: Results, failures: dict[str, list[str]]) -> None:
+        """`failures` has the causes of the earlier failures, for each part that is repeated on the same product."""
         self._checkout = checkout
         self._build = build
         self._results = results
-        self._cause = cause
+        self._failures = failures
         self._running: list[Job] = []
 
     def run(self, parts: list[Part], jobs: int, deadline: float) -> None:
@@ -129,11 +134,10 @@ class Runner:
         try:
             while waiting or self._running:
                 waiting = [part for part in waiting if time.monotonic() + 60 * part.minutes <= deadline]
-                part = next_part(waiting, [job.part for job in self._running], jobs)
-                if part is None:
+                if not waiting or not has_room(waiting[0], [job.part for job in self._running], jobs):
                     self._collect()
                     continue
-                waiting.remove(part)
+                part = waiting.pop(0)
                 print(f"{part.name} starts, and should take {part.minutes} min.", flush=True)
                 # A stop between the start of a job and its entry in the list would leave the job running.
                 with stop_deferred():
@@ -143,10 +147,10 @@ class Runner:
                 print(f"{job.part.name} is being stopped.", flush=True)
                 job.process.stop()
 
-    def _require_same_sources(self) -> None:
-        """Some parts compile the checkout, so a change would give them a result under the wrong digest."""
+    def _require_same_product(self) -> None:
+        """Some parts compile the checkout, so a change would give them a result for the wrong commit."""
         self._checkout.require_committed()
-        if self._checkout.sources() != self._build.sources:
+        if not self._checkout.has_product_of(self._build.commit):
             raise Refusal("the product's sources have changed during the run: start it again")
 
     def _collect(self) -> None:
@@ -155,10 +159,8 @@ class Runner:
             result = job.poll()
             if result is None:
                 continue
-            self._require_same_sources()
-            earlier = self._results.read(job.part.name)
-            if earlier is not None and earlier.sources == result.sources and not earlier.has_passed:
-                result.failures = [*earlier.failures, self._cause]
+            self._require_same_product()
+            result.failures = self._failures.get(job.part.name, [])
             self._results.write(job.part.name, result)
             self._running.remove(job)
             verdict = "passed" if result.has_passed else "FAILED"

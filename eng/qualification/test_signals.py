@@ -4,7 +4,7 @@ import unittest
 from collections.abc import Callable
 from unittest import mock
 
-from qualification.parts import Load, Part
+from qualification.parts import Kind, Load, Part
 from qualification.runner import Runner
 from qualification.signals import stop_deferred
 
@@ -37,7 +37,7 @@ class SignalTests(unittest.TestCase):
         self.handle_hangup(signal.default_int_handler)
         self.enterContext(mock.patch("qualification.runner.Job", start_job))
         self.enterContext(mock.patch("builtins.print"))
-        runner = Runner(mock.Mock(), mock.Mock(), mock.Mock(), cause="")
+        runner = Runner(mock.Mock(), mock.Mock(), mock.Mock(), failures={})
         with self.assertRaises(KeyboardInterrupt):
-            runner.run([Part("one", 1, Load.SHARED, "ci")], jobs=1, deadline=math.inf)
+            runner.run([Part("one", Kind.GATE, 1, Load.SHARED, "suites", "")], jobs=1, deadline=math.inf)
         job.process.stop.assert_called_once()
