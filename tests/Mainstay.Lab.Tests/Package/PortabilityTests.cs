@@ -13,7 +13,7 @@ public sealed partial class PortabilityTests
     public void No_program_needs_a_glibc_newer_than_2_28()
     {
         Sysroot.SkipUnlessUsed();
-        var folder = Path.Combine(Repository.Root, "artifacts", "native", "out");
+        var folder = Environment.GetEnvironmentVariable("MAINSTAY_PROGRAMS") ?? Path.Combine(Repository.Root, "artifacts", "native", "out");
 
         var symbols =
             Run("sh", "-c", $"cd '{folder}' && objdump -T $(ls mainstay* | grep -vF .) web/mainstay-web");
