@@ -1,0 +1,178 @@
+using Mainstay.Simulator.Manager;
+using Mainstay.Simulator.Manager.Checkers;
+using Mainstay.Testing;
+using static Mainstay.Manager.Core.Tests.KnownFaults.Scenes;
+
+namespace Mainstay.Manager.Core.Tests.KnownFaults;
+
+/// <summary>The known faults in which a healthy service on a member stops, or a stopped one stays down.</summary>
+public sealed class NeedlessStopTests
+{
+    [Theory]
+    [InlineData("had the vote")]
+    [InlineData("restarts its manager")]
+    public void A_resumed_machine_leaves_the_copy_alone_that_has_taken_over(string circumstance)
+    {
+        var cluster = StartWithWatchdogs(ServiceOn("node1"), nodes: 2);
+        var (paused, successor) = (cluster[1], cluster[2]);
+        cluster.AssertRunsOn("db", paused.Name);
+        if (circumstance == "had the vote")
+        {
+            cluster.Isolate(successor);
+            cluster.RunFor(5000);
+        }
+
+        paused.Pause();
+        cluster.Isolate(paused);
+        cluster.CutOffArbiter(paused);
+        cluster.RunUntil(() => successor.Agents.IsActive("db"), "the other node has taken over", 120_000);
+        cluster.SetProperty(successor, "colour", "blue");
+
+        // The stop takes long, so the machine reaches the other node with its copy.
+        paused.RestartsAfterFencing = false;
+        paused.Agents.DurationMs = 4000;
+        paused.Resume();
+        if (circumstance == "restarts its manager") cluster.RestartManager(paused);
+        cluster.Reunite();
+        cluster.RunFor(60_000);
+
+        KnownFault.Expect("resumed-with-vote", () => Assert.DoesNotContain("stop db", successor.Agents.History));
+    }
+
+    [Fact]
+    public void A_watchdog_spares_a_node_whose_manager_stalls_for_less_than_the_others_would_wait()
+    {
+        var cluster = StartWithWatchdogs(ServiceOn("node1"), nodes: 3);
+        cluster.AssertRunsOn("db", "node1");
+
+        cluster[1].HangManager(12_000);
+        cluster.RunFor(60_000);
+
+        KnownFault.Expect("stalled-manager", () => AssertNeverReset(cluster[1]));
+    }
+
+    [Fact]
+    public void A_host_boots_although_its_device_reports_each_reset_as_a_failure()
+    {
+        var cluster = StartWithDevice(ServiceOn("node1"), nodes: 3);
+        cluster.AssertRunsOn("db", "node1");
+        cluster.Devices.Mood = DeviceMood.DeniesSuccess;
+
+        // A reset during the boot begins the boot again, which the simulated hosts leave to this scene.
+        var host = cluster[1];
+        host.RestartsAfterFencing = false;
+        host.PowerOff();
+        var resets = cluster.Add(new ResetCounter());
+        for (var attempt = 0; attempt < 40 && !host.IsPowered; attempt++)
+        {
+            var before = resets.Count;
+            if (!cluster.TryRunUntil(() => resets.Count > before, limitMs: 70_000)) host.PowerOn();
+        }
+
+        cluster.RunFor(30_000);
+        Assert.NotEqual(0, resets.Count);
+
+        KnownFault.Expect("endless-resets", () => Assert.Single(cluster.Where("db")));
+    }
+
+    [Fact]
+    public void A_host_that_joins_and_is_lost_before_its_device_answers_is_fenced_once()
+    {
+        var cluster = StartWithDevice(ServiceOn("node1"), nodes: 3);
+        var host = cluster[1];
+        var resets = cluster.Add(new ResetCounter());
+        cluster.Nodes.ForEach(node => node.FencingReplyMs = 30_000);
+        host.PowerOff();
+        cluster.RunFor(10_000);
+        Assert.True(cluster[2].Core.State!.IsMember(host.Id), cluster.Tail());
+        Assert.Empty(cluster.Where("db"));
+
+        host.PowerOff();
+        cluster.RunUntil(() => cluster.Where("db").Count == 1, "the service is recovered", 180_000);
+
+        KnownFault.Expect("fenced-twice", () => Assert.Equal(1, resets.Count));
+    }
+
+    [Fact]
+    public void A_node_runs_the_starts_that_it_gets_after_a_cleanup_has_ended_the_need_to_fence_it()
+    {
+        var cluster = StartWithWatchdogs(ServiceOn("node3"), nodes: 3);
+        var host = cluster[3];
+
+        // The node boots without quorum, so its watchdog is not armed when a failed stop makes it order its own fencing.
+        host.PowerOff();
+        cluster.Isolate(host);
+        host.Agents.FailOnce["db_monitor"] = 1;
+        host.Agents.FailOnce["db_stop"] = 1;
+        host.PowerOn();
+        cluster.RunFor(60_000);
+        Assert.Empty(host.Agents.FailOnce);
+
+        // The ring reports quorum before the managers meet, so the others learn that no watchdog can fence the node.
+        host.Input(host.Run, new QuorumInput(new RingQuorum(true, [1, 2, 3], 3, 3, 2)));
+        cluster.RunFor(10);
+        cluster.Reunite();
+        cluster.RunFor(5000);
+
+        cluster.CleanUp(cluster[1], resource: null);
+        cluster.RunFor(30_000);
+
+        Assert.True(cluster[1].Core.State!.IsMember(host.Id), cluster.Tail());
+        var pending = string.Join(", ", cluster[1].Core.GetStatus().Pending.Select(action => $"{action.Key} on {action.Node}"));
+        KnownFault.Expect("accepted-start-never-runs", () => Assert.True(cluster.Where("db").Count == 1, $"Pending: {pending}."));
+    }
+
+    [Fact]
+    public void A_quick_restart_of_its_manager_does_not_demote_a_primary()
+    {
+        var plans = new ServicePlans();
+        plans.AddDevice(3, isUnfencing: false);
+        plans.AddPromotable("db", notifies: false, address: null);
+        var cluster = new SimCluster(3, plans.ToXml(3));
+        cluster.Shared.Add("db");
+        Start(cluster);
+
+        // The agent sets its score once, as one does that sets it only in its start.
+        var primary = cluster[1];
+        cluster.SetAttribute(primary, "master-db", "100");
+        cluster.RunUntil(() => primary.Agents.IsPromoted("db"), "the copy is promoted");
+        cluster.RunUntilIdle();
+
+        cluster.RestartManager(primary);
+        cluster.RunFor(60_000);
+
+        AssertNeverReset(primary);
+        KnownFault.Expect("primary-demoted-at-manager-restart", () => Assert.DoesNotContain("demote db", primary.Agents.History));
+    }
+
+    [Fact]
+    public void A_change_in_the_middle_of_a_restart_does_not_move_the_service()
+    {
+        var plans = new ServicePlans();
+        plans.AddSingle("db");
+        plans.Locate("db", "node1", "10");
+        var cluster = StartWithDevice(plans, nodes: 3);
+        cluster.SetDefault(cluster[1], "rsc_defaults", "resource-stickiness", "100");
+        cluster.Prefer(cluster[1], "db", "node2", score: 50);
+        cluster.RunFor(5000);
+        cluster.AssertRunsOn("db", "node1");
+        cluster[1].Agents.DurationMs = 2000;
+
+        var parameter = $"<instance_attributes id='db-p'>{Pair(SimAgentType.FixedParameter, "1")}</instance_attributes>";
+        cluster.Modify(cluster[1], "resources", $"<primitive id='db'>{parameter}</primitive>");
+        cluster.RunUntil(() => cluster[1].Agents.IsBusy, "the stop has begun");
+        Assert.Contains(cluster.Log, line => line.Contains("Restart db (node1)", StringComparison.Ordinal));
+        cluster.SetProperty(cluster[1], "colour", "blue");
+        cluster.RunFor(30_000);
+
+        var host = Assert.Single(cluster.Where("db"));
+        KnownFault.Expect("restart-moves-service", () => Assert.Equal("node1", host));
+    }
+
+    private sealed class ResetCounter : ManagerChecker
+    {
+        public int Count { get; private set; }
+
+        public override void Fenced(SimNode by, SimHost target, string action, DeviceMood mood, bool saysSuccess) => Count++;
+    }
+}
