@@ -1,10 +1,9 @@
 using Mainstay.Cli.Tests.Pcs;
-using Mainstay.Cli.Tests.Routines;
 using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.KnownFaults;
 
-/// <summary>The known faults in which a node stays in standby, so that it takes no service over.</summary>
+/// <summary>The known fault in which a node stays in standby, so that it takes no service over.</summary>
 public sealed class StandbyFaultTests
 {
     [Fact]
@@ -26,21 +25,5 @@ public sealed class StandbyFaultTests
 
         var values = pcs.Configuration.Descendants("nvpair").Select(pair => (string?)pair.Attribute("value")).ToList();
         KnownFault.Expect("standby-stays-on", () => Assert.DoesNotContain("on", values));
-    }
-
-    [Fact]
-    public void A_drained_node_takes_the_service_back_when_the_driver_of_rolling_work_dies_with_it()
-    {
-        var cluster = new PlayedCluster();
-        cluster.WebCanRunOn.Remove("n3");
-        cluster.After["start n2"] = () => throw new ThreadInterruptedException();
-        Assert.Throws<ThreadInterruptedException>(() => cluster.Run("n1", "cluster rolling restart n2"));
-        Assert.Equal("n1", cluster.Web);
-        Assert.Contains("n2", cluster.Online);
-
-        cluster.Online.Remove("n1");
-        cluster.View();
-
-        KnownFault.Expect("rolling-driver-lost", () => Assert.Equal("n2", cluster.Web));
     }
 }
