@@ -335,6 +335,17 @@ public sealed class FormTests : IDisposable
         foreach (var (form, answers, commands) in cases) Assert.Equal(commands, (await _cluster.Client.PreviewAsync(form.Change(Filled(form, answers)))).Pcs);
     }
 
+    [Fact]
+    public async Task A_cluster_from_the_browser_moves_a_service_that_keeps_failing()
+    {
+        var form = new HostForms(s_words, await StateAsync()).Setup();
+
+        var preview = await _cluster.Client.PreviewAsync(form.Change(Filled(form, "id=c|nodes.0.name=n1|nodes.1.name=n2")));
+
+        Assert.Contains(" c n1 n2", preview.Pcs);
+        KnownFault.Expect("browser-setup-lacks-defaults", () => Assert.Matches("cluster create|migration-threshold", preview.Pcs));
+    }
+
     /// <summary>Answers are separated by bars. <c>list.2.field</c> is a field in the third row of a list.</summary>
     private static FormValues Filled(ChangeForm form, string answers)
     {

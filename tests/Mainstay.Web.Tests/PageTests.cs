@@ -1,5 +1,6 @@
 using Bunit;
 using Mainstay.Hosts.Calls;
+using Mainstay.Testing;
 using Mainstay.Web.Frame;
 using Mainstay.Web.Pages;
 using Mainstay.Web.Parts;
@@ -65,6 +66,18 @@ public sealed class PageTests : RenderingTests
         };
         await BeginAsync(state => state with { Health = state.Health! with { Findings = [loss] } });
         Assert.Equal("No", new ClusterVerdicts(Visitor.Feed.State, Visitor.Words, _ => "").Resilience().Answer);
+    }
+
+    [Fact]
+    public async Task A_service_whose_monitor_is_off_is_not_said_to_run()
+    {
+        Cluster.Do("property", "set", "maintenance-mode=true");
+        await BeginAsync();
+        Assert.Contains(Visitor.Feed.State.Health!.Findings, finding => finding.Code == "maintenance-mode");
+
+        var answer = Render<OverviewPage>().Find("[data-question=running]").TextContent;
+
+        KnownFault.Expect("unwatched-service-called-running", () => Assert.DoesNotContain("Yes", answer));
     }
 
     [Fact]
