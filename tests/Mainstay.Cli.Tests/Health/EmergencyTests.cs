@@ -1,6 +1,7 @@
 using Mainstay.Api;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Client;
+using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Health;
 
@@ -69,6 +70,20 @@ public sealed class EmergencyTests
 
         Assert.Equal("Apart from that, a start of web has failed.", emergency.Consequence.Text);
         Assert.DoesNotContain("service-down//web/", emergency.FindingKeys);
+    }
+
+    [Fact]
+    public void A_service_that_was_lost_with_its_node_is_named_in_maintenance_too()
+    {
+        Lose("n1");
+        Assert.Contains("web", _cluster.Check().Emergency!.Consequence.Text);
+
+        _cluster.Set("options", "maintenance-mode", "true");
+
+        var report = _cluster.Check();
+        Assert.Contains(report.Findings, finding => finding.Code == "maintenance-mode");
+        var consequence = report.Emergency!.Consequence.Text;
+        KnownFault.Expect("maintenance-hides-outage", () => Assert.Contains("web", consequence));
     }
 
     private void Lose(string node)
