@@ -3,6 +3,7 @@ using Mainstay.Agents;
 using Mainstay.Hosts.Setup;
 using Mainstay.Operations.Guided;
 using Mainstay.Scheduler;
+using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Guided;
 
@@ -60,15 +61,61 @@ public sealed class DeviceInterviewTests : ISetupDialogue
         Assert.Equal("fencing-plug-has-blank", Assert.Single(failure.Reports).Code);
     }
 
+    [Fact]
+    public void A_device_in_another_zone_leaves_the_first_node_its_zone()
+    {
+        var google = new AgentMetadata { Name = "fence_gce", Parameters = [new() { Name = "plug" }, new() { Name = "zone" }] };
+
+        var device = DeviceOfSecondNode(google, "zone=west pcmk_host_map=n1:a", "zone=east");
+
+        Assert.Contains("n2:b", device.Parameters["pcmk_host_map"]);
+        var zoneOfFirstNode = device.Id == "old" ? device.Parameters["zone"] : "west";
+        KnownFault.Expect("second-zone-overwrites-fence-device", () => Assert.Equal("west", zoneOfFirstNode));
+    }
+
+    [Fact]
+    public void A_device_in_a_cloud_gets_more_time_than_the_default()
+    {
+        var azure = new AgentMetadata
+        {
+            Name = "fence_azure_arm",
+            Parameters = [new() { Name = "plug" }, new() { Name = "power_timeout", Default = "150" }],
+        };
+
+        var device = DeviceOfSecondNode(azure, present: null);
+
+        Assert.Equal("n2:b", device.Parameters["pcmk_host_map"]);
+        KnownFault.Expect("cloud-fencing-times-out", () => Assert.Contains("pcmk_reboot_timeout", device.Parameters.Keys));
+    }
+
+    [Fact]
+    public void The_password_of_a_vCenter_is_sent_through_TLS()
+    {
+        var vCenter = new AgentMetadata
+        {
+            Name = "fence_vmware_rest",
+            Parameters = [.. s_switch.Parameters, new() { Name = "password" }, new() { Name = "ssl" }, new() { Name = "ssl_secure" }],
+        };
+
+        var device = DeviceOfSecondNode(vCenter, present: null, "ip=vcenter username=ann password=secret");
+
+        Assert.Equal("secret", device.Parameters["password"]);
+        var names = device.Parameters.Keys;
+        KnownFault.Expect("fence-password-in-clear-text", () => Assert.Contains(names, name => name is "ssl" or "ssl_secure"));
+    }
+
     private static Dictionary<string, string> Pairs(string text) => text.Split(' ', StringSplitOptions.RemoveEmptyEntries)
         .Select(word => word.Split('=')).ToDictionary(pair => pair[0], pair => pair[1]);
 
     // The agent cannot list its plugs, so no program runs.
-    private EnabledFenceDevice DeviceOfSecondNode(AgentMetadata agent, string present, string given = "", string place = "b")
+    private EnabledFenceDevice DeviceOfSecondNode(AgentMetadata agent, string? present, string given = "", string place = "b")
     {
         var wish = new FencingWish(agent.Name, Pairs(given), new Dictionary<string, string> { ["n2"] = place }, ["n2"]);
         var ids = new IdPool(XDocument.Parse("<cib><configuration/></cib>"));
-        var interview = new DeviceInterview(context: null!, wish, agent, this, ids) { Present = [new("old", agent.Name, Pairs(present))] };
+        var interview = new DeviceInterview(context: null!, wish, agent, this, ids)
+        {
+            Present = present is null ? [] : [new("old", agent.Name, Pairs(present))],
+        };
         var machine = new MachineSurvey(MachineKind.Unknown, [], HasBmc: false, BmcAddress: null, []);
         return Assert.Single(interview.Run([new SurveyedHost("n2", machine, Watchdog: null!)]));
     }
