@@ -1,9 +1,10 @@
-"""The checks of metrics.txt, on a lab host."""
+"""The checks of metrics.txt and known-faults-outage.txt, on a lab host."""
 import json
 import re
 import sys
 import urllib.parse
 import urllib.request
+from collections.abc import Callable
 from pathlib import Path
 
 SBD = """#!/bin/sh
@@ -16,16 +17,32 @@ DRBD = [{"name": "r0", "role": "Primary", "devices": [VOLUME],
          "connections": [{"peer-node-id": 2, "peer-role": "Secondary", "peer_devices": [PEER]}]}]
 
 
+def values_of(query: str) -> list[float]:
+    url = "http://127.0.0.1:9090/api/v1/query?" + urllib.parse.urlencode({"query": query})
+    with urllib.request.urlopen(url) as answer:
+        return [float(series["value"][1]) for series in json.load(answer)["data"]["result"]]
+
+
 def holds(*queries: str) -> None:
     for query in queries:
-        with urllib.request.urlopen("http://127.0.0.1:9090/api/v1/query?" + urllib.parse.urlencode({"query": query})) as answer:
-            if not json.load(answer)["data"]["result"]:
-                sys.exit("nothing for " + query)
+        if not values_of(query):
+            sys.exit("nothing for " + query)
 
 
 def dashboard(file: str, cluster: str) -> None:
     panels = json.loads(Path(file).read_text())["panels"]
     holds(*(target["expr"].replace("$cluster", cluster).removesuffix(" or vector(0)") for one in panels for target in one["targets"]))
+
+
+def tiles(file: str, cluster: str) -> None:
+    """Prints the figures at the top of the dashboard, each with the colour that its thresholds give it."""
+    for panel in json.loads(Path(file).read_text())["panels"]:
+        if panel["type"] != "stat":
+            continue
+        steps = panel["fieldConfig"]["defaults"]["thresholds"]["steps"]
+        for value in values_of(panel["targets"][0]["expr"].replace("$cluster", cluster)):
+            colours = [step["color"] for step in steps if step["value"] is None or step["value"] <= value]
+            print(f"{panel['title']}: {value:g} {colours[-1]}")
 
 
 def stand_ins() -> None:
@@ -54,4 +71,6 @@ def compare(theirs: str, ours: str) -> None:
         sys.exit("\n".join([f"{len(expected)} samples", *failed, *differing]))
 
 
-{"holds": holds, "dashboard": dashboard, "stand-ins": stand_ins, "compare": compare}[sys.argv[1]](*sys.argv[2:])
+COMMANDS: dict[str, Callable[..., None]] = {
+    "holds": holds, "dashboard": dashboard, "tiles": tiles, "stand-ins": stand_ins, "compare": compare}
+COMMANDS[sys.argv[1]](*sys.argv[2:])
