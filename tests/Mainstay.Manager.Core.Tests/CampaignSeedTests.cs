@@ -67,6 +67,7 @@ public sealed class CampaignSeedTests
 
         var result = ManagerSimulation.Run(seed, options.Draw(seed), trace: null, isLogging: false);
 
+        TestContext.Current.TestOutputHelper?.WriteLine(result.Excused.ToString());
         Assert.Empty(result.Violations);
     }
 }

@@ -147,6 +147,10 @@ public sealed class CombinedSimulationTests
     private static ManagerScenario With(ulong seed, params CombinedFeature[] features) =>
         CombinedSetup.Draw(new Prng(seed, stream: 1), nodes: 0, TimeSpan.Zero, features);
 
-    private static ManagerSimulationResult Run(ulong seed, ManagerScenario scenario) =>
-        ManagerSimulation.Run(seed, scenario, trace: null, isLogging: true);
+    private static ManagerSimulationResult Run(ulong seed, ManagerScenario scenario)
+    {
+        var result = ManagerSimulation.Run(seed, scenario, trace: null, isLogging: true);
+        TestContext.Current.TestOutputHelper?.WriteLine($"seed {seed}: {result.Excused}");
+        return result;
+    }
 }

@@ -15,6 +15,7 @@ public sealed class ManagerSimulationTests
         var campaign = ManagerCampaign.Run(
             1, (ulong)count, jobs: 1, seed => ManagerScenario.Draw(seed, profile, nodes: 0, TimeSpan.Zero), finished: null, CancellationToken.None);
 
+        TestContext.Current.TestOutputHelper?.WriteLine(campaign.Excused.ToString());
         Assert.Empty(campaign.Failures.Select(failure => $"{profile} seed {failure.Seed}: {failure.Violations[0]}"));
         Assert.True(campaign.Failovers > 20, $"{campaign.Failovers} failovers");
     }
@@ -40,6 +41,7 @@ public sealed class ManagerSimulationTests
         var campaign = ManagerCampaign.Run(
             (ulong)seed, 1, jobs: 1, _ => scenario, finished: null, CancellationToken.None);
 
+        TestContext.Current.TestOutputHelper?.WriteLine(campaign.Excused.ToString());
         Assert.Empty(campaign.Failures.Select(failure => failure.Violations[0]));
     }
 }

@@ -414,6 +414,7 @@ public sealed class RemoteNodeTests
         var scenario = ManagerScenario.Draw(seed, ManagerProfile.Remote, nodes: 0, TimeSpan.FromMinutes(5));
         var result = ManagerSimulation.Run(seed, scenario, trace: null, isLogging: false);
 
+        TestContext.Current.TestOutputHelper?.WriteLine(result.Excused.ToString());
         Assert.Empty(result.Violations);
         Assert.NotEqual(0, result.Failovers);
     }

@@ -21,6 +21,7 @@ public sealed class SelfFencingSimulationTests
         var scenario = ManagerScenario.Draw(seed, ManagerProfile.SelfFencing, nodes: 0, TimeSpan.FromMinutes(10));
         var result = ManagerSimulation.Run(seed, scenario, trace: null, isLogging: false);
 
+        TestContext.Current.TestOutputHelper?.WriteLine(result.Excused.ToString());
         Assert.Empty(result.Violations);
         Assert.InRange(result.Faults.Sum(), 1, long.MaxValue);
     }

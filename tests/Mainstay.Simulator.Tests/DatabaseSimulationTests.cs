@@ -1,4 +1,5 @@
 using Mainstay.Simulator.Databases;
+using Mainstay.Simulator.Excusing;
 using Mainstay.Testing;
 
 namespace Mainstay.Simulator.Tests;
@@ -12,6 +13,9 @@ public sealed class DatabaseSimulationTests
     {
         var runs = Runs(40, DatabaseMutation.None).ToList();
 
+        var excused = new ExcuseCounts();
+        runs.ForEach(run => excused.Add(run.Excused));
+        TestContext.Current.TestOutputHelper?.WriteLine(excused.ToString());
         Assert.All(runs, run => Assert.Null(run.Violation));
         Assert.InRange(runs.Sum(run => run.Failovers), 100, int.MaxValue);
     }

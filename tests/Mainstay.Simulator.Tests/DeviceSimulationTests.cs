@@ -1,4 +1,5 @@
 using Mainstay.Simulator.Arbitration;
+using Mainstay.Simulator.Excusing;
 using Mainstay.Testing;
 
 namespace Mainstay.Simulator.Tests;
@@ -10,7 +11,17 @@ public sealed class DeviceSimulationTests
 
     [Fact]
     [Suite(Suite.Long)]
-    public void Never_two_sides_and_at_last_one() => Assert.All(Seeds, seed => Assert.Null(new DeviceSimulation(seed).Run()));
+    public void Never_two_sides_and_at_last_one()
+    {
+        var excused = new ExcuseCounts();
+        Assert.All(Seeds, seed =>
+        {
+            var simulation = new DeviceSimulation(seed);
+            Assert.Null(simulation.Run());
+            excused.Add(simulation.Excused);
+        });
+        TestContext.Current.TestOutputHelper?.WriteLine(excused.ToString());
+    }
 
     [Theory]
     [InlineData("test", true)]

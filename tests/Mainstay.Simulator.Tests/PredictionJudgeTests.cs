@@ -47,7 +47,7 @@ public sealed class PredictionJudgeTests
     public void Full_nodes_give_no_false_safe_and_few_doubts()
     {
         var verdicts = Enumerable.Range(70, 10)
-            .SelectMany(seed => new PredictionJudge((ulong)seed, needsUtilization: true).Run())
+            .SelectMany(seed => Run(new PredictionJudge((ulong)seed, needsUtilization: true)))
             .Select(comparison => comparison.Verdict)
             .ToList();
 
@@ -81,5 +81,12 @@ public sealed class PredictionJudgeTests
     }
 
     private static IEnumerable<Comparison> Seeds(long first, int count, string? blindness = null) =>
-        Enumerable.Range(0, count).SelectMany(index => new PredictionJudge((ulong)(first + index), blindness).Run());
+        Enumerable.Range(0, count).SelectMany(index => Run(new PredictionJudge((ulong)(first + index), blindness)));
+
+    private static List<Comparison> Run(PredictionJudge judge)
+    {
+        var comparisons = judge.Run();
+        TestContext.Current.TestOutputHelper?.WriteLine(judge.Excused.ToString());
+        return comparisons;
+    }
 }

@@ -1,6 +1,7 @@
 using Mainstay.Qnetd.Voting;
 using Mainstay.Ring.Core;
 using Mainstay.Ring.Core.Configuration;
+using Mainstay.Simulator.Excusing;
 using Mainstay.Totem;
 
 namespace Mainstay.Simulator.Arbitration;
@@ -22,6 +23,9 @@ public sealed class DeviceSimulation
     private readonly List<VotingNode> _nodes = [];
     private readonly Dictionary<string, string> _keys;
     private readonly uint[] _ids;
+
+    /// <summary>The pauses whose excuse has been counted, by their hosts and the ends of their excuses.</summary>
+    private readonly HashSet<(uint Id, long Until)> _excusedPauses = [];
 
     /// <summary>Draws a cluster.</summary>
     /// <param name="seed">Decides everything.</param>
@@ -46,6 +50,9 @@ public sealed class DeviceSimulation
         foreach (var id in _ids) _keys[$"nodelist.node.{id}.nodeid"] = $"{id}";
         _world.Trace($"{_ids.Length} nodes, {string.Join(' ', device.Select(key => $"{key.Name}={key.Value}"))}");
     }
+
+    /// <summary>What the check has let pass.</summary>
+    public ExcuseCounts Excused { get; } = new();
 
     /// <summary>What went wrong, or null.</summary>
     public string? Run()
@@ -73,13 +80,14 @@ public sealed class DeviceSimulation
         {
             foreach (var other in _nodes)
             {
-                if (!one.CanAct || !other.CanAct || one.Ring.Quorum.Ring == other.Ring.Quorum.Ring) continue;
+                if (!one.ClaimsQuorum || !other.ClaimsQuorum || one.Ring.Quorum.Ring == other.Ring.Quorum.Ring) continue;
 
                 // Of rings that share a node, one has lost its token.
-                if (!one.Ring.Quorum.Members.Intersect(other.Ring.Quorum.Members).Any())
-                {
-                    return $"two sides have quorum: those of {one.Id} and {other.Id}";
-                }
+                if (one.Ring.Quorum.Members.Intersect(other.Ring.Quorum.Members).Any()) continue;
+                if (one.CanAct && other.CanAct) return $"two sides have quorum: those of {one.Id} and {other.Id}";
+                if (one.CanAct || !_excusedPauses.Add((one.Id, one.ExcusedUntil))) continue;
+                _world.Trace($"EXCUSED {Excuses.PausedHostKeepsQuorum.Name}: {one.Id} has quorum beside {other.Id}");
+                Excused.Add(Excuses.PausedHostKeepsQuorum);
             }
         }
 

@@ -30,8 +30,11 @@ internal sealed class VotingNode(DeviceWorld world, RingNodeOptions options, IRe
     public long ExcusedUntil { get; set; }
 
     /// <summary>Whether it has quorum in a ring that delivers messages, without which no manager acts.</summary>
-    public bool CanAct => Process.IsAlive && world.Now >= ExcusedUntil
+    public bool ClaimsQuorum => Process.IsAlive
         && Ring is { Quorum.IsQuorate: true, State: TotemState.Operational, IsSynchronised: true };
+
+    /// <summary>Whether it claims quorum, and has no excuse for a wrong claim.</summary>
+    public bool CanAct => world.Now >= ExcusedUntil && ClaimsQuorum;
 
     public void Start() => Do(now => Ring.Start(now, _outbox));
 

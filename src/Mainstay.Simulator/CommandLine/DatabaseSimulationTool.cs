@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Mainstay.Simulator.Databases;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.CommandLine;
 
@@ -39,12 +40,14 @@ internal sealed record DatabaseSimulationTool(DatabaseMutation Mutation = Databa
     {
         var (runs, failovers, violations) = (0L, 0L, 0L);
         var points = new ConcurrentDictionary<string, int>(StringComparer.Ordinal);
+        var excused = new ExcuseCounts();
         SeedWorkers.Run(Seed, Count, Jobs, RunSeed, cancellation);
         foreach (var point in Coverage ? points.Keys.Order(StringComparer.Ordinal).ToList() : [])
         {
             output.WriteLine($"{points[point],8} {point}");
         }
 
+        output.WriteLine(excused);
         output.WriteLine($"{runs} runs, {failovers} failovers, {points.Count} kinds of crash point, {violations} violations");
         return violations == 0 ? 0 : 1;
 
@@ -53,6 +56,7 @@ internal sealed record DatabaseSimulationTool(DatabaseMutation Mutation = Databa
             var run = new DatabaseSimulation(seed, Mutation, Trace ? output : null).Run();
             Interlocked.Increment(ref runs);
             Interlocked.Add(ref failovers, run.Failovers);
+            excused.Add(run.Excused);
             foreach (var point in run.CrashPoints) points.AddOrUpdate(point, 1, (_, count) => count + 1);
             if (run.Violation is null) return;
             Interlocked.Increment(ref violations);

@@ -1,4 +1,5 @@
 using Mainstay.Simulator.Arbitration;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.CommandLine;
 
@@ -36,14 +37,19 @@ internal sealed record DeviceSimulationTool(string? Algorithm = null) : Campaign
     private int RunSeeds(TextWriter output, CancellationToken cancellation)
     {
         var (runs, violations) = (0L, 0L);
+        var excused = new ExcuseCounts();
         SeedWorkers.Run(Seed, Count, Jobs, RunSeed, cancellation);
+        output.WriteLine(excused);
         output.WriteLine($"{runs} runs of {DeviceSimulation.Faults} faults, {violations} violations");
         return violations == 0 ? 0 : 1;
 
         void RunSeed(ulong seed)
         {
             Interlocked.Increment(ref runs);
-            if (new DeviceSimulation(seed, Algorithm, Trace ? output : null).Run() is not { } finding) return;
+            var simulation = new DeviceSimulation(seed, Algorithm, Trace ? output : null);
+            var finding = simulation.Run();
+            excused.Add(simulation.Excused);
+            if (finding is null) return;
             Interlocked.Increment(ref violations);
             output.WriteLine($"--seed={seed}: {finding}");
         }

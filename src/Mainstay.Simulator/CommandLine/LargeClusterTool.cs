@@ -62,6 +62,9 @@ internal static class LargeClusterTool
             planner.Times.Clear();
             phase.Run();
             var processor = Environment.CpuUsage.TotalTime - processorBefore;
+
+            // The line of the last phase stays the last one.
+            if (phase.Name == phases[^1].Name || cluster.Violations.Count > 0) terminal.Out.WriteLine(cluster.Excused);
             using var process = Process.GetCurrentProcess();
             terminal.Out.WriteLine(
                 $"{phase.Name}: {(cluster.SimulatedTime - simulatedBefore).TotalSeconds:0} s simulated, "

@@ -24,6 +24,7 @@ internal sealed class ManagerCampaignReport(ManagerCampaign campaign, ManagerSim
             output.WriteLine($"  {options.ReplayCommand(failure.Seed)}");
         }
 
+        output.WriteLine(campaign.Excused);
         output.WriteLine(
             $"profile {ManagerSimulationOptions.Name(options.Profile)}, seeds {options.Seed} to {options.Seed + campaign.RunCount - 1}: "
             + $"{campaign.RunCount} runs, {campaign.Failures.Count} with violations; history {campaign.HistoryHash:x16}");
@@ -68,6 +69,7 @@ internal sealed class ManagerCampaignReport(ManagerCampaign campaign, ManagerSim
             }
 
             writer.WriteEndArray();
+            campaign.Excused.WriteJson(writer);
             writer.WriteStartObject("faults");
             foreach (var kind in Enum.GetValues<ManagerFault>()) writer.WriteNumber(kind.ToString(), campaign.Faults[(int)kind]);
             writer.WriteEndObject();

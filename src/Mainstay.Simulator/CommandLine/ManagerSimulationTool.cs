@@ -49,6 +49,7 @@ internal static class ManagerSimulationTool
             var seed = options.Seed + index;
             var result = Run(options, seed, terminal.Out);
             failed += result.Violations.Count > 0 ? 1 : 0;
+            terminal.Out.WriteLine(result.Excused);
             terminal.Out.WriteLine(
                 $"seed {seed}: {result.EventCount} events, {result.Failovers} failovers, history {result.HistoryHash:x16}, "
                 + $"{result.Violations.Count} violations");

@@ -1,3 +1,4 @@
+using Mainstay.Simulator.Excusing;
 using Mainstay.Simulator.Predictions;
 
 namespace Mainstay.Simulator.CommandLine;
@@ -47,7 +48,9 @@ internal sealed record PredictionTool(string? Blindness = null, bool NeedsUtiliz
     {
         var verdicts = Enum.GetValues<PredictionVerdict>();
         var counts = new long[verdicts.Length];
+        var excused = new ExcuseCounts();
         SeedWorkers.Run(Seed, Count, Jobs, RunSeed, cancellation);
+        output.WriteLine(excused);
         output.WriteLine($"{counts.Sum(),8} comparisons");
         foreach (var verdict in verdicts) output.WriteLine($"{counts[(int)verdict],8} {verdict}");
         return counts[(int)PredictionVerdict.FalseSafe] == 0 ? 0 : 1;
@@ -60,6 +63,8 @@ internal sealed record PredictionTool(string? Blindness = null, bool NeedsUtiliz
                 Interlocked.Increment(ref counts[(int)comparison.Verdict]);
                 if (IsWrong(comparison.Verdict)) output.WriteLine($"--seed={seed}: {comparison}");
             }
+
+            excused.Add(judge.Excused);
         }
     }
 }

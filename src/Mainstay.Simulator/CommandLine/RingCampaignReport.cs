@@ -34,6 +34,7 @@ internal sealed class RingCampaignReport(RingCampaign campaign, RingSimulationOp
             output.WriteLine($"  {ReplayCommand(failure.Seed, options)}");
         }
 
+        output.WriteLine(campaign.Excused);
         output.WriteLine(
             $"profile {Name(options.Profile)}{(options.Transport == SimTransport.Knet ? " on knet" : "")}, "
             + $"seeds {options.Seed} to {options.Seed + campaign.RunCount - 1}: {campaign.RunCount} runs, "
@@ -83,6 +84,7 @@ internal sealed class RingCampaignReport(RingCampaign campaign, RingSimulationOp
             }
 
             writer.WriteEndArray();
+            campaign.Excused.WriteJson(writer);
             writer.WriteStartObject("faults");
             foreach (var kind in Enum.GetValues<FaultKind>())
             {

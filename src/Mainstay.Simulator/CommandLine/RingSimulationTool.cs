@@ -44,6 +44,7 @@ internal static class RingSimulationTool
             var result = Mainstay.Simulator.Ring.RingSimulation.Run(
                 seed, RingScenario.Draw(seed, options.Profile, options.Transport), terminal.Out);
             failed += result.Violations.Count > 0 ? 1 : 0;
+            terminal.Out.WriteLine(result.Excused);
             terminal.Out.WriteLine(
                 $"seed {seed}: {result.EventCount} events, history {result.HistoryHash:x16}, {result.Violations.Count} violations");
         }

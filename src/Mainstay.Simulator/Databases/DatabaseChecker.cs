@@ -1,5 +1,6 @@
 using Mainstay.Databases.Core;
 using Mainstay.Databases.Core.Keeping;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Databases;
 
@@ -12,6 +13,10 @@ internal sealed class DatabaseChecker(DatabaseWorld world)
     private LogPosition _promised = LogPosition.Empty;
     private ModelHost? _lastPrimary;
 
+    /// <summary>A loss can show in the record at every tick, and then at the promotion. It counts once.</summary>
+    private bool _isLossCounted;
+    private bool _hadSeveralRebuilds;
+
     public string? Violation { get; private set; }
 
     /// <summary>The promotions of another node than the last primary.</summary>
@@ -20,8 +25,21 @@ internal sealed class DatabaseChecker(DatabaseWorld world)
     /// <summary>How often a node has given up data.</summary>
     public int Destructions { get; private set; }
 
-    /// <summary>Whether the next promotion may lack acknowledged commits.</summary>
-    public bool AcceptsLoss { get; set; }
+    /// <summary>Why the next promotion may lack acknowledged commits. Null if it must have all.</summary>
+    public Excuse? LossExcuse { get; set; }
+
+    /// <summary>The excuse that the mode of replication gives for every promotion, or null.</summary>
+    public Excuse? LossExcuseOfMode => world.Policy.Mode == ReplicationMode.Asynchronous ? Excuses.AsynchronousLoss : null;
+
+    /// <summary>What the checks have let pass.</summary>
+    public ExcuseCounts Excused { get; } = new();
+
+    /// <summary>Counts a harm that has happened, and that an excuse lets pass.</summary>
+    public void LetPass(Excuse excuse, string harm)
+    {
+        world.Log($"EXCUSED {excuse.Name}: {harm}");
+        Excused.Add(excuse);
+    }
 
     public void Require(bool condition, string violation)
     {
@@ -43,7 +61,7 @@ internal sealed class DatabaseChecker(DatabaseWorld world)
         var data = host.Server.Applied;
         if (!data.Contains(_promised))
         {
-            Require(AcceptsLoss, $"{host.Name} is promoted with {data}, but clients have seen {_promised} succeed");
+            NoteLoss($"{host.Name} is promoted with {data}, but clients have seen {_promised} succeed");
 
             // A restore may have erased the only copy of a commit. Its number will then belong to another change.
             var dropped = _commits.Where(commit => !data.Contains(commit));
@@ -52,7 +70,8 @@ internal sealed class DatabaseChecker(DatabaseWorld world)
             _promised = new LogPosition(_commits.SelectMany(commit => commit.Ranges));
         }
 
-        AcceptsLoss &= world.Policy.Mode == ReplicationMode.Asynchronous;
+        if (LossExcuse is not null) LossExcuse = LossExcuseOfMode;
+        _isLossCounted = false;
     }
 
     public void NoteDestruction(ModelHost host, bool keepsData)
@@ -69,14 +88,36 @@ internal sealed class DatabaseChecker(DatabaseWorld world)
     public void Check()
     {
         Require(world.Hosts.Count(host => host.Server.State == ServerState.Writable) <= 1, "two servers accept writes");
-        Require(world.Hosts.Count(host => host.Keeper is { IsRebuilding: true }) <= 1 || world.HasForced, "two nodes rebuild at once");
+        CheckRebuilds();
         if (world.Hosts.Find(host => host.Server.HasLostChanges && world.Record.IsMember(host.Name)) is { } diverged)
         {
             Violation ??= $"{diverged.Name} is a member, although it has changes that the restored primary has lost";
         }
 
-        if (world.Record is not { Members.Count: > 0, IsAsynchronous: false } record || AcceptsLoss) return;
+        if (world.Record is not { Members.Count: > 0, IsAsynchronous: false } record) return;
         if (record.Members.Any(node => world[node].Server.Received.Contains(_promised))) return;
-        Violation ??= $"clients have seen {_promised} succeed, but none of the members {string.Join(", ", record.Members)} has that";
+        NoteLoss($"clients have seen {_promised} succeed, but none of the members {string.Join(", ", record.Members)} has that");
+    }
+
+    private void NoteLoss(string harm)
+    {
+        if (LossExcuse is null)
+        {
+            Violation ??= harm;
+        }
+        else if (!_isLossCounted)
+        {
+            _isLossCounted = true;
+            LetPass(LossExcuse, harm);
+        }
+    }
+
+    private void CheckRebuilds()
+    {
+        const string Harm = "two nodes rebuild at once";
+        var areSeveral = world.Hosts.Count(host => host.Keeper is { IsRebuilding: true }) > 1;
+        Require(!areSeveral || world.HasForced, Harm);
+        if (areSeveral && world.HasForced && !_hadSeveralRebuilds) LetPass(Excuses.RebuildsAfterForce, Harm);
+        _hadSeveralRebuilds = areSeveral;
     }
 }

@@ -1,5 +1,6 @@
 using Mainstay.Databases.Core;
 using Mainstay.Databases.Core.Keeping;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Databases;
 
@@ -75,7 +76,7 @@ internal sealed class DatabaseFaults(DatabaseWorld world)
     {
         world.Log($"{host.Name} is restored from {host.Server.Applied} to {backup}");
         HasMeddled = true;
-        world.Checker.AcceptsLoss = true;
+        world.Checker.LossExcuse = Excuses.RestoredBackup;
         host.Server.Restore(backup);
     }
 
@@ -117,7 +118,7 @@ internal sealed class DatabaseFaults(DatabaseWorld world)
         if (!isWaiting || !host.IsOnline || host.Copy == CopyState.Missing || world.Read(host).Record is null) return;
         HasMeddled = true;
         world.HasForced = true;
-        world.Checker.AcceptsLoss = true;
+        world.Checker.LossExcuse = Excuses.AcceptedLoss;
         world.Change(host, record => record.Force(host.Name, world.Hosts.Select(other => other.Name)));
     }
 }

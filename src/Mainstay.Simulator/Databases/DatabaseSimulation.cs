@@ -1,9 +1,10 @@
 using Mainstay.Databases.Core;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Databases;
 
 /// <summary>The result of one run. The violation is null if all checks have held.</summary>
-public sealed record DatabaseRun(string? Violation, int Failovers, IReadOnlySet<string> CrashPoints);
+public sealed record DatabaseRun(string? Violation, int Failovers, IReadOnlySet<string> CrashPoints, ExcuseCounts Excused);
 
 /// <summary>Plays faults on a replicated database. After each storm, it must become whole again without an administrator.</summary>
 public sealed class DatabaseSimulation(ulong seed, DatabaseMutation mutation = DatabaseMutation.None, TextWriter? trace = null)
@@ -30,7 +31,8 @@ public sealed class DatabaseSimulation(ulong seed, DatabaseMutation mutation = D
         }
 
         TryRestore();
-        return new DatabaseRun(_world.Checker.Violation, _world.Checker.Failovers - orderly, _world.Faults.CrashPoints);
+        var checker = _world.Checker;
+        return new DatabaseRun(checker.Violation, checker.Failovers - orderly, _world.Faults.CrashPoints, checker.Excused);
     }
 
     private void Tick(int count)
@@ -64,12 +66,15 @@ public sealed class DatabaseSimulation(ulong seed, DatabaseMutation mutation = D
         _world.Log("all faults end");
         _world.Hosts.ForEach(_world.Faults.Heal);
         var limit = _world.Now + HealingLimitMs;
+        HashSet<ModelHost> helped = [];
         while (IsSound && !_world.IsWhole)
         {
             Tick(2);
             _world.Checker.Require(_world.Now < limit, "the database does not become whole");
             if (_world.Hosts.Find(host => host.Report?.Phase == KeeperPhase.Held) is not { } held) continue;
-            _world.Checker.Require(_world.Faults.HasMeddled, $"{held.Name} needs an administrator: {held.Report!.Problem}");
+            var harm = $"{held.Name} needs an administrator: {held.Report!.Problem}";
+            _world.Checker.Require(_world.Faults.HasMeddled, harm);
+            if (_world.Faults.HasMeddled && helped.Add(held)) _world.Checker.LetPass(Excuses.HeldAfterMeddling, harm);
             _world.Faults.Order(held);
         }
     }
@@ -119,10 +124,10 @@ public sealed class DatabaseSimulation(ulong seed, DatabaseMutation mutation = D
             _world.Hosts[1].Server.IsPortBlocked = false;
         }
 
-        _world.Checker.AcceptsLoss = false;
+        _world.Checker.LossExcuse = null;
         _world.Faults.SwitchOver(primary);
         Tick(AmpleTicks / 2);
         Heal();
-        _world.Checker.AcceptsLoss = _world.Policy.Mode == ReplicationMode.Asynchronous;
+        _world.Checker.LossExcuse = _world.Checker.LossExcuseOfMode;
     }
 }

@@ -26,7 +26,8 @@ internal sealed class DatabaseWorld
         Hosts = Ring.Members.ConvertAll(member => new ModelHost(member, this));
         Policy = DatabasePolicy.Default with { Mode = Chance(60) ? ReplicationMode.Synchronous : Pick(Enum.GetValues<ReplicationMode>()) };
         Manager = new ModelManager(this);
-        Checker = new DatabaseChecker(this) { AcceptsLoss = Policy.Mode == ReplicationMode.Asynchronous };
+        Checker = new DatabaseChecker(this);
+        Checker.LossExcuse = Checker.LossExcuseOfMode;
         Faults = new DatabaseFaults(this);
         Record = DatabaseRecord.First(Hosts[0].Name);
         _records.Add(Record);

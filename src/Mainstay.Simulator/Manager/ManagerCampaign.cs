@@ -1,3 +1,5 @@
+using Mainstay.Simulator.Excusing;
+
 namespace Mainstay.Simulator.Manager;
 
 /// <summary>Many seeds, several at a time, and what came of them. The totals do not depend on how many run side by side.</summary>
@@ -17,6 +19,9 @@ public sealed class ManagerCampaign
 
     /// <summary>Runs with a violation, ascending by seed.</summary>
     public IReadOnlyList<ManagerSimulationResult> Failures => _failures;
+
+    /// <summary>What the checkers have let pass.</summary>
+    public ExcuseCounts Excused { get; } = new();
 
     /// <summary>Virtual time of all clusters.</summary>
     public TimeSpan SimulatedTime { get; private set; }
@@ -88,6 +93,7 @@ public sealed class ManagerCampaign
             Failovers += result.Failovers;
             EventCount += result.EventCount;
             PlanCount += result.PlanCount;
+            Excused.Add(result.Excused);
             HistoryHash += result.HistoryHash;
             for (var kind = 0; kind < Faults.Length; kind++) Faults[kind] += result.Faults[kind];
             if (result.SlowestRecovery > SlowestRecovery) (SlowestRecovery, SlowestSeed) = (result.SlowestRecovery, result.Seed);

@@ -1,4 +1,5 @@
 using Mainstay.Manager.Core;
+using Mainstay.Simulator.Excusing;
 using Mainstay.Simulator.Manager.Checkers;
 
 namespace Mainstay.Simulator.Manager;
@@ -74,7 +75,7 @@ public sealed class ManagerSimulation
         _failovers = _cluster.Add(new FailoverCounter());
         _history = _cluster.Add(new HistoryDigest());
         _cluster.Add(new MigrationChecker());
-        _cluster.Add(new HealthyNodeChecker());
+        _cluster.Add(new HealthyNodeChecker { CountsExcuses = scenario.Combined is null });
         if (scenario.SelfFencing is { } setup)
         {
             setup.Equip(_cluster);
@@ -114,6 +115,7 @@ public sealed class ManagerSimulation
             SwitchedOn = scenario.SwitchedOn,
             HasRealRing = scenario.HasRealRing,
             Violations = simulation._cluster.Violations,
+            Excused = simulation._cluster.Excused,
             SimulatedTime = TimeSpan.FromMilliseconds(simulation._cluster.Now),
             Failovers = simulation._failovers.Count,
             Faults = simulation._faults.Counts,
@@ -228,6 +230,7 @@ public sealed class ManagerSimulation
     {
         var since = _cluster.Now;
         var cleaned = false;
+        var isLate = false;
         while (true)
         {
             if (_cluster.Violations.Count > 0) return false;
@@ -247,12 +250,14 @@ public sealed class ManagerSimulation
                 return false;
             }
 
+            isLate = _cluster.Now - since > RecoveryMaxMs;
             Restart();
             if (!_operator.IsContent) _operator.Restore();
             else if (!cleaned && _cluster.Now - since > 5000) cleaned = Clean(since);
             _cluster.RunFor(PollMs);
         }
 
+        if (isLate) _cluster.LetPass(Excuses.LongerRecovery, $"the recovery {when} took more than {RecoveryMaxMs / 1000} s");
         _cluster.CheckReplicas();
         _operator.Check();
         _cluster.Note($"RECOVERED");
@@ -284,7 +289,12 @@ public sealed class ManagerSimulation
         foreach (var node in _cluster.Nodes)
         {
             if (node.IsRunning) continue;
-            if (node.ExitCode > 0) node.PowerOff();
+            if (node is { ExitCode: > 0, IsPowered: true })
+            {
+                _cluster.LetPass(Excuses.RecoveryWithReboot, $"{node.Name} needs a reboot");
+                node.PowerOff();
+            }
+
             node.PowerOn();
             node.StartManager();
         }
@@ -355,6 +365,11 @@ public sealed class ManagerSimulation
         if (_cluster.Remotes.Exists(host => host is { IsRunning: true, IsListening: false })) return false;
         if (_cluster.Nodes.Find(node => node.IsRunning && node.Core.Mode == ReplicaMode.Member) is not { } node) return false;
         _cluster.Note($"CLEANUP");
+        if (node.Core.GetAttributes().Any(attribute => attribute.Name.StartsWith("fail-count-", StringComparison.Ordinal)))
+        {
+            _cluster.LetPass(Excuses.RecoveryWithCleanup, "failures are cleaned up before the cluster has recovered");
+        }
+
         _cluster.Notify(static checker => checker.CleanupOrdered());
         node.Ask(id => new CleanUp(id, Resource: null, Node: null, Operation: null, IntervalMs: null, IsRefresh: false), _ => { });
         return true;

@@ -1,3 +1,5 @@
+using Mainstay.Simulator.Excusing;
+
 namespace Mainstay.Simulator.Manager;
 
 /// <summary>What came of one run.</summary>
@@ -11,6 +13,9 @@ public sealed record ManagerSimulationResult
 
     /// <summary>What was wrong, in the order in which it was noticed.</summary>
     public required IReadOnlyList<string> Violations { get; init; }
+
+    /// <summary>What the checkers have let pass.</summary>
+    public required ExcuseCounts Excused { get; init; }
 
     /// <summary>The features and kinds of fault that the seed has switched on; null in a profile that draws no features.</summary>
     public string? SwitchedOn { get; init; }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Mainstay.Manager.Core;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Manager;
 
@@ -10,6 +11,10 @@ namespace Mainstay.Simulator.Manager;
 internal sealed class Setting
 {
     private readonly HashSet<string> _doubtful = new(StringComparer.Ordinal);
+
+    /// <summary>The doubtful values that would undo an acknowledged change, and that have not been seen yet.</summary>
+    private readonly Dictionary<string, Excuse> _excused = new(StringComparer.Ordinal);
+
     private bool _isDoubtNew;
 
     /// <summary>Id of the element that holds the value.</summary>
@@ -42,6 +47,9 @@ internal sealed class Setting
     /// <summary>A change may have taken effect or may not.</summary>
     public bool IsDoubtful => _doubtful.Count > 0;
 
+    /// <summary>An excuse allows an earlier value to return.</summary>
+    public bool MayBeUndone => _excused.Count > 0;
+
     /// <summary>It is what it is in good days, for certain.</summary>
     public bool IsNormal => !IsBusy && !IsDoubtful && (Known == Normal || Known is null);
 
@@ -57,6 +65,7 @@ internal sealed class Setting
         IsBusy = true;
         Attempt++;
         _isDoubtNew = _doubtful.Add(value ?? "");
+        _excused.Remove(value ?? "");
     }
 
     /// <summary>The answer has come; null: it never will.</summary>
@@ -68,6 +77,7 @@ internal sealed class Setting
             case CibChanged:
                 Known = value;
                 _doubtful.Clear();
+                _excused.Clear();
                 break;
             case Refused { Code: not (AnswerCodes.Disconnected or AnswerCodes.InputOutput) }:
                 // A refusal says nothing about an earlier try whose answer was lost.
@@ -80,7 +90,18 @@ internal sealed class Setting
     }
 
     /// <summary>The value of this configuration may return, whatever was acknowledged since.</summary>
-    public void Doubt(string xml) => _doubtful.Add(Read(xml) ?? "");
+    public void Doubt(string xml, Excuse excuse)
+    {
+        var value = Read(xml) ?? "";
+        if (_doubtful.Add(value)) _excused[value] = excuse;
+    }
+
+    /// <summary>The excuse that this configuration needs for its value, or null. Each doubt gives it once.</summary>
+    public Excuse? TakeExcuse(string xml)
+    {
+        var found = Read(xml);
+        return found != Known && _excused.Remove(found ?? "", out var excuse) ? excuse : null;
+    }
 
     /// <summary>Whether a configuration may hold what it does.</summary>
     public bool Allows(string xml, out string? found)

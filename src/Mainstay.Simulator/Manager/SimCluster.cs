@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Mainstay.Manager.Core;
+using Mainstay.Simulator.Excusing;
 using Mainstay.Simulator.Manager.Checkers;
 
 namespace Mainstay.Simulator.Manager;
@@ -103,6 +104,9 @@ internal sealed class SimCluster
     /// <summary>What is wrong.</summary>
     public List<string> Violations { get; } = [];
 
+    /// <summary>What the checkers have let pass.</summary>
+    public ExcuseCounts Excused { get; } = new();
+
     /// <summary>When there was the last reason for the cluster to do anything.</summary>
     public long LastDisturbance { get; private set; }
 
@@ -145,6 +149,13 @@ internal sealed class SimCluster
     {
         Note($"VIOLATION {rule}: {text}");
         Violations.Add($"{rule}: {text} at {Now}");
+    }
+
+    /// <summary>A harm has happened, and an excuse lets it pass. The caller sees to it that one event is counted once.</summary>
+    public void LetPass(Excuse excuse, string harm)
+    {
+        Note($"EXCUSED {excuse.Name}: {harm}");
+        Excused.Add(excuse);
     }
 
     /// <summary>Something happens that the cluster has to do something about.</summary>

@@ -269,7 +269,7 @@ internal sealed partial class SimNode
             Forks.Add(own);
         }
 
-        HasStoredOnMinority |= adopted.IsOnMinority;
+        if (adopted.IsOnMinority) MinorityStores++;
         var isNoted = adopted.Newest == Disk?.Ancestry?.Committed;
         Disk = new StoredConfiguration(store.Term, store.Xml, store.Promised)
         {

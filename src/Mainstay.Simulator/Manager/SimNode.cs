@@ -58,6 +58,9 @@ internal sealed partial class SimNode : SimHost
     /// <summary>When the manager last went on after it had hung.</summary>
     public long? HangEndedAtMs { get; private set; }
 
+    /// <summary>When the last manager's process ended.</summary>
+    public long ManagerEndedAtMs { get; private set; }
+
     public int Component { get; set; }
 
     /// <summary>The number of processors that the next manager finds.</summary>
@@ -103,8 +106,8 @@ internal sealed partial class SimNode : SimHost
     /// <summary>The committed configurations that it has given up, kept and reported.</summary>
     public List<StoredConfiguration> Forks { get; } = [];
 
-    /// <summary>Whether it has stored a change while no majority of the managers was present.</summary>
-    public bool HasStoredOnMinority { get; private set; }
+    /// <summary>How often it has stored a change that was made while no majority of the managers was present.</summary>
+    public int MinorityStores { get; private set; }
 
     public bool IsDiskFull { get; set; }
 
@@ -387,6 +390,7 @@ internal sealed partial class SimNode : SimHost
 
     private void StopProcess()
     {
+        if (IsRunning) ManagerEndedAtMs = _cluster.Now;
         Watchdog.ManagerGone();
         _core = null;
         EndRecording();

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Mainstay.Cib;
 using Mainstay.Manager.Core;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Manager;
 
@@ -16,6 +17,8 @@ internal sealed class SimOperator
     private List<StoredConfiguration> _knownForks = [];
     private long _token;
     private bool _hasLostRevisions;
+    private bool _hasLostRevisionsSinceCheck;
+    private int _minorityStoresAtCheck;
 
     public SimOperator(SimCluster cluster, List<Setting> settings, string configuration, Prng random)
     {
@@ -91,12 +94,13 @@ internal sealed class SimOperator
     public void NoteLostRevisions()
     {
         _hasLostRevisions = true;
+        _hasLostRevisionsSinceCheck = true;
         var disks = _cluster.Nodes.Select(node => node.Disk).OfType<StoredConfiguration>().ToList();
         var committed = disks.FindAll(disk => disk.Ancestry?.Newest == disk.Ancestry?.Committed);
         foreach (var setting in _settings)
         {
             var isKept = committed.Exists(disk => setting.Allows(disk.Xml, out var found) && found == setting.Known);
-            if (!isKept) disks.ForEach(disk => setting.Doubt(disk.Xml));
+            if (!isKept) disks.ForEach(disk => setting.Doubt(disk.Xml, Excuses.ChangeLostWithDisks));
         }
     }
 
@@ -138,24 +142,48 @@ internal sealed class SimOperator
     public void Check()
     {
         var forks = _cluster.Nodes.SelectMany(node => node.Forks).ToList();
-        if (forks.Count > 0 && !_hasLostRevisions && !_cluster.Nodes.Exists(node => node.HasStoredOnMinority))
-        {
-            _cluster.Violate("CIB-1", "a node reports a fork, although only majorities have taken changes");
-        }
-
         var newForks = forks.Except(_knownForks).ToList();
         _knownForks = forks;
+        if (TakeForkExcuse() is { } excuse) newForks.ForEach(_ => _cluster.LetPass(excuse, "a node reports a fork"));
+        else if (forks.Count > 0) _cluster.Violate("CIB-1", "a node reports a fork, although only majorities have taken changes");
         foreach (var node in _cluster.Nodes)
         {
             if (!node.IsRunning || node.IsHung || node.Core is not { Mode: ReplicaMode.Member, State: { } state }) continue;
             var xml = state.Configuration.ToXml();
             foreach (var setting in _settings)
             {
+                CountUndoneChange(setting, xml);
                 if (setting.Allows(xml, out var found)) continue;
-                if (newForks.Exists(fork => setting.Allows(fork.Xml, out _))) setting.Load(xml);
-                else _cluster.Violate("CIB-1", $"{setting.Id} is '{found}' on {node.Name}, acknowledged was '{setting.Known}'");
+                var harm = $"{setting.Id} is '{found}' on {node.Name}, acknowledged was '{setting.Known}'";
+                if (!newForks.Exists(fork => setting.Allows(fork.Xml, out _)))
+                {
+                    _cluster.Violate("CIB-1", harm);
+                    continue;
+                }
+
+                _cluster.LetPass(Excuses.ChangeInFork, harm);
+                setting.Load(xml);
             }
         }
+    }
+
+    /// <summary>What excuses the forks since the last check, or null.</summary>
+    private Excuse? TakeForkExcuse()
+    {
+        var minorityStores = _cluster.Nodes.Sum(node => node.MinorityStores);
+        Excuse? excuse = null;
+        if (_hasLostRevisionsSinceCheck) excuse = Excuses.ForkAfterLostRevisions;
+        else if (minorityStores > _minorityStoresAtCheck) excuse = Excuses.ForkAfterMinority;
+        else if (_hasLostRevisions || minorityStores > 0) excuse = Excuses.ForkAfterEarlierEpisode;
+        _hasLostRevisionsSinceCheck = false;
+        _minorityStoresAtCheck = minorityStores;
+        return excuse;
+    }
+
+    private void CountUndoneChange(Setting setting, string xml)
+    {
+        if (!setting.MayBeUndone || setting.TakeExcuse(xml) is not { } excuse) return;
+        _cluster.LetPass(excuse, $"{setting.Id} has lost the acknowledged value '{setting.Known}'");
     }
 
     /// <summary>Nodes that the cluster shows in standby until their next start.</summary>
@@ -210,6 +238,13 @@ internal sealed class SimOperator
     private void Set(SimNode node, Setting setting, string? value)
     {
         if (setting.IsBusy) return;
+
+        // This change would hide from the next check that the one before it was undone.
+        if (setting.MayBeUndone && node.Core is { Mode: ReplicaMode.Member, State: { Data.Quorum.IsQuorate: true } state })
+        {
+            CountUndoneChange(setting, state.Configuration.ToXml());
+        }
+
         _cluster.Note($"CHANGE {setting.Id} = {value} through {node.Name}");
         if (!setting.IsHarmless) _cluster.Disturb();
         foreach (var service in setting.Interrupts) _cluster.Notify(checker => checker.InterruptionOrdered(service));
@@ -242,7 +277,7 @@ internal sealed class SimOperator
         var absent = _cluster.Nodes.Where(node => !node.IsInGroup || node.Component != answering.Component);
         foreach (var disk in absent.Select(node => node.Disk).OfType<StoredConfiguration>())
         {
-            if (ancestry.Drops(disk.Ancestry) && !setting.Allows(disk.Xml, out _)) setting.Doubt(disk.Xml);
+            if (ancestry.Drops(disk.Ancestry) && !setting.Allows(disk.Xml, out _)) setting.Doubt(disk.Xml, Excuses.UnchangedRequestUndone);
         }
     }
 

@@ -1,3 +1,4 @@
+using Mainstay.Simulator.Excusing;
 using Mainstay.Simulator.Manager;
 
 namespace Mainstay.Simulator.Predictions;
@@ -43,6 +44,15 @@ internal sealed record Comparison(string Event, List<string> Predicted, bool Has
             return Happened.Count == 0 ? PredictionVerdict.FalseAlarm : PredictionVerdict.TrueAlarm;
         }
     }
+
+    /// <summary>The excuse of a prediction that is wrong, and does not fail its campaign.</summary>
+    public Excuse? Excuse => Verdict switch
+    {
+        PredictionVerdict.JustifiedDoubt => Excuses.DoubtedPrediction,
+        PredictionVerdict.IncompleteAlarm => Excuses.IncompleteAlarm,
+        PredictionVerdict.FalseAlarm => Excuses.FalseAlarm,
+        _ => null,
+    };
 
     public static string Fenced(string node) => $"{node} fenced";
 

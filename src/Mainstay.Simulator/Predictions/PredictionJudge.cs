@@ -1,5 +1,6 @@
 using Mainstay.Manager.Core;
 using Mainstay.Scheduler;
+using Mainstay.Simulator.Excusing;
 using Mainstay.Simulator.Manager;
 
 namespace Mainstay.Simulator.Predictions;
@@ -31,6 +32,9 @@ internal sealed class PredictionJudge
             .FindAll(setting => !setting.IsHarmless && setting.Normal is not null);
     }
 
+    /// <summary>What has passed so far, also in the cluster's own checkers.</summary>
+    public ExcuseCounts Excused => Cluster.Excused;
+
     private SimCluster Cluster => _judged.Cluster;
 
     public List<Comparison> Run()
@@ -43,8 +47,10 @@ internal sealed class PredictionJudge
             if (Trial() is not { } comparison) continue;
             Cluster.Note($"COMPARED {comparison}");
             comparisons.Add(comparison);
+            if (comparison.Excuse is { } excuse) Cluster.LetPass(excuse, comparison.Event);
         }
 
+        foreach (var violation in Cluster.Violations) Cluster.LetPass(Excuses.FlawedCluster, violation);
         return comparisons;
     }
 

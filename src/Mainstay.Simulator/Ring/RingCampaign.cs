@@ -1,3 +1,5 @@
+using Mainstay.Simulator.Excusing;
+
 namespace Mainstay.Simulator.Ring;
 
 /// <summary>Many seeds, several at a time, and what came of them. The totals do not depend on how many run side by side.</summary>
@@ -11,6 +13,9 @@ public sealed class RingCampaign
 
     /// <summary>Runs with a violation, ascending by seed.</summary>
     public IReadOnlyList<RingSimulationResult> Failures => _failures;
+
+    /// <summary>What the checkers have let pass.</summary>
+    public ExcuseCounts Excused { get; } = new();
 
     /// <summary>Events processed.</summary>
     public long EventCount { get; private set; }
@@ -84,6 +89,7 @@ public sealed class RingCampaign
             SimulatedTime += result.SimulatedTime;
             NodeTime += result.NodeTime;
             HistoryHash += result.HistoryHash;
+            Excused.Add(result.Excused);
             Coverage.Add(result.Coverage);
             Faults.Add(result.Faults);
             LongestStandstill = result.LongestStandstill > LongestStandstill ? result.LongestStandstill : LongestStandstill;

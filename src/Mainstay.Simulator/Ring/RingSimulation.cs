@@ -1,3 +1,4 @@
+using Mainstay.Simulator.Excusing;
 using Mainstay.Simulator.Ring.Checkers;
 using Mainstay.Totem;
 
@@ -29,6 +30,7 @@ public sealed partial class RingSimulation
     private readonly ProgressChecker? _progress;
     private readonly RingIdentities _identities = new();
     private readonly List<Violation> _violations = [];
+    private readonly ExcuseCounts _excused = new();
     private readonly RingCoverage _coverage = new();
     private readonly RingFaults _faultCounts = new();
     private Digest _history;
@@ -61,7 +63,7 @@ public sealed partial class RingSimulation
         _moreFaults = new Prng(seed, stream: 9);
         _nodes = [.. Enumerable.Range(1, scenario.NodeCount)
             .Select(id => new SimulatedNode((uint)id, (int)clocks.Between(-scenario.DriftMax, scenario.DriftMax)))];
-        _messages = new MessageChecker { Identities = _identities, Violations = _violations };
+        _messages = new MessageChecker { Identities = _identities, Violations = _violations, Excused = _excused };
         var options = scenario.Options;
         _tokens = new TokenChecker(options.InitialSequence, options.WindowSize)
         {
@@ -71,7 +73,7 @@ public sealed partial class RingSimulation
         _order = new OrderChecker(options.InitialSequence) { Identities = _identities, Violations = _violations };
         _checkers =
         [
-            new ConfigurationChecker { Identities = _identities, Violations = _violations },
+            new ConfigurationChecker { Identities = _identities, Violations = _violations, Excused = _excused },
             _order,
             _messages,
             new CausalityChecker { Identities = _identities, Violations = _violations },
@@ -143,6 +145,7 @@ public sealed partial class RingSimulation
             _coverage,
             _faultCounts)
         {
+            Excused = _excused,
             ConfigurationCount = _configurationCount,
             LongestStandstill = Span(_progress?.Longest ?? 0),
             StandstillPermille = _progress?.WorstPermille ?? 0,

@@ -1,3 +1,4 @@
+using Mainstay.Simulator.Excusing;
 using Mainstay.Simulator.Ring.Checkers;
 
 namespace Mainstay.Simulator.Ring;
@@ -23,6 +24,9 @@ public sealed record RingSimulationResult(
     RingCoverage Coverage,
     RingFaults Faults)
 {
+    /// <summary>What the checkers have let pass.</summary>
+    public required ExcuseCounts Excused { get; init; }
+
     /// <summary>Configuration changes delivered, on all nodes.</summary>
     public long ConfigurationCount { get; init; }
 

@@ -311,6 +311,25 @@ public sealed class CheckerTests
         checker.OnGather(2, 3, s_first);
     });
 
+    [Fact]
+    public void Other_members_under_a_reused_ring_id_are_excused_once()
+    {
+        var checker = new ConfigurationChecker();
+        checker.Identities.Note(new WirePacket(WireType.MergeDetect, false, 1, s_first.Representative, s_first.Sequence, 0, 0, 0));
+        checker.OnStart(2, true);
+        Install(checker, 2, s_first, [], [1, 2]);
+        checker.Identities.Forget(1);
+
+        foreach (var node in new uint[] { 1, 3 })
+        {
+            checker.OnStart(node, false);
+            Install(checker, node, s_first, [], [1, 3]);
+        }
+
+        Assert.Empty(checker.Violations);
+        Assert.Equal("excuses: 1 (reused-ring-id 1)", checker.Excused.ToString());
+    }
+
     private static TokenChecker Tokens() => new(initialSequence: 0, windowSize: 50);
 
     private static void Expect(string rule, RingChecker checker, Action<RingChecker> history)

@@ -22,6 +22,7 @@ public sealed class KnetSimulationTests(ITestOutputHelper output)
             SimTransport.Knet,
             finished: null,
             TestContext.Current.CancellationToken);
+        output.WriteLine(campaign.Excused.ToString());
         Assert.True(
             campaign.Failures.Count == 0,
             string.Join(Environment.NewLine, campaign.Failures.Select(failure => $"seed {failure.Seed}: {failure.Violations[0]}")));

@@ -156,9 +156,13 @@ public sealed class RingSimulationTests(ITestOutputHelper output)
         return [.. cells.Order(StringComparer.Ordinal)];
     }
 
-    private static void AssertNoViolations(RingCampaign campaign) => Assert.True(
-        campaign.Failures.Count == 0,
-        string.Join(Environment.NewLine, campaign.Failures.Select(failure => $"seed {failure.Seed}: {failure.Violations[0]}")));
+    private static void AssertNoViolations(RingCampaign campaign)
+    {
+        TestContext.Current.TestOutputHelper?.WriteLine(campaign.Excused.ToString());
+        Assert.True(
+            campaign.Failures.Count == 0,
+            string.Join(Environment.NewLine, campaign.Failures.Select(failure => $"seed {failure.Seed}: {failure.Violations[0]}")));
+    }
 
     /// <summary>The table of transitions in docs/internals/totem.md.</summary>
     private static IEnumerable<string> DocumentedTransitions() =>

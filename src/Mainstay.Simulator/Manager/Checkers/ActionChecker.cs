@@ -1,4 +1,5 @@
 using Mainstay.Manager.Core;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Manager.Checkers;
 
@@ -15,7 +16,7 @@ internal sealed class ActionChecker : ManagerChecker
 
     public override void Submitted(SimHost node, RunAction action)
     {
-        if (!_orders.TryGetValue(node.Id, out var orders)) _orders[node.Id] = orders = new Orders([], []);
+        if (!_orders.TryGetValue(node.Id, out var orders)) _orders[node.Id] = orders = new Orders([], [], []);
 
         // A reload on a remote node first asks for the agent's meta-data, under the same key.
         if (action.Name != "meta-data" && !orders.Keys.Add(action.TransitionKey))
@@ -28,6 +29,10 @@ internal sealed class ActionChecker : ManagerChecker
         {
             Report("ACT-2", $"{Describe(action)} on {node.Name} is ordered while {Describe(earlier)} is not over");
         }
+        else if (orders.GivenUp.TryGetValue(action.ResourceId, out var late))
+        {
+            LetPass(Excuses.OrderBehindLateAction, $"{Describe(action)} on {node.Name} waits behind {Describe(late)}");
+        }
 
         orders.Open[action.ResourceId] = action;
         if (node is SimNode member && member.HangEndedAtMs == Cluster.Now) _late.Add(action.TransitionKey);
@@ -36,16 +41,18 @@ internal sealed class ActionChecker : ManagerChecker
     /// <summary>The coordinator rightly gives up what a hanging manager begins too late. The next order queues behind it.</summary>
     public override void GivenUp(SimNode node, string transitionKey)
     {
-        if (!_late.Contains(transitionKey) || _orders.GetValueOrDefault(node.Id)?.Open is not { } open) return;
-        var action = open.Values.SingleOrDefault(candidate => candidate.TransitionKey == transitionKey);
-        if (action is not null) open.Remove(action.ResourceId);
+        if (!_late.Contains(transitionKey) || !_orders.TryGetValue(node.Id, out var orders)) return;
+        var action = orders.Open.Values.SingleOrDefault(candidate => candidate.TransitionKey == transitionKey);
+        if (action is null) return;
+        orders.Open.Remove(action.ResourceId);
+        orders.GivenUp[action.ResourceId] = action;
     }
 
     public override void Ended(AgentRun run)
     {
-        var resource = run.Action.ResourceId;
-        var open = _orders.GetValueOrDefault(run.Node.Id)?.Open;
-        if (open?.GetValueOrDefault(resource)?.TransitionKey == run.Action.TransitionKey) open.Remove(resource);
+        if (!_orders.TryGetValue(run.Node.Id, out var orders)) return;
+        Close(orders.Open, run.Action);
+        Close(orders.GivenUp, run.Action);
     }
 
     public override void PoweredOff(SimHost node) => Forget(node);
@@ -55,9 +62,15 @@ internal sealed class ActionChecker : ManagerChecker
 
     private static string Describe(RunAction action) => $"{action.Name} of {action.ResourceId}";
 
+    private static void Close(Dictionary<string, RunAction> actions, RunAction ended)
+    {
+        if (actions.GetValueOrDefault(ended.ResourceId)?.TransitionKey == ended.TransitionKey) actions.Remove(ended.ResourceId);
+    }
+
     private void Forget(SimHost node) => _orders.Remove(node.Id);
 
     /// <param name="Keys">The keys of all actions that a node was given.</param>
     /// <param name="Open">The action that is not over, by resource.</param>
-    private sealed record Orders(HashSet<string> Keys, Dictionary<string, RunAction> Open);
+    /// <param name="GivenUp">The late action that still runs although nobody waits for it, by resource.</param>
+    private sealed record Orders(HashSet<string> Keys, Dictionary<string, RunAction> Open, Dictionary<string, RunAction> GivenUp);
 }

@@ -1,5 +1,6 @@
 using Mainstay.Cib;
 using Mainstay.Manager.Core;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Manager.Checkers;
 
@@ -7,7 +8,7 @@ namespace Mainstay.Simulator.Manager.Checkers;
 internal sealed class DeletionChecker : ManagerChecker
 {
     /// <summary>The members that cannot know whether a stop is wanted, or whether it is safe.</summary>
-    private readonly HashSet<SimHost> _excused = [];
+    private readonly Dictionary<SimHost, Excuse> _excused = [];
 
     /// <summary>The members on which an action of the resource has failed. A cleanup makes the cluster forget it there.</summary>
     private readonly HashSet<SimHost> _failed = [];
@@ -26,7 +27,7 @@ internal sealed class DeletionChecker : ManagerChecker
         _failed.Add(run.Node);
 
         // A member leaves the resource alone if its own probe fails.
-        if (run.Action.Name == "monitor") _excused.Add(run.Node);
+        if (run.Action.Name == "monitor") _excused.TryAdd(run.Node, Excuses.DeletedAfterFailure);
     }
 
     public override void Reconfigured(SimNode node, CibVersion? version, ChangeMark? change)
@@ -42,16 +43,16 @@ internal sealed class DeletionChecker : ManagerChecker
 
         var isNext = (state.Version.Epoch - version?.Epoch) is 0 or 1;
         var isForked = change is not null && state.Data.Durability.Ancestry?.Excludes(change) == true;
-        if (!isNext || isForked) _excused.Add(node);
+        if (!isNext || isForked) _excused.TryAdd(node, Excuses.DeletedUnseen);
     }
 
     public override void Recovered()
     {
-        if (_isCleanedUp) _excused.UnionWith(_failed);
         foreach (var host in Cluster.Hosts.Where(host => host.Agents.IsActive(Settings.ExtraId)))
         {
-            var mustStop = host is SimNode && !_mayRunOn && !_excused.Contains(host);
-            if (mustStop) Report("DEL-1", $"{Settings.ExtraId} is deleted, but runs on {host.Name}");
+            var harm = $"{Settings.ExtraId} is deleted, but runs on {host.Name}";
+            if (ExcuseOf(host) is { } excuse) LetPass(excuse, harm);
+            else Report("DEL-1", harm);
 
             // The administrator ends a service that the cluster has left alone. A remote daemon may still monitor it.
             if (host is SimRemoteHost) host.Agents.Forget(Settings.ExtraId);
@@ -62,5 +63,13 @@ internal sealed class DeletionChecker : ManagerChecker
         _isCleanedUp = false;
         _excused.Clear();
         _failed.Clear();
+    }
+
+    private Excuse? ExcuseOf(SimHost host)
+    {
+        if (_mayRunOn) return Excuses.DeletedInMaintenance;
+        if (host is not SimNode) return Excuses.DeletedOnRemote;
+        if (_excused.TryGetValue(host, out var excuse)) return excuse;
+        return _isCleanedUp && _failed.Contains(host) ? Excuses.DeletedAfterFailure : null;
     }
 }

@@ -1,4 +1,5 @@
 using Mainstay.Manager.Core;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Manager.Checkers;
 
@@ -22,18 +23,22 @@ internal sealed class FencingUnderWayChecker : ManagerChecker
     public override void Submitted(SimHost node, RunAction action)
     {
         if (node is not SimNode member) return;
+        Excuse? used = null;
         foreach (var (fence, run) in _calls)
         {
             // A manager that ran before the call may only now get to an order that was given in good time.
             if (fence.Target != node.Name || run == node.Run) continue;
-
-            // A node without quorum has to find and stop its resources, whatever else is under way.
-            if (!member.Core.GetStatus().IsQuorate && action.Name is not ("start" or "promote")) continue;
-            var history = member.Core.GetFencingHistory();
-            if (!history.Any(entry => entry.Id == fence.FenceId && entry.State == "pending")) continue;
-            Report(
-                "ACT-3",
-                $"{action.Name} of {action.ResourceId} begins on {node.Name} while {fence.Device} is still fencing it");
+            if (ExcuseOf(member, action, fence) is { } excuse) used = excuse;
+            else Report("ACT-3", $"{action.Name} of {action.ResourceId} begins on {node.Name} while {fence.Device} is still fencing it");
         }
+
+        if (used is not null) LetPass(used, $"{action.Name} of {action.ResourceId} begins on {node.Name} during its fencing");
+    }
+
+    private static Excuse? ExcuseOf(SimNode member, RunAction action, RunFence fence)
+    {
+        if (!member.Core.GetStatus().IsQuorate && action.Name is not ("start" or "promote")) return Excuses.ActionWithoutQuorum;
+        var isPending = member.Core.GetFencingHistory().Any(entry => entry.Id == fence.FenceId && entry.State == "pending");
+        return isPending ? null : Excuses.FencingUnknownToNode;
     }
 }

@@ -1,4 +1,5 @@
 using Mainstay.Manager.Core;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Manager.Checkers;
 
@@ -10,7 +11,7 @@ namespace Mainstay.Simulator.Manager.Checkers;
 /// </summary>
 internal sealed class HealthyRemoteChecker : ManagerChecker
 {
-    private readonly HashSet<SimHost> _excused = [];
+    private readonly HostLedger _troubled = new();
 
     /// <summary>The members that may hold no connection: they are in standby, or are to be fenced for a failed stop.</summary>
     private readonly HashSet<string> _unfit = new(StringComparer.Ordinal);
@@ -19,16 +20,22 @@ internal sealed class HealthyRemoteChecker : ManagerChecker
     public override void Recovered()
     {
         var attributes = Cluster[1].Core.GetAttributes();
-        _excused.RemoveWhere(host => !attributes.Any(attribute => attribute.Name == $"fail-count-{host.Name}#start_0"));
+        var banned = Cluster.Remotes.FindAll(host =>
+            _troubled.Contains(host) && attributes.Any(attribute => attribute.Name == $"fail-count-{host.Name}#start_0"));
+        _troubled.Clear();
+        banned.ForEach(host => _troubled.Note(host, Excuses.RemoteStillBanned));
         _unfit.Clear();
     }
+
+    public override void FaultDrawn(ManagerFault kind) => _troubled.Review(Cluster);
 
     public override void ConditionChanged()
     {
         var canConnect = Cluster.Nodes.Exists(node => node.IsInGroup && Cluster.Ring.IsQuorate(node) && !_unfit.Contains(node.Name));
         foreach (var host in Cluster.Remotes)
         {
-            if (!canConnect || (host.Carrier is { } carrier && !Cluster.Ring.IsQuorate(carrier))) Excuse(host);
+            if (host.Carrier is { } carrier && !Cluster.Ring.IsQuorate(carrier)) _troubled.NoteFaultUntilBoot(host);
+            if (!canConnect) _troubled.Note(host, Excuses.NoOwnerLeft);
         }
     }
 
@@ -36,27 +43,31 @@ internal sealed class HealthyRemoteChecker : ManagerChecker
     {
         _unfit.Add(node);
         ConditionChanged();
-
-        // The machine may be on its way to that member.
-        if (Cluster.FindHost(node) is SimNode) _excused.UnionWith(Cluster.Remotes.Where(host => host.Machine is not null));
+        if (Cluster.FindHost(node) is not SimNode member) return;
+        foreach (var guest in Cluster.Remotes.Where(host => host.Machine is not null))
+        {
+            if (guest.Carrier == member) _troubled.NoteFaultUntilBoot(guest);
+            else _troubled.Note(guest, Excuses.GuestBesideStandby);
+        }
     }
 
-    public override void Struck(SimRemoteHost host) => Excuse(host);
+    public override void Struck(SimRemoteHost host) => _troubled.NoteFaultUntilBoot(host);
 
-    public override void Crashed(SimService service) => ExcuseGuestIn(service.Id);
+    public override void Crashed(SimService service) => FailGuestIn(service.Id);
 
     public override void PoweredOff(SimHost node)
     {
-        if (node is SimRemoteHost { Machine: not null }) Excuse(node);
+        if (node is SimRemoteHost { Machine: not null }) _troubled.NoteFaultUntilBoot(node);
     }
 
     public override void Ended(AgentRun run)
     {
         var isAnswer = run.Action.Name == "monitor" && run.ExitCode is 7 or 8;
         if (run.ExitCode == 0 || isAnswer) return;
-        Excuse(run.Node);
-        ExcuseGuestIn(run.Action.ResourceId);
+        _troubled.Note(run.Node, Excuses.RemoteAgentFailed);
+        FailGuestIn(run.Action.ResourceId);
         if (run.Action.Name != "stop") return;
+        _troubled.NoteFaultUntilBoot(run.Node);
         _unfit.Add(run.Node.Name);
         ConditionChanged();
     }
@@ -72,18 +83,20 @@ internal sealed class HealthyRemoteChecker : ManagerChecker
     public override void Resetting(SimHost node)
     {
         var states = Cluster.Nodes.Where(member => member.IsRunning).Select(member => member.Core.State);
-        if (states.Any(state => state?.FindRemote(node.Name)?.Remote is { IsInMaintenance: true, Owner: 0 })) Excuse(node);
+        var hasNoOwner = states.Any(state => state?.FindRemote(node.Name)?.Remote is { IsInMaintenance: true, Owner: 0 });
+        if (hasNoOwner) _troubled.Note(node, Excuses.RemoteOwnerLost);
         Check(node, "reset");
     }
 
     public override void Switching(SimHost target) => Check(target, "fenced");
 
-    private void Excuse(SimHost host) => _excused.Add(host);
-
-    private void ExcuseGuestIn(string machine) => _excused.UnionWith(Cluster.Remotes.Where(host => host.Machine == machine));
+    private void FailGuestIn(string machine)
+    {
+        foreach (var guest in Cluster.Remotes.Where(host => host.Machine == machine)) _troubled.NoteFaultUntilBoot(guest);
+    }
 
     private void Check(SimHost host, string fate)
     {
-        if (host is SimRemoteHost && !_excused.Contains(host)) Report("HEALTHY-2", $"{host.Name} is {fate} although it is healthy");
+        if (host is SimRemoteHost) Judge(_troubled.GroundsOf(Cluster, host), "HEALTHY-2", $"{host.Name} is {fate} although it is healthy");
     }
 }

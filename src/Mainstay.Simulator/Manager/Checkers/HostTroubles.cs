@@ -1,3 +1,5 @@
+using Mainstay.Simulator.Excusing;
+
 namespace Mainstay.Simulator.Manager.Checkers;
 
 /// <summary>Records for <see cref="InterruptionChecker"/> what has happened to each host since the cluster last recovered.</summary>
@@ -6,10 +8,7 @@ internal sealed class HostTroubles : ManagerChecker
     /// <summary>The others wait longer for a killed manager, but the host's own watchdog may not.</summary>
     private const int ManagerReturnMs = 2500;
 
-    /// <summary>The others wait 8 s for a new manager to join. This leaves room for a clock that is fast by a tenth.</summary>
-    private const int ManagerJoinMs = 7200;
-
-    private readonly HashSet<SimHost> _failed = [];
+    private readonly HostLedger _failed = new();
 
     /// <summary>The hosts that were told to shut down or to go into standby.</summary>
     private readonly HashSet<SimHost> _leaving = [];
@@ -20,9 +19,11 @@ internal sealed class HostTroubles : ManagerChecker
     private int _faults;
     private bool _hasSplit;
 
-    public bool MayBeFenced(SimHost host) => _failed.Contains(host);
+    public Grounds GroundsToFence(SimHost host) => _failed.GroundsOf(Cluster, host);
 
-    public bool MayBeEmptied(SimHost host) => _failed.Contains(host) || _leaving.Contains(host);
+    public Grounds GroundsToReset(SimHost host) => _failed.GroundsOf(Cluster, host, isReset: true);
+
+    public Grounds GroundsToEmpty(SimHost host) => _leaving.Contains(host) ? Grounds.Required : GroundsToFence(host);
 
     public override void Recovered()
     {
@@ -35,6 +36,7 @@ internal sealed class HostTroubles : ManagerChecker
 
     public override void FaultDrawn(ManagerFault kind)
     {
+        _failed.Review(Cluster);
         if (kind != ManagerFault.RingReload) _faults++;
         _hasSplit |= kind is ManagerFault.Partition or ManagerFault.Blip;
         foreach (var host in Cluster.Remotes) host.Owners.ForEach(owner => _connections.Add((host, owner, owner.Run)));
@@ -50,7 +52,8 @@ internal sealed class HostTroubles : ManagerChecker
 
         // systemd replaces a manager that hangs for 15 s, so one that still hangs is a second fault too.
         var hasHungOwner = node is SimRemoteHost remote && remote.Owners.Exists(owner => owner.IsHung);
-        if (hasHungOwner || (hasLostOwner && _faults > 1)) Fail(node);
+        if (hasHungOwner) Allow(node, Excuses.RemoteOwnerHangs);
+        else if (hasLostOwner && _faults > 1) Allow(node, Excuses.RemoteOwnerLost);
     }
 
     public override void Struck(SimRemoteHost host) => Fail(host);
@@ -75,37 +78,55 @@ internal sealed class HostTroubles : ManagerChecker
         if (node is not SimNode member) return;
 
         // An sbd without its disks needs a manager that vouches for the host.
-        if (Cluster.Devices.Sbd?.WithoutDisks.Contains(member) == true) Fail(node);
+        if (Cluster.Devices.Sbd?.WithoutDisks.Contains(member) == true) Allow(node, Excuses.SbdWithoutDisks);
         Cluster.At(ManagerReturnMs, () =>
         {
-            if (!node.IsRunning) Fail(node);
+            if (!node.IsRunning) Allow(node, member.ExitCode == 0 ? Excuses.StoppedNodeFenced : Excuses.ManagerAway);
         });
 
         // A new manager cannot join while the ring forms again after a split.
-        Cluster.At(ManagerJoinMs, () =>
+        Cluster.At(HostLedger.ManagerJoinMs, () =>
         {
-            if (_hasSplit && member is { IsRunning: true, Core.State: null } && Cluster.Ring.IsSilent) Fail(node);
+            var isWaiting = member is { IsRunning: true, Core.State: null } && Cluster.Ring.IsSilent;
+            if (_hasSplit && isWaiting) Allow(node, Excuses.ManagerLateWhileRingForms);
         });
     }
 
     public override void ConditionChanged()
     {
-        // A manager that has not seen a node stop in order must fence it. HEALTHY-1 checks that such a node does not reset itself.
-        _failed.UnionWith(Cluster.Nodes.Where(node => node is { IsRunning: false, ExitCode: 0 }));
-        _failed.UnionWith(Cluster.Nodes.Where(node => node.IsPowered && !HealthyNodeChecker.IsHostWell(Cluster, node)));
+        foreach (var node in Cluster.Nodes)
+        {
+            // A manager that has not seen a node stop in order must fence it. HEALTHY-1 checks that such a node does not reset itself.
+            if (node is { IsRunning: false, ExitCode: 0 }) _failed.Note(node, Excuses.StoppedNodeFenced);
+            if (node.IsPowered) _failed.Note(node, HealthyNodeChecker.TroubleOf(Cluster, node));
+        }
+
         ReviewRemotes();
     }
 
     private void Fail(SimHost host)
     {
-        _failed.Add(host);
+        _failed.NoteFaultUntilBoot(host);
+        ReviewRemotes();
+    }
+
+    private void Allow(SimHost host, Excuse excuse)
+    {
+        _failed.Note(host, excuse);
         ReviewRemotes();
     }
 
     /// <summary>A remote node needs a member that may hold its connection. An owner without quorum stops the node's services.</summary>
     private void ReviewRemotes()
     {
-        if (Cluster.Nodes.TrueForAll(MayBeEmptied)) _failed.UnionWith(Cluster.Remotes);
+        if (Cluster.Nodes.TrueForAll(node => _failed.Contains(node) || _leaving.Contains(node)))
+        {
+            // A late manager is a known fault, whose harm must not hide in the count of a general excuse.
+            var isOwnerLate = Cluster.Nodes.Exists(node => GroundsToEmpty(node).Excuse == Excuses.ManagerLateWhileRingForms);
+            var excuse = isOwnerLate ? Excuses.ManagerLateWhileRingForms : Excuses.NoOwnerLeft;
+            Cluster.Remotes.ForEach(host => _failed.Note(host, excuse));
+        }
+
         _leaving.UnionWith(Cluster.Remotes.Where(host => host.Owners.Exists(owner => owner.IsInGroup && !Cluster.Ring.IsQuorate(owner))));
     }
 }

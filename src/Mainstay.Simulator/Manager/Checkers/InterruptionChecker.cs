@@ -1,4 +1,5 @@
 using Mainstay.Manager.Core;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Manager.Checkers;
 
@@ -14,6 +15,12 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
     /// <summary>The copies that have failed. They are no reason to touch the other copies of a clone.</summary>
     private readonly HashSet<(string Service, SimHost Host)> _copies = [];
 
+    /// <summary>The services whose source has lost its manager during a migration.</summary>
+    private readonly HashSet<string> _lostMigrations = new(StringComparer.Ordinal);
+
+    /// <summary>The copies beside which a dependent cannot start.</summary>
+    private readonly HashSet<(string Service, SimHost Host)> _hinderedLeaders = [];
+
     private readonly HashSet<(string Service, SimHost Host)> _started = [];
 
     /// <summary>The last <c>migrate_to</c> of each service whose <c>migrate_from</c> has not begun.</summary>
@@ -23,13 +30,15 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
     {
         _services.Clear();
         _copies.Clear();
+        _lostMigrations.Clear();
+        _hinderedLeaders.Clear();
         _started.Clear();
         _departures.Clear();
     }
 
     /// <summary>The result of a migration can be lost with the source's manager. Only a restart is safe then.</summary>
     public override void ManagerGone(SimHost node) =>
-        _services.UnionWith(_departures.Where(pair => pair.Value.Node == node).Select(pair => pair.Key));
+        _lostMigrations.UnionWith(_departures.Where(pair => pair.Value.Node == node).Select(pair => pair.Key));
 
     public override void InterruptionOrdered(string service) => _services.Add(service);
 
@@ -51,7 +60,7 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
 
         // A service that cannot start here takes its leader to another host. A failed reload counts as a failed start.
         var isStart = run.Action.Name is "start" or "reload" or "reload-agent";
-        if (isStart && plans.Leaders.TryGetValue(service, out var leader)) _copies.Add((leader, run.Node));
+        if (isStart && plans.Leaders.TryGetValue(service, out var leader)) _hinderedLeaders.Add((leader, run.Node));
     }
 
     public override void Begun(AgentRun run)
@@ -63,21 +72,21 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
         if (run.Action.Name is not ("stop" or "demote" or "migrate_to") || !host.Agents.IsActive(id)) return;
         if (!plans.Services.Exists(service => service.Id == id)) return;
         if (run.Action.Name == "demote" && !host.Agents.IsPromoted(id)) return;
-        if (IsHalfRecovered(id, host)) return;
+        var isHalfRecovered = IsHalfRecovered(id, host);
 
         // Other rules say whether there may be a second copy. Both are then stopped.
-        if (plans.IsSingle(id) && Cluster.Where(id).Count > 1) _services.Add(id);
-        if (!HasReason(id, host)) Report("NEED-1", $"{run.Action.Name} of {id} on {host.Name}, although no event required it");
+        if (!isHalfRecovered && plans.IsSingle(id) && Cluster.Where(id).Count > 1) _services.Add(id);
+        var grounds = GroundsToStop(id, host);
+        if (isHalfRecovered) grounds = grounds.Or(Grounds.Excused(Excuses.HalfRecovered));
+        Judge(grounds, "NEED-1", $"{run.Action.Name} of {id} on {host.Name}, although no event required it");
     }
 
-    public override void Switching(SimHost target) => CheckHost(target, "fenced");
+    public override void Switching(SimHost target) => CheckHost(hosts.GroundsToFence(target), target, "fenced");
 
-    public override void Resetting(SimHost node) => CheckHost(node, "reset");
+    public override void Resetting(SimHost node) => CheckHost(hosts.GroundsToReset(node), node, "reset");
 
-    private void CheckHost(SimHost host, string fate)
-    {
-        if (!hosts.MayBeFenced(host)) Report("NEED-1", $"{host.Name} is {fate}, although no event required it");
-    }
+    private void CheckHost(Grounds grounds, SimHost host, string fate) =>
+        Judge(grounds, "NEED-1", $"{host.Name} is {fate}, although no event required it");
 
     /// <summary>Whether a service has just been started for a dependent that does not run yet. A new plan may still move both.</summary>
     private bool IsHalfRecovered(string service, SimHost host) =>
@@ -85,15 +94,23 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
         && _started.Contains((service, host))
         && plans.Leaders.Any(pair => pair.Value == service && !_started.Contains((pair.Key, host)));
 
-    private bool HasReason(string service, SimHost host)
+    private Grounds GroundsToStop(string service, SimHost host)
     {
-        if (_services.Contains(service) || _copies.Contains((service, host)) || hosts.MayBeEmptied(host)) return true;
-        if (plans.Homes.TryGetValue(service, out var home) && home != host.Name) return true;
-        if (plans.Leaders.TryGetValue(service, out var leader) && HasReason(leader, host)) return true;
+        if (_services.Contains(service) || _copies.Contains((service, host))) return Grounds.Required;
+        if (plans.Homes.TryGetValue(service, out var home) && home != host.Name) return Grounds.Required;
+        var grounds = Grounds.None;
+        if (_lostMigrations.Contains(service)) grounds = Grounds.Excused(Excuses.LostMigrationResult);
+        if (_hinderedLeaders.Contains((service, host))) grounds = grounds.Or(Grounds.Excused(Excuses.DependentCannotStart));
+        grounds = grounds.Or(hosts.GroundsToEmpty(host));
+        if (plans.Leaders.TryGetValue(service, out var leader)) grounds = grounds.Or(GroundsToStop(leader, host));
 
         // A guest is fenced by a stop of its machine. Its services and its address go down with that machine.
         var ownMachine = plans.Containers.GetValueOrDefault(service, service);
-        if (Cluster.Remotes.Exists(guest => guest.Machine == ownMachine && hosts.MayBeFenced(guest))) return true;
-        return host is SimRemoteHost { Machine: { } machine, Carrier: { } carrier } && HasReason(machine, carrier);
+        foreach (var guest in Cluster.Remotes.Where(guest => guest.Machine == ownMachine))
+        {
+            grounds = grounds.Or(hosts.GroundsToFence(guest));
+        }
+
+        return host is SimRemoteHost { Machine: { } machine, Carrier: { } carrier } ? grounds.Or(GroundsToStop(machine, carrier)) : grounds;
     }
 }

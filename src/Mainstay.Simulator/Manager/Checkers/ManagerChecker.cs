@@ -1,5 +1,6 @@
 using Mainstay.Cib;
 using Mainstay.Manager.Core;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Manager.Checkers;
 
@@ -147,4 +148,14 @@ internal abstract class ManagerChecker
 
     /// <summary>Reports a broken guarantee.</summary>
     protected void Report(string rule, string text) => Cluster.Violate(rule, text);
+
+    /// <summary>Counts a harm that has happened, and that an excuse lets pass.</summary>
+    protected void LetPass(Excuse excuse, string harm) => Cluster.LetPass(excuse, harm);
+
+    /// <summary>Reports a harm without grounds, and counts one that has only an excuse.</summary>
+    protected void Judge(Grounds grounds, string rule, string text)
+    {
+        if (!grounds.Exist) Report(rule, text);
+        else if (grounds.Excuse is { } excuse) LetPass(excuse, text);
+    }
 }

@@ -1,3 +1,5 @@
+using Mainstay.Simulator.Excusing;
+
 namespace Mainstay.Simulator.Manager.Checkers;
 
 /// <summary>
@@ -26,12 +28,13 @@ internal sealed class MigrationChecker : ManagerChecker
         }
 
         if (run.Action.Name != "stop" || !_begun.TryGetValue(resource, out var migration)) return;
-        if (run.Node.Agents.IsActive(resource) && !HasUnreachableGuest(resource, run.Node))
+        if (run.Node.Agents.IsActive(resource))
         {
-            if (Cluster.LastDisturbance < migration.Since && !_leaving.Contains(migration.Target))
-            {
-                Report("MIG-1", $"{resource} is stopped on {run.Node.Name} while it is on its way");
-            }
+            var harm = $"{resource} is stopped on {run.Node.Name} while it is on its way";
+            if (HasUnreachableGuest(resource, run.Node)) LetPass(Excuses.MigrationOfCutOffGuest, harm);
+            else if (_leaving.Contains(migration.Target)) LetPass(Excuses.MigrationToLeavingNode, harm);
+            else if (Cluster.LastDisturbance >= migration.Since) LetPass(Excuses.MigrationBesideFault, harm);
+            else Report("MIG-1", harm);
         }
 
         _begun.Remove(resource);

@@ -1,3 +1,5 @@
+using Mainstay.Simulator.Excusing;
+
 namespace Mainstay.Simulator.Manager.Checkers;
 
 /// <summary>
@@ -13,6 +15,9 @@ internal sealed class OwnershipChecker : ManagerChecker
     private readonly HashSet<(string Resource, uint Node)> _promoted = [];
     private readonly HashSet<uint> _liedAbout = [];
 
+    /// <summary>A start is checked when it begins and when it ends, but counts once for each other host.</summary>
+    private readonly HashSet<(AgentRun Run, SimHost Other)> _excusedRuns = [];
+
     /// <summary>The remote hosts and guests on which each resource has ever been started. A cluster may have thousands of others.</summary>
     private readonly Dictionary<string, List<SimHost>> _remoteHosts = new(StringComparer.Ordinal);
 
@@ -23,11 +28,11 @@ internal sealed class OwnershipChecker : ManagerChecker
         switch (run.Action.Name)
         {
             case "start":
-                if (!Cluster.Shared.Contains(resource)) CheckAlone(resource, node, "started");
+                if (!Cluster.Shared.Contains(resource)) CheckAlone(run);
                 Own(resource, node);
                 break;
             case "promote":
-                CheckAlonePromoted(resource, node);
+                CheckAlonePromoted(run);
                 _promoted.Add((resource, node.Id));
                 break;
             default:
@@ -43,7 +48,7 @@ internal sealed class OwnershipChecker : ManagerChecker
         switch (run.Action.Name)
         {
             case "start" when run.Action.Class != "stonith":
-                CheckNotLate(run.Action.ResourceId, run.Node);
+                CheckNotLate(run);
                 break;
             case "stop":
                 Release(key);
@@ -80,7 +85,13 @@ internal sealed class OwnershipChecker : ManagerChecker
         _promoted.RemoveWhere(owner => owner.Node == target.Id);
     }
 
-    private bool IsExcused(SimHost node) => _liedAbout.Contains(node.Id) || node.HasLostTime;
+    private Excuse? ExcuseOf(SimHost node)
+    {
+        if (_liedAbout.Contains(node.Id)) return Excuses.LyingFenceDevice;
+        return node.HasLostTime ? Excuses.PausedWithWatchdog : null;
+    }
+
+    private Excuse? ExcuseOfUnknownEnd(SimHost node) => node.IsDownInTime ? Excuses.WatchdogWaitUnchecked : ExcuseOf(node);
 
     private void Learn((string Resource, uint Node) key, int exitCode)
     {
@@ -105,45 +116,58 @@ internal sealed class OwnershipChecker : ManagerChecker
     }
 
     /// <summary>An agent that nobody waits for has started its service after all.</summary>
-    private void CheckNotLate(string resource, SimHost node)
+    private void CheckNotLate(AgentRun run)
     {
-        if (Cluster.Shared.Contains(resource) || IsExcused(node)) return;
+        var (resource, node) = (run.Action.ResourceId, run.Node);
+        if (Cluster.Shared.Contains(resource)) return;
         foreach (var other in HostsOf(resource))
         {
-            if (other == node || IsExcused(other) || !other.Agents.IsActive(resource)) continue;
-            Report("RES-1", $"{resource} is up on {node.Name} while it runs on {other.Name}");
+            if (other == node || !other.Agents.IsActive(resource)) continue;
+            var excuse = ExcuseOf(other) ?? ExcuseOf(node);
+            Check(run, other, excuse, "RES-1", $"{resource} is up on {node.Name} while it runs on {other.Name}");
         }
     }
 
-    private void CheckAlone(string resource, SimHost node, string what)
+    private void CheckAlone(AgentRun run)
     {
+        var (resource, node) = (run.Action.ResourceId, run.Node);
         foreach (var other in HostsOf(resource))
         {
-            if (other == node || IsExcused(other)) continue;
+            if (other == node) continue;
             if (other.Agents.Find(resource) is { Life: not ServiceLife.Down } service)
             {
-                Report("RES-1", $"{resource} is {what} on {node.Name} while it runs ({service.Life}) on {other.Name}");
+                var harm = $"{resource} is started on {node.Name} while it runs ({service.Life}) on {other.Name}";
+                Check(run, other, ExcuseOf(other), "RES-1", harm);
             }
-            else if (_owners.Contains((resource, other.Id)) && !other.IsDownInTime)
+            else if (_owners.Contains((resource, other.Id)))
             {
-                Report("RES-2", $"{resource} is {what} on {node.Name} before it is known to be down on {other.Name}");
+                var harm = $"{resource} is started on {node.Name} before it is known to be down on {other.Name}";
+                Check(run, other, ExcuseOfUnknownEnd(other), "RES-2", harm);
             }
         }
     }
 
-    private void CheckAlonePromoted(string resource, SimHost node)
+    private void CheckAlonePromoted(AgentRun run)
     {
+        var (resource, node) = (run.Action.ResourceId, run.Node);
         foreach (var other in HostsOf(resource))
         {
-            if (other == node || IsExcused(other)) continue;
+            if (other == node) continue;
             if (other.Agents.Find(resource) is { MayBePromoted: true })
             {
-                Report("RES-1", $"{resource} is promoted on {node.Name} while it is on {other.Name}");
+                Check(run, other, ExcuseOf(other), "RES-1", $"{resource} is promoted on {node.Name} while it is on {other.Name}");
             }
-            else if (_promoted.Contains((resource, other.Id)) && !other.IsDownInTime)
+            else if (_promoted.Contains((resource, other.Id)))
             {
-                Report("RES-2", $"{resource} is promoted on {node.Name} before it is known not to be on {other.Name}");
+                var harm = $"{resource} is promoted on {node.Name} before it is known not to be on {other.Name}";
+                Check(run, other, ExcuseOfUnknownEnd(other), "RES-2", harm);
             }
         }
+    }
+
+    private void Check(AgentRun run, SimHost other, Excuse? excuse, string rule, string harm)
+    {
+        if (excuse is null) Report(rule, harm);
+        else if (_excusedRuns.Add((run, other))) LetPass(excuse, harm);
     }
 }

@@ -1,3 +1,5 @@
+using Mainstay.Simulator.Excusing;
+
 namespace Mainstay.Simulator.Manager.Checkers;
 
 /// <summary>CIB-1 for two nodes: while hosts, managers, disks and fencing work, a split must not fork the history.</summary>
@@ -21,7 +23,12 @@ internal sealed class SplitChecker : ManagerChecker
     public override void Recovered()
     {
         var forks = Cluster.Nodes.Sum(node => node.Forks.Count);
-        if (forks > _forks && !_mayFork) Report("CIB-1", "two nodes have forked the history, although fencing worked");
+        if (forks > _forks)
+        {
+            if (_mayFork) LetPass(Excuses.ForkInSplit, "two nodes have forked the history");
+            else Report("CIB-1", "two nodes have forked the history, although fencing worked");
+        }
+
         _forks = forks;
         _mayFork = false;
     }

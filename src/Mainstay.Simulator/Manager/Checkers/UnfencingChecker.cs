@@ -1,4 +1,5 @@
 using Mainstay.Manager.Core;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Manager.Checkers;
 
@@ -14,19 +15,22 @@ internal sealed class UnfencingChecker : ManagerChecker
     {
         if (fence.Action != "on" || !by.IsRunning || by.Core.State is not { } state) return;
         if (Cluster.Nodes.Find(node => node.Name == fence.Target) is not { } target) return;
-        if (state.Data.Fencing.GetValueOrDefault(fence.FenceId) is not { IsWanted: true } operation) return;
-
-        // A call for an earlier manager can wait behind a hanging device until the next manager has been unfenced.
-        if (state.IsMember(target.Id) && !state.IsCurrent(target.Name, operation.Incarnation)) return;
+        if (state.Data.Fencing.GetValueOrDefault(fence.FenceId) is not { } operation) return;
         var memberships = state.Data.MembershipCount;
-        if (_last.TryGetValue(target.Name, out var last)
+        var isRepeated = _last.TryGetValue(target.Name, out var last)
             && last.Boot == target.Boot
             && last.Digests == operation.DigestsAll
             && last.Memberships == memberships
-            && state.Data.FencingHistory.Exists(entry => entry.Id == last.FenceId && entry.State == "success"))
+            && state.Data.FencingHistory.Exists(entry => entry.Id == last.FenceId && entry.State == "success");
+
+        // A call for an earlier manager can wait behind a hanging device until the next manager has been unfenced.
+        if (!operation.IsWanted || (state.IsMember(target.Id) && !state.IsCurrent(target.Name, operation.Incarnation)))
         {
-            Report("UNF-1", $"{target.Name} is unfenced a second time, although nothing has changed");
+            if (isRepeated) LetPass(Excuses.LateUnfencing, $"{target.Name} is unfenced a second time");
+            return;
         }
+
+        if (isRepeated) Report("UNF-1", $"{target.Name} is unfenced a second time, although nothing has changed");
 
         // A manager can crash between the order and the device's work. The next manager needs an unfencing of its own.
         var hadJoined = state.IsMember(target.Id) || state.FindNode(target.Name) is { IsManagerLost: true };

@@ -1,3 +1,5 @@
+using Mainstay.Simulator.Excusing;
+
 namespace Mainstay.Simulator.Manager.Checkers;
 
 /// <summary>
@@ -17,6 +19,9 @@ internal sealed class WokenNodeChecker : ManagerChecker
     /// </summary>
     private readonly HashSet<(SimNode Node, SimNode Other)> _rivalsAtPause = [];
 
+    /// <summary>Both copies of a service are stopped, but they count once.</summary>
+    private readonly HashSet<(SimNode Woken, string Resource)> _excusedSincePause = [];
+
     public override void ConditionChanged()
     {
         if (Cluster.Ring.Device is null) return;
@@ -34,6 +39,7 @@ internal sealed class WokenNodeChecker : ManagerChecker
     public override void Paused(SimNode node)
     {
         _runAtPause[node.Id] = node.Run;
+        _excusedSincePause.RemoveWhere(pair => pair.Woken == node);
         _rivalsAtPause.RemoveWhere(pair => pair.Node == node);
         _rivalsAtPause.UnionWith(_quorateApart.Where(pair => pair.Node == node && !AreMembers(node, pair.Other)));
     }
@@ -44,13 +50,23 @@ internal sealed class WokenNodeChecker : ManagerChecker
         var resource = run.Action.ResourceId;
         if (run.Action.Name != "stop" || run.Action.Class == "stonith" || Cluster.Shared.Contains(resource)) return;
         var owners = Cluster.Nodes.FindAll(node => node.Agents.Find(resource) is { Life: not ServiceLife.Down });
-        foreach (var woken in owners.Where(node => node.IsRunning && _runAtPause.GetValueOrDefault(node.Id) == node.Run))
+        foreach (var woken in owners.Where(node => node.IsRunning && (node.HasLostTime || HasPausedManager(node))))
         {
             var successor = owners.Find(node => node != woken && AreMembers(node, woken) && AreMembers(woken, node));
-            if (successor is null || _rivalsAtPause.Contains((woken, successor))) continue;
-            Report("RES-3", $"{woken.Name} has rejoined with {resource}, which runs on {successor.Name}");
+            if (successor is null) continue;
+            var harm = $"{woken.Name} has rejoined with {resource}, which runs on {successor.Name}";
+            if (ExcuseOf(woken, successor) is not { } excuse) Report("RES-3", harm);
+            else if (_excusedSincePause.Add((woken, resource))) LetPass(excuse, harm);
         }
     }
 
     private static bool AreMembers(SimNode judge, SimNode other) => judge.IsRunning && judge.Core.State?.IsMember(other.Id) == true;
+
+    private bool HasPausedManager(SimNode node) => _runAtPause.GetValueOrDefault(node.Id) == node.Run;
+
+    private Excuse? ExcuseOf(SimNode woken, SimNode successor)
+    {
+        if (!HasPausedManager(woken)) return Excuses.ResumedWithNewManager;
+        return _rivalsAtPause.Contains((woken, successor)) ? Excuses.ResumedWithVote : null;
+    }
 }

@@ -1,4 +1,5 @@
 using Mainstay.Manager.Core;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Manager;
 
@@ -43,6 +44,8 @@ internal sealed class LargeCluster
     }
 
     public IReadOnlyList<string> Violations => _cluster.Violations;
+
+    public ExcuseCounts Excused => _cluster.Excused;
 
     public TimeSpan SimulatedTime => TimeSpan.FromMilliseconds(_cluster.Now);
 

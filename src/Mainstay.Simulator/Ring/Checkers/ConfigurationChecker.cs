@@ -1,3 +1,5 @@
+using Mainstay.Simulator.Excusing;
+
 namespace Mainstay.Simulator.Ring.Checkers;
 
 /// <summary>I1 self-inclusion, I2 alternation, I3 monotone ids, I4 agreement, I5 representative.</summary>
@@ -5,6 +7,7 @@ internal sealed class ConfigurationChecker : RingChecker
 {
     private readonly SortedDictionary<uint, Process> _processes = [];
     private readonly Dictionary<RingKey, uint[]> _rings = [];
+    private readonly HashSet<RingKey> _excusedRings = [];
 
     public override void OnStart(uint node, bool storageKept)
     {
@@ -86,9 +89,16 @@ internal sealed class ConfigurationChecker : RingChecker
             Fail("I5", $"the representative of {ring} is not the lowest of {Show(members)}");
         }
 
-        if (IsUnique(ring) && !_rings.TryAdd(ring, members) && !_rings[ring].SequenceEqual(members))
+        if (!_rings.TryAdd(ring, members) && !_rings[ring].SequenceEqual(members))
         {
-            Fail("I4", $"node {node} installs {ring} with {Show(members)}, another node with {Show(_rings[ring])}");
+            if (IsUnique(ring))
+            {
+                Fail("I4", $"node {node} installs {ring} with {Show(members)}, another node with {Show(_rings[ring])}");
+            }
+            else if (_excusedRings.Add(ring))
+            {
+                Excused.Add(Excuses.ReusedRingId);
+            }
         }
 
         process.HighestSequence = ring.Sequence;

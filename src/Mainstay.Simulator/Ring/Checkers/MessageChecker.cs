@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Ring.Checkers;
 
@@ -11,6 +12,9 @@ internal sealed class MessageChecker : RingChecker
     private readonly Dictionary<MessageId, ulong> _submitted = [];
     private readonly Dictionary<uint, Process> _processes = [];
     private readonly Dictionary<(RingKey From, RingKey To), Interval> _intervals = [];
+
+    /// <summary>The first interval between two rings, also where their ids are not unique.</summary>
+    private readonly Dictionary<(RingKey From, RingKey To), Interval> _firstIntervals = [];
 
     public override void OnStart(uint node, bool storageKept)
     {
@@ -73,12 +77,18 @@ internal sealed class MessageChecker : RingChecker
             return;
         }
 
-        if (process.Ring is { } from && IsUnique(from) && IsUnique(ring) && CameFromUnique(process))
+        if (process.Ring is { } from)
         {
-            var interval = new Interval(node, process.Count, process.Order.Value, process.Transitional);
-            if (!_intervals.TryAdd((from, ring), interval))
+            var isCertain = IsUnique(from) && IsUnique(ring) && CameFromUnique(process);
+            var interval = new Interval(node, process.Count, process.Order.Value, process.Transitional, isCertain);
+            if (isCertain && !_intervals.TryAdd((from, ring), interval))
             {
                 Compare(_intervals[(from, ring)], interval, from, ring);
+            }
+
+            if (!_firstIntervals.TryAdd((from, ring), interval))
+            {
+                CountUncertain(_firstIntervals[(from, ring)], interval);
             }
         }
 
@@ -111,6 +121,10 @@ internal sealed class MessageChecker : RingChecker
             {
                 Fail("I10", $"in the end nodes {nodes[0]} and {node} have delivered different messages ({first.Count} and "
                     + $"{process.Count})");
+            }
+            else if (!isSame)
+            {
+                Excused.Add(Excuses.ReusedRingId);
             }
         }
     }
@@ -150,7 +164,16 @@ internal sealed class MessageChecker : RingChecker
         }
     }
 
-    private sealed record Interval(uint Node, int Count, ulong Order, uint[] Transitional);
+    private void CountUncertain(Interval first, Interval second)
+    {
+        var isSame = first.Count == second.Count && first.Order == second.Order && first.Transitional.SequenceEqual(second.Transitional);
+        if (!isSame && !(first.IsCertain && second.IsCertain))
+        {
+            Excused.Add(Excuses.ReusedRingId);
+        }
+    }
+
+    private sealed record Interval(uint Node, int Count, ulong Order, uint[] Transitional, bool IsCertain);
 
     private sealed class Process
     {

@@ -1,3 +1,4 @@
+using Mainstay.Simulator.Excusing;
 using Mainstay.Totem;
 
 namespace Mainstay.Simulator.Ring.Checkers;
@@ -25,6 +26,9 @@ internal abstract class RingChecker
 {
     /// <summary>Violations found, in order; only the first few are kept. Checkers of one run share the list.</summary>
     public List<Violation> Violations { get; init; } = [];
+
+    /// <summary>What has been let pass. Checkers of one run share the counts.</summary>
+    public ExcuseCounts Excused { get; init; } = new();
 
     /// <summary>Which ring ids can be told apart: nothing is promised for the others.</summary>
     public RingIdentities Identities { get; init; } = new();

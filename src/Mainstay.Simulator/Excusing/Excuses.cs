@@ -1,0 +1,310 @@
+namespace Mainstay.Simulator.Excusing;
+
+/// <summary>Every excuse of the simulators' checkers. A test keeps <c>docs/internals/excuses.md</c> equal to this list.</summary>
+internal static class Excuses
+{
+    // This field must come first, because the others add themselves to it.
+    private static readonly List<Excuse> s_all = [];
+
+    public static Excuse LyingFenceDevice { get; } = Define(
+        "lying-fence-device", "cluster", "RES-1, RES-2",
+        "A service starts beside a host that a fence device has falsely reported as down.",
+        new KnownFaultRow("lying-fence-device"));
+
+    public static Excuse PausedWithWatchdog { get; } = Define(
+        "paused-with-watchdog", "cluster", "RES-1, RES-2",
+        "A service starts beside a machine that was paused together with its watchdog.",
+        new KnownFaultRow("paused-with-watchdog"));
+
+    public static Excuse WatchdogWaitUnchecked { get; } = Define(
+        "watchdog-wait-unchecked", "cluster", "RES-2",
+        "A service starts elsewhere after it went down unseen on a host with a watchdog.",
+        new StatedReason("Nobody reports such a host as down. RES-1 still fails if the service runs there."));
+
+    public static Excuse ResumedWithVote { get; } = Define(
+        "resumed-with-vote", "cluster", "RES-3",
+        "A paused machine rejoins with its services. It had the arbiter's vote earlier in the same split.",
+        new KnownFaultRow("resumed-with-vote"));
+
+    public static Excuse ResumedWithNewManager { get; } = Define(
+        "resumed-with-new-manager", "cluster", "RES-3",
+        "A paused machine rejoins with its services. Its manager has restarted since the pause.",
+        new KnownFaultRow("resumed-with-vote"));
+
+    public static Excuse EarlierFault { get; } = Define(
+        "earlier-fault", "cluster", "HEALTHY-1, HEALTHY-2, NEED-1",
+        "A host that works again is fenced, reset or emptied. It had a fault since the last recovery.",
+        new StatedReason("A fencing can arrive after the host's return. Too wide: nothing checks that it was ordered for that fault."));
+
+    public static Excuse SplitOfTwo { get; } = Define(
+        "split-of-two", "cluster", "HEALTHY-1, NEED-1",
+        "Of two nodes in a split, the one with the higher id is fenced, reset or emptied.",
+        new KnownFaultRow("split-of-two"));
+
+    public static Excuse SplitLostByLowerId { get; } = Define(
+        "split-lost-by-lower-id", "cluster", "HEALTHY-1, NEED-1",
+        "Of two nodes in a split, the one with the lower id is fenced, reset or emptied.",
+        new StatedReason(
+            "A slow or failing device can reverse the race. Too wide: the lower id should win, and nothing checks why it has lost."));
+
+    public static Excuse StalledManager { get; } = Define(
+        "stalled-manager", "cluster", "HEALTHY-1, NEED-1",
+        "A host resets itself after its manager has hung.",
+        new KnownFaultRow("stalled-manager"));
+
+    public static Excuse HangingManager { get; } = Define(
+        "hanging-manager", "cluster", "HEALTHY-1, NEED-1",
+        "A host is fenced or emptied after its manager has hung.",
+        new StatedReason("The others cannot know what such a manager does. Too wide: a hang of any length counts."));
+
+    public static Excuse HangingPeers { get; } = Define(
+        "hanging-peers", "cluster", "HEALTHY-1, NEED-1",
+        "A node has quorum only with peers that hang or are paused, and is fenced, reset or emptied.",
+        new StatedReason("Without answers from a majority, the node cannot know that it is safe."));
+
+    public static Excuse ManagerAway { get; } = Define(
+        "manager-away", "cluster", "HEALTHY-1, NEED-1",
+        "A host is fenced, reset or emptied less than 7.2 s after its manager has ended, or after a new one has started.",
+        new StatedReason(
+            "The host's own watchdog may not wait. Too wide: the others should wait 8 s, but NEED-1 asks for 2.5 s, and HEALTHY-1 for"
+            + " none."));
+
+    public static Excuse ManagerLateWhileRingForms { get; } = Define(
+        "manager-late-while-ring-forms", "cluster", "NEED-1",
+        "A new manager still waits for the ring 7.2 s after the old one's end. Its host, or a remote node, goes down or is emptied.",
+        new KnownFaultRow("manager-late-while-ring-forms"));
+
+    public static Excuse SbdWithoutDisks { get; } = Define(
+        "sbd-without-disks", "cluster", "HEALTHY-1, NEED-1",
+        "A host goes down after sbd has lost its disks. Its manager was away or had not joined, its only peer was lost, or a hanging "
+        + "manager left it with half of the members.",
+        new StatedReason("The host cannot know whether a poison pill was written, so the reset is needed."));
+
+    public static Excuse StoppedNodeFenced { get; } = Define(
+        "stopped-node-fenced", "cluster", "HEALTHY-1, NEED-1",
+        "A node that has stopped in order is fenced.",
+        new StatedReason("A manager that has not seen the stop must fence the node. Too wide: it also passes if the stop was seen."));
+
+    public static Excuse RemoteOwnerLost { get; } = Define(
+        "remote-owner-lost", "cluster", "HEALTHY-2, NEED-1",
+        "A healthy remote host resets itself after the loss of its owner. HEALTHY-2 requires a maintenance. NEED-1 accepts any second"
+        + " fault, even a step of a clock.",
+        new KnownFaultRow("remote-owner-lost"));
+
+    public static Excuse RemoteOwnerHangs { get; } = Define(
+        "remote-owner-hangs", "cluster", "NEED-1",
+        "A healthy remote host resets itself while its owner hangs.",
+        new KnownFaultRow("remote-owner-lost"));
+
+    public static Excuse NoOwnerLeft { get; } = Define(
+        "no-owner-left", "cluster", "HEALTHY-2, NEED-1",
+        "A healthy remote host or guest goes down or is emptied. Every member has failed, lost quorum or been told to leave.",
+        new StatedReason(
+            "No member may hold the connection. Too wide: it lasts until the recovery, and NEED-1 also adds up faults at different "
+            + "times."));
+
+    public static Excuse RemoteAgentFailed { get; } = Define(
+        "remote-agent-failed", "cluster", "HEALTHY-2",
+        "A remote host or guest goes down after an action other than a stop has failed on it.",
+        new StatedReason("A failed action can make the cluster recover the node. Too wide: any failure counts."));
+
+    public static Excuse RemoteStillBanned { get; } = Define(
+        "remote-still-banned", "cluster", "HEALTHY-2",
+        "A remote host or guest goes down while a failed start from an earlier episode still bans its connection.",
+        new StatedReason("The ban can leave no member that may hold the connection."));
+
+    public static Excuse GuestBesideStandby { get; } = Define(
+        "guest-beside-standby", "cluster", "HEALTHY-2",
+        "A guest is stopped after a member that did not run it was put into standby.",
+        new StatedReason("Its machine may have been on its way to that member. Too wide: it covers all guests."));
+
+    public static Excuse LostMigrationResult { get; } = Define(
+        "lost-migration-result", "cluster", "NEED-1",
+        "A service is restarted after the manager on its source died in the first half of a live migration.",
+        new StatedReason("The result of the migration is lost, so only a restart is safe."));
+
+    public static Excuse DependentCannotStart { get; } = Define(
+        "dependent-cannot-start", "cluster", "NEED-1",
+        "A working service is stopped because a service that must run with it cannot start or reload there.",
+        new StatedReason("The colocation moves both to another host."));
+
+    public static Excuse HalfRecovered { get; } = Define(
+        "half-recovered", "cluster", "NEED-1",
+        "A service that has just started is stopped again before its dependent has started.",
+        new StatedReason("A new plan may still move both, and the recovery is not over."));
+
+    public static Excuse MigrationBesideFault { get; } = Define(
+        "migration-beside-fault", "cluster", "MIG-1",
+        "A migrating service is stopped after a fault or a change during the migration.",
+        new StatedReason("The event may be a reason to give the migration up. Too wide: it need not concern the service."));
+
+    public static Excuse MigrationOfCutOffGuest { get; } = Define(
+        "migration-of-cut-off-guest", "cluster", "MIG-1",
+        "A migrating machine is stopped while its guest is cut off.",
+        new StatedReason("The cluster may first notice the cut when it moves the connection. It then fences the guest by a stop."));
+
+    public static Excuse MigrationToLeavingNode { get; } = Define(
+        "migration-to-leaving-node", "cluster", "MIG-1",
+        "A migrating service is stopped after its target was told to shut down.",
+        new StatedReason("The ring can deliver that request after the migration has begun."));
+
+    public static Excuse OrderBehindLateAction { get; } = Define(
+        "order-behind-late-action", "cluster", "ACT-2",
+        "An action is ordered while one that a hanging manager began too late still runs.",
+        new StatedReason("The coordinator has given the first one up. The second one waits behind it."));
+
+    public static Excuse ActionWithoutQuorum { get; } = Define(
+        "action-without-quorum", "cluster", "ACT-3",
+        "A returned node probes or stops a resource while a device is still fencing it. It has no quorum.",
+        new StatedReason("A node without quorum must find and stop its resources."));
+
+    public static Excuse FencingUnknownToNode { get; } = Define(
+        "fencing-unknown-to-node", "cluster", "ACT-3",
+        "A returned node gets an action while a device is still fencing it. Its status does not show that fencing as pending.",
+        new StatedReason("A partition cannot know what another one does."));
+
+    public static Excuse LateUnfencing { get; } = Define(
+        "late-unfencing", "cluster", "UNF-1",
+        "A node is unfenced again by a call that is no longer wanted, or was meant for its previous manager.",
+        new StatedReason("Such a call can wait behind a hanging device."));
+
+    public static Excuse ForkAfterMinority { get; } = Define(
+        "fork-after-minority", "cluster", "CIB-1",
+        "A node reports a fork after a minority of the managers has taken changes.",
+        new KnownFaultRow("forked-configuration"));
+
+    public static Excuse ForkAfterLostRevisions { get; } = Define(
+        "fork-after-lost-revisions", "cluster", "CIB-1",
+        "A node reports a fork after a disk has lost revisions.",
+        new KnownFaultRow("forked-configuration"));
+
+    public static Excuse ForkAfterEarlierEpisode { get; } = Define(
+        "fork-after-earlier-episode", "cluster", "CIB-1",
+        "A node reports a fork. A minority took changes, or a disk lost revisions, only before the last recovery.",
+        new StatedReason("Too wide: one such event excuses all forks for the rest of the run."));
+
+    public static Excuse ForkInSplit { get; } = Define(
+        "fork-in-split", "cluster", "CIB-1",
+        "Two nodes fork the history during a maintenance, or beside a fault of their daemons, disks or fencing.",
+        new KnownFaultRow("change-lost-in-split"));
+
+    public static Excuse ChangeInFork { get; } = Define(
+        "change-in-fork", "cluster", "CIB-1",
+        "An acknowledged change is only in the copy of a reported fork.",
+        new KnownFaultRow("forked-configuration"));
+
+    public static Excuse ChangeLostWithDisks { get; } = Define(
+        "change-lost-with-disks", "cluster", "CIB-1",
+        "An acknowledged change is lost without a report, after disks have gone back in time.",
+        new StatedReason("No disk knows the change as committed any more."));
+
+    public static Excuse UnchangedRequestUndone { get; } = Define(
+        "unchanged-request-undone", "cluster", "CIB-1",
+        "An acknowledged request that changed nothing is undone by a node that returns with a newer configuration.",
+        new KnownFaultRow("unchanged-request-undone"));
+
+    public static Excuse DeletedOnRemote { get; } = Define(
+        "deleted-on-remote", "cluster", "DEL-1",
+        "A deleted resource runs on, on a remote host or a guest.",
+        new KnownFaultRow("deleted-runs-on"));
+
+    public static Excuse DeletedInMaintenance { get; } = Define(
+        "deleted-in-maintenance", "cluster", "DEL-1",
+        "A deleted resource runs on after an episode with a maintenance.",
+        new StatedReason(
+            "The cluster must not stop a service in maintenance. Too wide: the maintenance may have ended before the deletion."));
+
+    public static Excuse DeletedAfterFailure { get; } = Define(
+        "deleted-after-failure", "cluster", "DEL-1",
+        "A deleted resource runs on where its probe has failed, or where a cleanup has erased its failed action.",
+        new KnownFaultRow("deleted-runs-on"));
+
+    public static Excuse DeletedUnseen { get; } = Define(
+        "deleted-unseen", "cluster", "DEL-1",
+        "A deleted resource runs on, on a member that had no history of it and has skipped a version or lost its configuration.",
+        new KnownFaultRow("deleted-runs-on"));
+
+    public static Excuse LongerRecovery { get; } = Define(
+        "longer-recovery", "cluster", "LIVE-1",
+        "A recovery takes more than 300 s.",
+        new StatedReason(
+            "The ring's hold-out is added to the limit, and so is the time by which a remote host's promise exceeds 60 s."));
+
+    public static Excuse RecoveryWithCleanup { get; } = Define(
+        "recovery-with-cleanup", "cluster", "LIVE-1",
+        "The simulated administrator cleans up failures on record before the cluster has recovered.",
+        new StatedReason("A failure can ban a service until a cleanup. Such a run does not show a recovery without a human."));
+
+    public static Excuse RecoveryWithReboot { get; } = Define(
+        "recovery-with-reboot", "cluster", "LIVE-1",
+        "The simulated administrator reboots a host whose manager has ended with an error.",
+        new StatedReason("The manager refuses to run on. Such a run does not show a recovery without a human."));
+
+    public static Excuse ReusedRingId { get; } = Define(
+        "reused-ring-id", "ring", "I4, I10",
+        "Nodes disagree on the members or messages of a ring whose id may have been used before.",
+        new StatedReason(
+            "A node that has lost its stored ring id may use an id again. The checks of packets and tokens skip such a ring, and "
+            + "count nothing."));
+
+    public static Excuse PausedHostKeepsQuorum { get; } = Define(
+        "paused-host-keeps-quorum", "quorum", "one side has quorum",
+        "A host that stood still with its clock still has quorum beside the other side, for at most twice the device's timeout.",
+        new StatedReason("The host cannot know that time has passed until its timeouts have run."));
+
+    public static Excuse AsynchronousLoss { get; } = Define(
+        "asynchronous-loss", "database", "no commit is lost",
+        "A new primary lacks acknowledged commits under asynchronous replication.",
+        new KnownFaultRow("database-asynchronous-loss"));
+
+    public static Excuse AcceptedLoss { get; } = Define(
+        "accepted-loss", "database", "no commit is lost",
+        "Acknowledged commits are missing after a forced promotion.",
+        new StatedReason("The administrator has accepted the loss."));
+
+    public static Excuse RestoredBackup { get; } = Define(
+        "restored-backup", "database", "no commit is lost",
+        "Acknowledged commits are missing after the primary's data was replaced by a backup, up to the next promotion.",
+        new KnownFaultRow("database-older-data-served"));
+
+    public static Excuse RebuildsAfterForce { get; } = Define(
+        "rebuilds-after-force", "database", "one rebuild at a time",
+        "Two nodes rebuild at once after a forced promotion.",
+        new StatedReason(
+            "A forced promotion replaces the record that orders the rebuilds. Too wide: it lasts for the rest of the run."));
+
+    public static Excuse HeldAfterMeddling { get; } = Define(
+        "held-after-meddling", "database", "heals by itself",
+        "A node waits for an order to rebuild after a restore, a forced promotion or a write on a standby.",
+        new StatedReason("It may hold the only copy of some changes. Too wide: it lasts for the rest of the run."));
+
+    public static Excuse DoubtedPrediction { get; } = Define(
+        "doubted-prediction", "predictions", "predictions come true",
+        "More harm comes than a prediction with a doubt has listed.",
+        new StatedReason("The prediction has said that it cannot know."));
+
+    public static Excuse IncompleteAlarm { get; } = Define(
+        "incomplete-alarm", "predictions", "predictions come true",
+        "A prediction names harm, and other harm comes too.",
+        new StatedReason("The administrator was warned, but not of everything. Only a false \"safe\" fails the campaign."));
+
+    public static Excuse FalseAlarm { get; } = Define(
+        "false-alarm", "predictions", "predictions come true",
+        "A prediction names harm, and none comes.",
+        new StatedReason("A needless warning harms no service."));
+
+    public static Excuse FlawedCluster { get; } = Define(
+        "flawed-cluster", "predictions", "RES-1, RES-2, ACT-1 to ACT-3, UNF-1",
+        "A cluster whose predictions are judged breaks a rule of the manager.",
+        new StatedReason(
+            "Many have a flaw on purpose, such as a missing agent. Too wide: nothing checks that the flaw is the cause."));
+
+    public static IReadOnlyList<Excuse> All => s_all;
+
+    private static Excuse Define(string name, string simulator, string rule, string excused, ExcuseBasis basis)
+    {
+        var excuse = new Excuse(name, simulator, rule, excused, basis);
+        s_all.Add(excuse);
+        return excuse;
+    }
+}
