@@ -7,7 +7,8 @@ import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 
-from labkit import Lab, evidence, scenario
+from labkit import Lab, evidence, excuses, scenario
+from labkit.excuses import Excuse
 from scenarios.replicated import administration, failures, rebuilds, replicas, restores
 from scenarios.replicated.cluster import SERVERS, DatabaseCluster
 
@@ -95,6 +96,7 @@ def play_all(cluster: DatabaseCluster, cases: Sequence[Case]) -> None:
     with cluster.under_load():
         for case in cases:
             play(cluster, case)
+    excuses.report({Excuse.GIVEN_UP_ROWS.label: cluster.forgiven_count})
 
 
 if __name__ == "__main__":

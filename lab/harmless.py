@@ -2,10 +2,11 @@
 """Plays harmless events on a web server's cluster, under a client. LAB_DIR names the lab."""
 from pathlib import Path
 
-from labkit import Hardware, scenario
+from labkit import Hardware, excuses, scenario
+from labkit.excuses import Excuse
 from scenarios.maintenance import events
 from scenarios.maintenance.cluster import lab
-from scenarios.maintenance.tutorial import set_up_tutorial, uninterrupted
+from scenarios.maintenance.tutorial import excused_gaps, set_up_tutorial, uninterrupted
 from scenarios.maintenance.upgrade import upgrade
 
 
@@ -22,6 +23,7 @@ def play(package: Path, earlier: Path | None, in_place: bool, has_watchdogs: boo
         if event.__name__ in names:
             with uninterrupted(event.__name__, cuts_client=event in events.CUTTING_THE_CLIENT):
                 event()
+    excuses.report({Excuse.CLIENT_CUT_OFF.label: len(excused_gaps)})
 
 
 def main() -> None:

@@ -6,7 +6,8 @@ from collections import Counter
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-from labkit import LabError, evidence, markdown, scenario
+from labkit import LabError, evidence, excuses, markdown, scenario
+from labkit.excuses import Excuse
 from labkit.logs import keep_logs
 from labkit.packaged import USE_API
 from scenarios.predictions.blind_defects import BLIND_DEFECTS
@@ -136,6 +137,7 @@ def play_defects(package: Path, patterns: list[str], keep: bool) -> int:
             for title, counts in results.items() if title != "controls"]
     evidence.publish("results", markdown.table(["cases", "warning", "only a notice", "not reported"], rows),
                      f"{total['sound']} services without a defect failed over, and gave no warning.")
+    excuses.report({Excuse.MISSED_DEFECT.label: total["MISSED"]})
     is_valid = total.total() > 0 and total["FAILED"] + total["HARMLESS"] == 0
     return 0 if is_valid and found >= FOUND_SHARE * (found + total["MISSED"]) else 1
 

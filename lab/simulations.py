@@ -10,11 +10,12 @@ import os
 import random
 import re
 import subprocess
-from dataclasses import dataclass
+from collections import Counter
+from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from labkit import ROOT, LabError, evidence, expect, markdown, scenario
+from labkit import ROOT, LabError, evidence, excuses, expect, markdown, scenario
 
 # Short runs try more clusters in the same time. The first two profiles find most violations, so they come first.
 CLUSTER_BATCHES = {
@@ -46,6 +47,7 @@ class Simulator:
     program: Path
     scale: float
     seed: int
+    excused: Counter[str] = field(default_factory=Counter)      # The excuses of all batches so far, by name.
 
     def scaled(self, count: int) -> int:
         return math.ceil(count * self.scale)
@@ -62,7 +64,15 @@ class Simulator:
     def report(self, subject: str, count: int, options: str) -> dict[str, Any]:
         report: dict[str, Any] = json.loads(self.play(subject, count, f"{options} --json"))
         self.expect_complete(report["runs"], count)
+        self.excused.update(report["excuses"])
         return report
+
+    def count_excuses(self, output: str) -> None:
+        """Reads the line of excuses from one of the simulators that print no JSON."""
+        line = re.search(r"^excuses: \d+(.*)$", output, re.M)
+        if line is None:
+            raise LabError(f"the simulator has not counted its excuses:\n{output}")
+        self.excused.update({name: int(number) for name, number in re.findall(r"([a-z-]+) (\d+)", line[1])})
 
     def expect_complete(self, done: int, count: int) -> None:
         """A simulator that is interrupted reports success for the runs that it has finished."""
@@ -136,6 +146,7 @@ def count_runs(simulator: Simulator, subject: str, count: int) -> str:
     print(output)
     simulator.expect_complete(number_of("runs", output), count)
     evidence.count(number_of("runs", output), "simulated clusters")
+    simulator.count_excuses(output)
     return output
 
 
@@ -146,6 +157,7 @@ def predictions(simulator: Simulator) -> None:
         # This simulator does not count its runs, but a run has several comparisons.
         simulator.expect_complete(number_of("comparisons", output), count)
         evidence.count(number_of("comparisons", output), "predictions")
+        simulator.count_excuses(output)
         outputs.append(output)
     rows = [(f"`{verdict}`", number_of(verdict, outputs[0]), number_of(verdict, outputs[1])) for verdict in VERDICTS]
     simulator.publish(markdown.table(["result", "random clusters", "clusters with capacities"], rows))
@@ -156,6 +168,7 @@ def large_cluster(simulator: Simulator) -> None:
     output = simulator.run("large", f"--remotes={remotes}")
     print(output)
     expect("\nlose a member:" in output, "the simulator has not reached its last phase")
+    simulator.count_excuses(output)
     evidence.count(remotes, "simulated remote nodes")
     evidence.publish("results", f"```\n$ mainstay-sim large --remotes={remotes}\n{output}```")
 
@@ -177,7 +190,12 @@ def main() -> None:
         parser.error("--scale must be greater than 0")
     program = options.bin / "mainstay-sim"
     expect(program.exists(), f"{program} does not exist; run eng/native.sh, or name another folder with --bin")
-    CAMPAIGNS[options.campaign](Simulator(program, options.scale, options.seed))
+    simulator = Simulator(program, options.scale, options.seed)
+    campaign = CAMPAIGNS[options.campaign]
+    campaign(simulator)
+    # The fuzzer of the decoders has no excuses.
+    if campaign is not decoders:
+        excuses.report(simulator.excused)
 
 
 if __name__ == "__main__":

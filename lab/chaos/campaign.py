@@ -4,14 +4,16 @@ import time
 from collections.abc import Iterable, Iterator
 
 from labkit import LabError
+from labkit.excuses import Excuse
 from labkit.logs import keep_logs
 
 from .cluster import HEALTH_PAUSE_SECONDS, Cluster, lasting
 from .counts import Counts
 from .database_rules import lost_rows
+from .excusing import excused
 from .findings import Rule, Violation
 from .growth import Growth
-from .resets import Verdict, judge_resets, parse_reset
+from .resets import Verdict, healthy_resets, judge_resets, parse_reset
 from .rounds import WORD_SECONDS, Round
 from .script import END_OF_ROUND, FAILED, Step, cluster_line
 from .service_rules import PastRound, doubles, needless_interruptions
@@ -101,6 +103,8 @@ class Campaign:
         self._cluster.clean_up()
         alarms = lasting(self._new_false_alarms, WORD_SECONDS, HEALTH_PAUSE_SECONDS)
         self._false_alarms.update(alarms)
+        for _ in self._cluster.excused_findings:
+            self._counts.add_excuse(Excuse.MEASURED_FINDING)
         self._counts.add("judged/whole clusters")
         self._growth.sample_files()
         return losses + alarms
@@ -112,6 +116,8 @@ class Campaign:
         events = self._world.lab.events()[self._lab_events_judged:]
         self._lab_events_judged += len(events)
         resets = [reset for event in events if (reset := parse_reset(str(event)))]
+        for excuse in excused(situation, lambda then: healthy_resets(then, resets)).values():
+            self._counts.add_excuse(excuse)
         for reset, verdict in zip(resets, judge_resets(situation, resets)):
             self._counts.add(f"resets/{verdict.value}")
             if verdict is Verdict.HEALTHY:
@@ -124,8 +130,19 @@ class Campaign:
         self._counts.add("judged/gaps of clients", len(gaps))
         new_gaps = [gap for gap in gaps if not self._last_round.explains(gap, self._services)]
         needless = needless_interruptions(situation, self._services, instances, new_gaps)
+        self._count_excused_interruptions(situation, instances, gaps, new_gaps)
         self._last_round = PastRound(situation, instances, time.time())
         return [*doubles(self._services, instances), *needless]
+
+    def _count_excused_interruptions(
+            self, situation: Situation, instances: list[Instance], gaps: list[Gap], new_gaps: list[Gap]) -> None:
+        """A gap counts once it has ended, by the events of the round that explains it."""
+        ended = [gap for gap in gaps if gap.end is not None]
+        own = [gap for gap in ended if gap in new_gaps]
+        late = [gap for gap in ended if gap not in new_gaps]
+        used = excused(situation, lambda then: needless_interruptions(then, self._services, instances, own))
+        for excuse in [*used.values(), *self._last_round.excuses_of(late, self._services)]:
+            self._counts.add_excuse(excuse)
 
     def _take_timelines(self) -> tuple[list[Instance], list[Gap]]:
         """Returns what still lasts, and what has ended since the last call."""

@@ -8,7 +8,7 @@ from labkit import Result
 
 from .database_rules import unready_copies
 from .findings import Rule, Violation
-from .reports import Health, Status, false_alarms, false_comfort, false_status
+from .reports import EXCUSED_FINDINGS, Health, Status, false_alarms, false_comfort, false_status
 from .service_rules import missing_services
 from .shell import Shell
 from .situation import Situation
@@ -47,27 +47,32 @@ class Cluster:
         self.writer = writer
         self.transcript = world.folder / "commands.log"
         self.shell = Shell(world.lab, self.transcript)
+        self.excused_findings: frozenset[str] = frozenset()     # Those of the last report on a whole cluster.
         self._chance = Random(seed)
 
     @property
     def powerless(self) -> set[str]:
         return {host for host in self.world.layout.hosts if self.world.lab.process_of(host) is None}
 
-    def revive(self, victims: Iterable[str]) -> None:
-        """Switches hosts on, and starts the victims' daemons as an administrator would. It cleans up no failure."""
+    def revive(self, victims: Iterable[str]) -> bool:
+        """Switches hosts on, and starts the victims' daemons as an administrator would. It cleans up no failure.
+
+        Returns whether a victim has to wait for the boot of its only peer.
+        """
         powerless = self.powerless
         for host in sorted(powerless):
             self.world.lab.try_command("poweron", host)
         # Of two nodes, the one without power may have newer changes. The manual says to start that one first.
         nodes = self.world.layout.nodes
         if len(nodes) == 2 and powerless.intersection(nodes):
-            return
+            return not (set(victims) - powerless).isdisjoint(nodes)
         for host in sorted(set(victims) - powerless):
             states = self._unit_states(host)
             stopped = " ".join(unit for unit, state in states.items() if state in ("inactive", "failed"))
             if stopped:
                 script = f"systemctl reset-failed {stopped} || true; systemctl start --no-block {stopped}"
                 self.shell.try_run(host, script, ASK_SECONDS)
+        return False
 
     def look_under_faults(self, situation: Situation) -> Iterator[Violation]:
         witnesses = self.world.healthy_nodes
@@ -106,6 +111,7 @@ class Cluster:
 
     def look_at_health(self, trouble: str = "") -> Iterator[Violation]:
         """Health must not be OK if there is trouble. Without trouble the cluster is whole, and it must find nothing."""
+        self.excused_findings = frozenset()
         witnesses = [node for node in self.world.healthy_nodes if node in self.world.versions]
         if not witnesses:
             return
@@ -121,6 +127,7 @@ class Cluster:
         if trouble:
             yield from false_comfort(health, trouble)
             return
+        self.excused_findings = EXCUSED_FINDINGS.intersection(health.findings)
         for code in sorted(REMEDIES.keys() & health.findings.keys()):
             self.shell.try_run(asked, REMEDIES[code])
         yield from false_alarms(self.world, health)

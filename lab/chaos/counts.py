@@ -3,8 +3,13 @@ import json
 from collections import Counter
 from pathlib import Path
 
+from labkit.excuses import Excuse
+
 from .event import Family
 from .findings import Rule
+
+_REPORTED_GROUPS = (
+    "faults", "work", "reloads", "interrupted", "refused", "judged", "growth", "resets", "excuses", "violations")
 
 
 class Counts:
@@ -15,6 +20,9 @@ class Counts:
 
     def add(self, name: str, amount: int = 1) -> None:
         self.numbers[name] += amount
+
+    def add_excuse(self, excuse: Excuse) -> None:
+        self.add(f"excuses/{excuse.label}")
 
     def add_file(self, path: Path) -> None:
         self.numbers.update(json.loads(path.read_text()))
@@ -50,7 +58,7 @@ class Counts:
             f"events: {self.events()}",
             f"acknowledged changes: {self.numbers['changes']}",
         ]
-        for name in ("faults", "work", "reloads", "interrupted", "refused", "judged", "growth", "resets", "violations"):
+        for name in _REPORTED_GROUPS:
             group = self.group(name)
             kinds = ", ".join(f"{kind} {number}" for kind, number in group.items())
             lines.append(f"{name}: {sum(group.values())}" + (f" ({kinds})" if group else ""))

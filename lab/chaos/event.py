@@ -7,6 +7,7 @@ from random import Random
 from typing import ClassVar, Self
 
 from labkit import LabError
+from labkit.excuses import Excuse
 
 from . import kinds
 from .findings import Rule
@@ -55,6 +56,7 @@ class Impact:
     bad_disks: tuple[str, ...] = ()         # These nodes do not count for the majority that must store a change.
     fragile: tuple[str, ...] = ()           # These hosts may fail if another event disturbs a host too.
     further_licences: tuple[Licence, ...] = ()      # They apply only if another event may interrupt a service.
+    excuse: Excuse | None = None            # The harm and the licences are not what a user may expect of the event.
 
     @property
     def interrupts(self) -> bool:
@@ -132,6 +134,10 @@ class Event:
     def impact(self, world: World) -> Impact:
         """Says what the event and its repair may do, as narrowly as is known without asking the cluster."""
         return Impact()
+
+    def precaution(self, world: World) -> Excuse | None:
+        """Says whether the event was drawn so that it avoids a known harm."""
+        return None
 
     def preview(self, world: World, shell: Shell) -> set[Change] | None:
         """Asks the cluster what the event would do. Returns None if the kind has no preview."""

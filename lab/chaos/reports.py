@@ -17,6 +17,9 @@ _DATABASE_AGENTS = ("ocf:mainstay:PostgreSQL", "ocf:mainstay:MariaDB", "ocf:main
 _MEASURED = {"pause-nearly-used", "failover-too-slow", "two-node-delay-short", "timeout-too-short",
              "fencing-timeout-too-short", "planning-slow"}
 
+# The crash of a database server stays a finding for ten minutes.
+EXCUSED_FINDINGS = frozenset({*_MEASURED, "database-crashed"})
+
 
 class Status:
     """The output of `crm_mon --output-as=xml` on one node."""
@@ -94,8 +97,7 @@ class Health:
 
 def false_alarms(world: World, health: Health) -> Iterator[Violation]:
     """Finds what `health` has against a whole cluster."""
-    # The crash of a database server stays a finding for ten minutes.
-    possible = {*_MEASURED, "database-crashed"}
+    possible = set(EXCUSED_FINDINGS)
     if len(set(world.versions.values())) > 1:
         possible.add("version-differs")
     if any(is_outdated(world.lab, node, unit) for node in world.layout.nodes for unit in world.layout.units(node)):

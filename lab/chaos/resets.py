@@ -6,8 +6,10 @@ import re
 from dataclasses import dataclass
 from enum import Enum
 
+from labkit.excuses import Excuse
+
 from .event import Harm
-from .situation import Situation, has_quorum
+from .situation import Situation
 
 _RESET = re.compile(r"(\d+\.\d+) (watchdog resets|self-reboot|sysrq [boc]|fence reboot|fence off) (n\d+)(?! done)\b")
 
@@ -47,6 +49,10 @@ def judge_resets(situation: Situation, resets: list[Reset]) -> list[Verdict]:
     return verdicts
 
 
+def healthy_resets(situation: Situation, resets: list[Reset]) -> list[Reset]:
+    return [reset for reset, verdict in zip(resets, judge_resets(situation, resets)) if verdict is Verdict.HEALTHY]
+
+
 def _verdict(situation: Situation, down: set[str], host: str) -> Verdict:
     failed = situation.victims(Harm.FAILS) | down
     leaving = situation.victims(Harm.LEAVES)
@@ -61,11 +67,11 @@ def _verdict(situation: Situation, down: set[str], host: str) -> Verdict:
         # Its owner may have failed. If no member can take the connection over, only fencing stops its services.
         if any(situation.strands_remote(gone | down) for gone in situation.outcomes):
             return Verdict.VICTIM
-    if host in leaving:
+    if host in leaving and situation.allows(Excuse.LEAVING_BESIDE_FAULT):
         # A node that leaves while another host is gone may lose quorum before it has stopped its resources.
         others = (failed | leaving) - {host}
         return Verdict.NO_QUORUM if others else Verdict.HEALTHY
-    if not has_quorum(situation.layout, failed | leaving):
+    if situation.loses_quorum(failed | leaving):
         return Verdict.NO_QUORUM
     if contestants & situation.victims(Harm.FAILS):
         # The failed node may have won the contest before it failed.

@@ -7,10 +7,12 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 
 from labkit import LabError
+from labkit.excuses import Excuse
 
 from .cluster import HEALTH_PAUSE_SECONDS, Cluster, lasting
 from .counts import Counts
 from .event import Change, Event, FalseWord, Family, Harm, Impact, Mismatch, Verb
+from .excusing import excused
 from .findings import Rule, Violation
 from .hostwork.steps import REMOTE_DETECTION_SECONDS
 from .script import Play, Sleep, Step
@@ -61,6 +63,7 @@ class Round:
         self._pool = ThreadPoolExecutor(16)
         self._playing: list[Future[None]] = []
         self._next_revival = 0.0
+        self._excused: set[tuple[Excuse, object]] = set()
 
     def take(self, step: Step) -> None:
         if isinstance(step, Play):
@@ -74,6 +77,8 @@ class Round:
         """Ends the round. Returns whether the cluster is whole again."""
         self._await_events()
         self._pool.shutdown()
+        if self._world.layout.remote:
+            self._let_pass(Excuse.LONG_REMOTE_TIMEOUT)
         for act in self._acts:
             self._judge_outcome(act)
         faults = [act for act in reversed(self._acts) if act.event.family is Family.FAULT]
@@ -99,6 +104,12 @@ class Round:
         # A takeover by watchdog and a hold-out last a multiple of the time that the ring needs to form again.
         return self._settle_seconds + self._world.fencing_factor * self._reform_seconds
 
+    def _let_pass(self, excuse: Excuse, subject: object = None) -> None:
+        """A round looks at the same things repeatedly, but counts an excuse once for each subject."""
+        if (excuse, subject) not in self._excused:
+            self._excused.add((excuse, subject))
+            self._counts.add_excuse(excuse)
+
     def _sleep(self, seconds: float) -> None:
         """The time before the first event is meant to spare the processors, so the writer rests too."""
         if self._acts:
@@ -115,7 +126,12 @@ class Round:
         preview = None if self._acts else self._ask_preview(step.event)
         act = _Act(step.event, impact, time.time(), preview=preview)
         self._acts.append(act)
-        if any(self._needs_quiet(each) for each in self._acts):
+        if precaution := step.event.precaution(self._world):
+            self._counts.add_excuse(precaution)
+        if any(self._is_previewed_restart(each) for each in self._acts):
+            self._let_pass(Excuse.RESTING_WRITER)
+            self._cluster.writer.pause()
+        elif any(each.event.pauses_writer for each in self._acts):
             self._cluster.writer.pause()
         else:
             self._cluster.writer.resume()
@@ -126,18 +142,20 @@ class Round:
         if not step.in_background:
             self._playing[-1].result()
 
-    def _needs_quiet(self, act: _Act) -> bool:
+    def _is_previewed_restart(self, act: _Act) -> bool:
         """A change in the middle of a previewed restart causes a new plan, in which the service has no stickiness."""
         preview = act.preview or set()
         stops = [change for change in preview if change.verb is Verb.STOP]
         restarts = any(Change(Verb.START, stop.service, stop.host) in preview for stop in stops)
-        return act.event.pauses_writer or (restarts and self._is_undisturbed(act))
+        return restarts and self._is_undisturbed(act)
 
     def _ask_preview(self, event: Event) -> set[Change] | None:
         try:
             return event.preview(self._world, self._cluster.shell)
         except (LabError, FalseWord) as failure:
-            if not event.may_be_refused:
+            if event.may_be_refused:
+                self._counts.add_excuse(Excuse.REFUSED_WORK)
+            else:
                 self.violations.append(Violation(Rule.FALSE_PREVIEW, f"{event.kind} got no preview: {failure}"))
             return None
 
@@ -177,6 +195,10 @@ class Round:
             self.refusals.append(f"{kind}: {act.failure}")
             if self._must_succeed(act):
                 self.violations.append(Violation(Rule.STUCK, f"an undisturbed cluster refused {kind}: {act.failure}"))
+            elif isinstance(act.failure, Mismatch):
+                self._counts.add_excuse(Excuse.MISMATCH_BESIDE_EVENT)
+            elif act.event.family is not Family.FAULT:
+                self._counts.add_excuse(Excuse.REFUSED_WORK)
         else:
             self._counts.add(f"{act.event.family.value}/{kind}")
             if act.failure:
@@ -186,6 +208,8 @@ class Round:
         self._await_events()
         self._await_detection()
         troubles = lasting(lambda: self._cluster.look_under_faults(self.situation), self._limit)
+        for missing, excuse in excused(self.situation, self._missing_services).items():
+            self._let_pass(excuse, missing)
         if troubles:
             self.violations += troubles
             self._judge_health_without_services(self.situation)
@@ -200,6 +224,9 @@ class Round:
         if self._known_trouble():
             self._counts.add("judged/health under faults")
             self.violations += lasting(self._look_for_alarm, WORD_SECONDS, HEALTH_PAUSE_SECONDS)
+
+    def _missing_services(self, situation: Situation) -> Iterator[Violation]:
+        return missing_services(self._world, situation) if situation.must_recover else iter(())
 
     def _await_detection(self) -> None:
         """A cluster that has not yet noticed a failure would seem to be at rest."""
@@ -233,14 +260,20 @@ class Round:
         self.violations += lasting(look, WORD_SECONDS)
 
     def _judge_preview(self, act: _Act) -> None:
-        if act.preview is None or not self._is_undisturbed(act):
+        if act.preview is None:
             return
         observer = self._world.observer
         observed = {instance.service for instance in observer.instances()} | set(self._world.services)
         preview = {change for change in act.preview if change.service in observed}
-        self._counts.add("judged/previews")
-        self.violations += lasting(
-            lambda: false_preview(act.event.kind, preview, observer.instances(), act.begin), WORD_SECONDS)
+
+        def look() -> Iterator[Violation]:
+            return false_preview(act.event.kind, preview, observer.instances(), act.begin)
+
+        if self._is_undisturbed(act):
+            self._counts.add("judged/previews")
+            self.violations += lasting(look, WORD_SECONDS)
+        elif next(look(), None):
+            self._counts.add_excuse(Excuse.PREVIEW_BESIDE_EVENT)
 
     def _known_trouble(self) -> str:
         if powerless := self._cluster.powerless & set(self._world.layout.workers):
@@ -286,5 +319,7 @@ class Round:
 
     def _revive(self, acts: list[_Act]) -> None:
         if time.monotonic() >= self._next_revival:
-            self._cluster.revive(host for act in acts for host in act.impact.victims)
+            must_wait = self._cluster.revive(host for act in acts for host in act.impact.victims)
+            if must_wait:
+                self._let_pass(Excuse.BOOT_ORDER)
             self._next_revival = time.monotonic() + REVIVE_SECONDS

@@ -4,7 +4,10 @@ import math
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
+from labkit.excuses import Excuse
+
 from .event import Change, Licence, Verb
+from .excusing import excused
 from .findings import Rule, Violation
 from .shell import clock
 from .situation import Situation
@@ -25,6 +28,14 @@ class PastRound:
     def explains(self, gap: Gap, services: Services) -> bool:
         """Whether the gap began in this round, and had a licence there."""
         return gap.begin < self.end and not needless_interruptions(self.situation, services, self.instances, [gap])
+
+    def excuses_of(self, gaps: Sequence[Gap], services: Services) -> list[Excuse]:
+        """Returns the excuse of each explained gap that has needed one."""
+        def judge(situation: Situation) -> set[Violation]:
+            counted = needless_interruptions(situation, services, self.instances, [])
+            return set(needless_interruptions(situation, services, self.instances, gaps)).difference(counted)
+
+        return list(excused(self.situation, judge).values())
 
 
 def doubles(services: Services, instances: Sequence[Instance]) -> Iterator[Violation]:
@@ -64,7 +75,8 @@ def _unlicensed(
         then = situation.at(gap.end or math.inf)
         licences = _all_licences(then, gone) + [Licence(host=host) for host in then.unreachable]
         # The primary of two nodes commits alone only once the other node is fenced.
-        if _may_lack_copies(then) or (len(then.layout.nodes) == 2 and then.harmed):
+        may_wait = _may_lack_copies(then) or (len(then.layout.nodes) == 2 and then.harmed)
+        if may_wait and then.allows(Excuse.DATABASE_WAITS):
             licences += [Licence(service.name) for service in services.values() if service.is_lossless]
         if gap.service not in _exposed(licences, services, instances):
             length = f"for {gap.end - gap.begin:.1f} s" if gap.end else "any more"
@@ -105,10 +117,11 @@ def _with_dependants(names: set[str], services: Services) -> set[str]:
 def missing_services(world: World, situation: Situation) -> Iterator[Violation]:
     """Finds the services that must run and answer in this situation, and do not."""
     services = dict(world.services)
-    excused = _with_dependants({name for name in services if _may_be_down(world, situation, services[name])}, services)
+    may_be_down = {name for name in services if _may_be_down(world, situation, services[name])}
+    may_be_down = _with_dependants(may_be_down, services)
     silent = {gap.service for gap in world.observer.gaps() if gap.end is None}
     for name, service in services.items():
-        if name in excused:
+        if name in may_be_down:
             continue
         leaders = world.hosts_of(name, service.leading_role)
         if not leaders:
@@ -122,7 +135,7 @@ def missing_services(world: World, situation: Situation) -> Iterator[Violation]:
 
 
 def _may_be_down(world: World, situation: Situation, service: Service) -> bool:
-    if service.is_lossless and _may_lack_copies(situation):
+    if service.is_lossless and _may_lack_copies(situation) and situation.allows(Excuse.DATABASE_WAITS):
         return True
     hosts = set(world.possible_hosts(service))
     until_repair = [licence for licence in situation.licences if licence.stays_down]

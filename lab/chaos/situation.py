@@ -1,29 +1,39 @@
 """What follows from the events of a round. The nemesis derives it from their impacts, and never asks the cluster."""
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+
+from labkit.excuses import Excuse
 
 from .event import Harm, Impact, Licence
 from .layout import Layout
+
+_EXCUSE_OF_HARM = {Harm.CONTEST: Excuse.EITHER_OF_TWO, Harm.UNKNOWN: Excuse.PARTIAL_CUT}
 
 
 @dataclass(frozen=True)
 class Situation:
     layout: Layout
     history: tuple[tuple[float, Impact], ...] = ()
+    denied: frozenset[Excuse] = frozenset()     # A verdict denies none. chaos/excusing.py does, to count them.
+
+    def allows(self, excuse: Excuse | None) -> bool:
+        return excuse not in self.denied
 
     def after(self, impact: Impact, time: float) -> "Situation":
-        return Situation(self.layout, (*self.history, (time, impact)))
+        return replace(self, history=(*self.history, (time, impact)))
 
     def at(self, time: float) -> "Situation":
         """Leaves out the events that began later, because they excuse nothing."""
-        return Situation(self.layout, tuple((begin, impact) for begin, impact in self.history if begin <= time))
+        return replace(self, history=tuple((begin, impact) for begin, impact in self.history if begin <= time))
 
     @property
     def impacts(self) -> list[Impact]:
         return [impact for _, impact in self.history]
 
     def victims(self, *harms: Harm) -> set[str]:
-        hosts = {host for impact in self.impacts if impact.harm in harms for host in impact.victims}
-        if Harm.FAILS in harms and sum(impact.disturbs_host for impact in self.impacts) > 1:
+        hosts = {host for impact in self.impacts if impact.harm in harms for host in impact.victims
+                 if self.allows(impact.excuse) and self.allows(_EXCUSE_OF_HARM.get(impact.harm))}
+        has_second_fault = sum(impact.disturbs_host for impact in self.impacts) > 1
+        if Harm.FAILS in harms and has_second_fault and self.allows(Excuse.FRAGILE_HOST):
             hosts.update(host for impact in self.impacts for host in impact.fragile)
         return hosts
 
@@ -33,6 +43,8 @@ class Situation:
 
     @property
     def unreachable(self) -> set[str]:
+        if not self.allows(Excuse.UNREACHABLE_HOST):
+            return set()
         return {host for impact in self.impacts for host in impact.unreachable}
 
     @property
@@ -44,11 +56,15 @@ class Situation:
     @property
     def keeps_quorum(self) -> bool:
         """Whether the unharmed hosts are certain to have quorum throughout."""
-        return not self.victims(Harm.UNKNOWN) and all(has_quorum(self.layout, gone) for gone in self.outcomes)
+        return not self.victims(Harm.UNKNOWN) and not any(map(self.loses_quorum, self.outcomes))
+
+    def loses_quorum(self, gone: set[str]) -> bool:
+        return self.allows(Excuse.NO_MAJORITY) and not has_quorum(self.layout, gone)
 
     @property
     def must_recover(self) -> bool:
-        return self.keeps_quorum and not any(impact.blocks_recovery for impact in self.impacts)
+        is_blocked = self.allows(Excuse.RECOVERY_BLOCKED) and any(impact.blocks_recovery for impact in self.impacts)
+        return self.keeps_quorum and not is_blocked
 
     @property
     def must_take_changes(self) -> bool:
@@ -62,13 +78,16 @@ class Situation:
     @property
     def licences(self) -> list[Licence]:
         """The licences that the events have named. Those for their victims come on top."""
-        licences = [licence for impact in self.impacts for licence in impact.licences]
-        if any(impact.interrupts for impact in self.impacts):
+        licences = [licence for impact in self.impacts for licence in impact.licences
+                    if self.allows(impact.excuse or Excuse.NAMED_LICENCE)]
+        if self.allows(Excuse.REPLICATION_DISTURBED) and any(impact.interrupts for impact in self.impacts):
             licences += [licence for impact in self.impacts for licence in impact.further_licences]
         return licences
 
     def strands_remote(self, gone: set[str]) -> bool:
         """Whether every member is gone or in standby, so that none can run the connection of a remote node."""
+        if not self.allows(Excuse.STRANDED_REMOTE):
+            return False
         return all(node in gone or Licence(host=node) in self.licences for node in self.layout.nodes)
 
 

@@ -1,6 +1,8 @@
 """Daemons that crash, hang or are stopped with systemctl."""
+from dataclasses import replace
 from typing import ClassVar
 
+from labkit.excuses import Excuse
 from labkit.hosts import TIMED_OUT
 
 from ..event import Harm, Impact, Licence
@@ -41,6 +43,9 @@ class OfCurrentManager(HostFault):
     def targets(cls, world: World) -> tuple[str, ...]:
         return world.layout.current_nodes
 
+    def precaution(self, world: World) -> Excuse | None:
+        return None if world.layout.current_nodes == world.layout.nodes else Excuse.SPARED_MANAGER
+
 
 class KillManager(OfCurrentManager, Kill):
     kind = "kill-manager"
@@ -55,8 +60,10 @@ class HangManager(OfCurrentManager, Hang):
     unit = "mainstay-manager"
 
     def impact(self, world: World) -> Impact:
+        if not world.layout.has_watchdog:
+            return _impact_of_restart(self.host)
         # The manager feeds the watchdog, which does not wait until systemd has replaced it.
-        return super().impact(world) if world.layout.has_watchdog else _impact_of_restart(self.host)
+        return replace(super().impact(world), excuse=Excuse.HANG_MEETS_WATCHDOG)
 
     def claims(self, world: World) -> set[str]:
         return {"fencing"}
@@ -163,4 +170,5 @@ def _signal(name: str, unit: str) -> str:
 
 def _impact_of_restart(node: str) -> Impact:
     """The next manager takes the services over, if nothing delays its return. The promotion scores are lost."""
-    return Impact(victims=(node,), fragile=(node,), licences=(Licence(host=node, role=Role.PROMOTED),))
+    return Impact(victims=(node,), fragile=(node,), licences=(Licence(host=node, role=Role.PROMOTED),),
+                  excuse=Excuse.DEMOTED_AT_MANAGER_RESTART)

@@ -18,6 +18,7 @@ AFTERMATH_SECONDS = 12
 TOLERATED_PAUSE_SECONDS = 3
 
 requested_fencings: list[str] = []
+excused_gaps: list[float] = []
 
 
 def set_up_tutorial(package: Path, package_of_spare: Path, has_watchdogs: bool) -> None:
@@ -68,4 +69,5 @@ def uninterrupted(name: str, cuts_client: bool = False) -> Iterator[None]:
     gaps = [float(line.split()[2]) for line in seen.splitlines() if line.startswith("down ")]
     allowed = TOLERATED_PAUSE_SECONDS if cuts_client else 0
     expect(all(gap < allowed for gap in gaps), f"the client saw gaps of {gaps} s")
+    excused_gaps.extend(gaps)
     print(f"passed {name}: the client saw {len(gaps)} gaps", flush=True)

@@ -189,6 +189,10 @@ class DatabaseCluster:
     def forgive(self, rows: set[str]) -> None:
         self._forgiven |= rows
 
+    @property
+    def forgiven_count(self) -> int:
+        return len(self._forgiven)
+
     def longest_pause(self, since: float) -> float:
         times = [since, *(float(moment) for _, moment in self._lines() if float(moment) > since)]
         return max((later - earlier for earlier, later in pairwise(times)), default=0)
