@@ -16,23 +16,22 @@ public sealed class LibraryScenarioTests
     [InlineData("cpg-descriptor cpg-sizes cpg-wrong-use cpg-zero-copy quorum-first votes-device-holds votes-unblock like-dlm")]
     public void The_real_libraries_see_what_they_saw_with_Corosync(string scenarios)
     {
-        LabCluster.SkipWhereImpossible("cc");
+        LabCluster.SkipWhereImpossible("cc", "chrt", "taskset");
         var judge = Repository.SharedPath("cases", "libraries", "run_libraries.py");
         Assert.SkipUnless(File.Exists("/usr/include/corosync/votequorum.h"), "libvotequorum-dev is missing");
         var names = scenarios.Split(' ');
         var lab = $"/srv/lab-libraries-{Environment.ProcessId}-{names[0]}";
+        var programs = Environment.GetEnvironmentVariable("MAINSTAY_PROGRAMS") ?? Launcher.BuiltFolder();
+        var script = Path.Combine(Repository.Root, "lab", "scenarios", "libraries.sh");
 
-        // On a busy machine a ring can form once more than a scenario expects, so the judge may repeat it.
-        string[] arguments =
-            [judge, "--stack", "mainstay", "--bin", Launcher.BuiltFolder(), "--tries", "4", "--only", .. names];
-        var start = new ProcessStartInfo("python3", ["-B", .. arguments])
+        var start = new ProcessStartInfo(script, [judge, programs, "--stack", "mainstay", "--only", .. names])
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             UseShellExecute = false,
-            Environment = { ["LAB_DIR"] = lab, ["LAB_TOOL"] = LabCluster.Tool },
+            Environment = { ["LAB_DIR"] = lab },
         };
-        using var process = new LabProcess(start, "run_libraries.py");
+        using var process = new LabProcess(start, "libraries.sh");
         var result = process.WaitForEnd(TimeSpan.FromMinutes(15));
 
         Assert.True(result.ExitCode == 0, $"{result.Output}{result.Error}\nThe traces are in {lab}-libraries.");
