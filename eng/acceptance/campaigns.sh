@@ -65,13 +65,13 @@ compare_agents() {
     rm -rf "${labs:?}/agents"
 }
 
-# By default, the outside runner tries a failed scenario again. It refuses a folder without scenarios.
+# The outside runner refuses a folder without scenarios.
 compare_libraries() {
     local cases=$MAINSTAY_SHARED/cases/libraries
     local scenarios=("$cases"/scenarios/*.txt)
     need_debian corosync-notifyd || return 1
-    LAB_DIR=$labs/$1 LAB_TOOL=$root/lab/lab python3 "$cases/run_libraries.py" \
-        --stack "${1#libraries-}" --bin "$programs" --tries 1 || return 1
+    LAB_DIR=$labs/$1 "$root/lab/scenarios/libraries.sh" "$cases/run_libraries.py" "$programs" \
+        --stack "${1#libraries-}" || return 1
     python3 "$evidence" count "${#scenarios[@]}" scenarios
 }
 
