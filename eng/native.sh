@@ -5,6 +5,9 @@
 # The default folder is artifacts/bin, or artifacts/bin-ARCH for another architecture than this machine's.
 # The script needs the .NET SDK, gcc or clang, and zlib's headers. Another architecture needs ARCH-linux-gnu-gcc.
 # eng/sysroot.sh decides which glibc the programs need.
+#
+# MAINSTAY_QUICK='Web Simulator' selects the quick mode for tests, in which the named programs stay assemblies that need .NET.
+# That mode compiles no C#, but takes the assemblies of the last "dotnet build". It writes no debug symbols.
 set -eu
 arch=$(uname -m)
 if [ "${1:-}" = --arch ] && [ $# -ge 2 ]; then
@@ -40,16 +43,43 @@ tree=$PWD/artifacts/native$suffix
 sources=(src eng/BannedSymbols.* global.json .editorconfig Directory.*)
 # The largest programs come first, so that both lanes end at about the same time.
 projects=(Cli Web Manager Node Databases Simulator Qdevice Remote Ring)
-options=(-c Release -r "$rid" -v quiet -nologo --self-contained
+options=(-c Release -r "$rid" -v quiet -nologo
     -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false -p:RestoreLockedMode=false)
+
+quick=${MAINSTAY_QUICK:-}
+for project in $quick; do
+    [[ $project != Web && $project != Simulator ]] || continue
+    echo "eng/native.sh: MAINSTAY_QUICK names '$project', which cannot stay an assembly: name Web, Simulator or both" >&2
+    exit 64
+done
+if [ -n "$quick" ]; then
+    options+=(-p:CustomAfterMicrosoftCSharpTargets="$PWD/eng/ReuseAssemblies.targets" -p:ProduceReferenceAssembly=false
+        -p:CompiledAssemblies="$PWD/artifacts/build/obj" -p:NativeDebugSymbols=false)
+fi
+if [ -n "$quick" ] && [ -n "$suffix" ]; then
+    echo "eng/native.sh: MAINSTAY_QUICK works only for this machine's architecture: unset it" >&2
+    exit 64
+fi
 
 # The compilers run briefly and allocate much. On a small machine, the runtime's tuning and its server collector only cost time.
 export DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=2000 DOTNET_gcServer=0 DOTNET_GCgen0size=0x10000000
 
-# Usage: native build|publish PROJECT [OPTION...]
-native() {
+is_native() { [[ " $quick " != *" $1 "* ]]; }
+
+# The simulator's assemblies run as "dotnet build" has left them. The web interface must still collect its files.
+published=()
+for project in "${projects[@]}"; do
+    if is_native "$project" || [ "$project" = Web ]; then published+=("$project"); fi
+done
+
+# Usage: compile build|publish PROJECT [OPTION...]
+compile() {
     local verb=$1 project=$2 fixed=() aim=Speed
     shift 2
+    if ! is_native "$project"; then
+        dotnet "$verb" "$tree/src/Mainstay.$project" "${options[@]}" --no-self-contained -p:PublishReadyToRun=false "$@"
+        return
+    fi
     # Half of a tool's time went into placing its type tables. At a fixed address the linker does that; daemons keep a random one.
     [ "$project" != Cli ] || fixed=(-p:IlcDehydrate=false -p:PositionIndependentExecutable=false)
     # All pages of the web interface's program end up in memory, and it spends its time waiting for the API.
@@ -60,7 +90,7 @@ native() {
     [ "$project" != Remote ] || aim=Size
     # A keeper runs beside each database server, and waits for it.
     [ "$project" != Databases ] || aim=Size
-    dotnet "$verb" "$tree/src/Mainstay.$project" "${options[@]}" "${fixed[@]}" "$@" \
+    dotnet "$verb" "$tree/src/Mainstay.$project" "${options[@]}" --self-contained "${fixed[@]}" "$@" \
         -p:PublishAot=true -p:CppCompilerAndLinker="$tree/${compiler##*/}" "${linking[@]}" -p:OptimizationPreference="$aim"
 }
 
@@ -88,6 +118,7 @@ quietly() {
 # Builds are deterministic, so a program with the same assemblies, files and settings gives the same native binary.
 digest_of() {
     local project=Mainstay.$1
+    is_native "$1" || echo assemblies
     {
         find "$tree/artifacts/build/bin/$project/release_$rid" -maxdepth 1 -name '*.dll' -print0
         find "src/$project" src/Mainstay.Platform/*.{c,targets} Directory.* eng/native.sh -type f -print0
@@ -98,21 +129,21 @@ publish_program() {
     if [ "$1" = Web ]; then
         rm -rf "$tree/out/web"
         # With --no-build, the SDK would compile the project again and leave out its translations.
-        native publish Web --no-restore -p:BuildProjectReferences=false -o "$tree/out/web"
+        compile publish Web --no-restore -p:BuildProjectReferences=false -o "$tree/out/web"
     else
-        native publish "$1" --no-build -o "$tree/out"
+        compile publish "$1" --no-build -o "$tree/out"
     fi
 }
 
 # Each lane takes the next program that no other lane has claimed.
 publish_changed() {
     local project digest stamp
-    for project in "${projects[@]}"; do
+    for project in "${published[@]}"; do
         mkdir "$tree/claims/$project" 2>/dev/null || continue
         digest=$(digest_of "$project")
         stamp=$tree/$project.digest
         [ "$digest" != "$(cat "$stamp" 2>/dev/null)" ] || continue
-        echo "Compiling Mainstay.$project to a native binary" >&2
+        if is_native "$project"; then echo "Compiling Mainstay.$project to a native binary" >&2; fi
         rm -f "$stamp"
         publish_program "$project" || return 1
         echo "$digest" >"$stamp"
@@ -122,16 +153,29 @@ publish_changed() {
 # The stamp names the sysroot, because the build would not notice another one and would keep the old programs.
 if [ -e "$tree/built" ] && [ "$(cat "$tree/built")" != "$sysroot" ]; then rm -rf "$tree"; fi
 
-if [ ! -e "$tree/built" ] || [ -n "$(find "${sources[@]}" -newer "$tree/built" -print -quit)" ]; then
+# The build would also take the copies of the quick mode for its own results, and the other way round.
+last_quick=$(cat "$tree/quick" 2>/dev/null || true)
+if [ "${last_quick:+quick}" != "${quick:+quick}" ]; then rm -rf "$tree"; fi
+
+is_current() {
+    local inputs=("${sources[@]}")
+    [ -z "$quick" ] || inputs+=(artifacts/build/obj/Mainstay.*/debug/[Mm]ainstay*.dll)
+    [ -e "$tree/built" ] && [ "$last_quick" = "$quick" ] && [ -z "$(find "${inputs[@]}" -newer "$tree/built" -print -quit)" ]
+}
+
+if ! is_current; then
     rm -rf "$tree/src" "$tree/claims"
-    mkdir -p "$tree/claims"
+    mkdir -p "$tree/claims" "$tree/out"
+    # After an interruption, the stamp must not vouch for another choice of programs.
+    [ ! -e "$tree/built" ] || touch --date=@0 "$tree/built"
+    echo "$quick" >"$tree/quick"
     echo "$sysroot" >"$tree/begun"
     write_linker
     cp -a --parents "${sources[@]}" "$tree/"
 
     # The projects share their libraries, so they are built one after the other. Compiling a program to machine code leaves
     # a processor idle for much of its time, so that step runs in two lanes.
-    for project in "${projects[@]}"; do quietly native build "$project"; done
+    for project in "${published[@]}"; do quietly compile build "$project"; done
     publish_changed &
     first_lane=$!
     publish_changed &
@@ -152,7 +196,17 @@ if [ -z "$folder" ]; then
     done <src/Mainstay.Cli/native-tools.txt
 fi
 mkdir -p "$folder"
-for program in mainstay mainstay-{ring,manager,remote,node,qdevice,qnetd,database,sim}; do
+programs=(mainstay mainstay-{ring,manager,remote,node,qdevice,qnetd,database})
+rm -rf "$folder/sim"
+if is_native Simulator; then
+    programs+=(mainstay-sim)
+else
+    # The Debian package deletes assemblies that lie beside the programs, because those are left from an old release.
+    install -D -m 644 -t "$folder/sim" artifacts/build/bin/Mainstay.Simulator/debug/*.{dll,json}
+    install -t "$folder/sim" artifacts/build/bin/Mainstay.Simulator/debug/mainstay-sim
+    ln -sfn sim/mainstay-sim "$folder/mainstay-sim"
+fi
+for program in "${programs[@]}"; do
     # In one step: somebody may be running the old one.
     cp "$tree/out/${program/qnetd/qdevice}" "$folder/.$program.new"
     mv "$folder/.$program.new" "$folder/$program"
@@ -160,4 +214,5 @@ done
 rm -rf "$folder/web"
 mkdir "$folder/web"
 cp -r "$tree/out/web/mainstay-web" "$tree/out/web/wwwroot" "$folder/web/"
+is_native Web || install -m 644 -t "$folder/web" "$tree"/out/web/*.{dll,json}
 [ "$folder" != "$PWD/artifacts/bin" ] || touch "$folder/.native" "$folder/.built"

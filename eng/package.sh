@@ -35,6 +35,9 @@ while [ $# -gt 0 ]; do
     shift
 done
 
+[ -z "${MAINSTAY_QUICK:-}" ] || [ "$compression" = fast ] ||
+    fail 'MAINSTAY_QUICK gives packages that serve only for tests: unset it, or add --fast' 64
+
 if [ "${#formats[@]}" = 0 ]; then
     for format in deb rpm tar; do
         if command -v "${tool_of[$format]}" >/dev/null; then
@@ -79,6 +82,8 @@ rm -rf "$stages"
 for arch in "${architectures[@]}"; do
     stage "$arch"
     build_formats "$arch"
+    # The bill of materials describes the packages that ship, in which all programs are native.
+    [ -z "${MAINSTAY_QUICK:-}" ] || continue
     native=artifacts/native-$arch
     [ "$arch" != "$(uname -m)" ] || native=artifacts/native
     python3 eng/package/sbom.py "$version" "$arch" "$native/artifacts/build/obj/Mainstay.Web/project.assets.json" \

@@ -108,6 +108,6 @@ stage_for_other_distributions() {
 glibc_version() {
     local lib=$stages/$1/common/usr/lib/mainstay
     # The programs bind statx at run time, and glibc has it since 2.28.
-    { readelf --version-info "$lib"/mainstay* "$lib"/web/mainstay-web && echo GLIBC_2.28; } |
+    { find "$lib" -type f -name 'mainstay*' ! -name '*.*' -exec readelf --version-info {} + && echo GLIBC_2.28; } |
         grep -o 'GLIBC_[0-9][0-9.]*' | sort -uV | tail -1 | cut -d _ -f 2
 }
