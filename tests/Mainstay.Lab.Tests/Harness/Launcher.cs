@@ -8,9 +8,11 @@ internal static class Launcher
 {
     private static readonly Lazy<CommandResult> s_build = new(Build);
 
-    /// <summary>Returns the folder of the programs, and builds them if they are out of date.</summary>
+    /// <summary>Returns the folder that <c>MAINSTAY_PROGRAMS</c> names, or else builds the programs if they are out of date.</summary>
     internal static string BuiltFolder()
     {
+        if (Environment.GetEnvironmentVariable("MAINSTAY_PROGRAMS") is { } folder) return folder;
+
         Assert.True(s_build.Value.ExitCode == 0, s_build.Value.Error);
         return Path.Combine(Repository.Root, "artifacts", "bin");
     }

@@ -21,7 +21,7 @@ public sealed class LibraryScenarioTests
         Assert.SkipUnless(File.Exists("/usr/include/corosync/votequorum.h"), "libvotequorum-dev is missing");
         var names = scenarios.Split(' ');
         var lab = $"/srv/lab-libraries-{Environment.ProcessId}-{names[0]}";
-        var programs = Environment.GetEnvironmentVariable("MAINSTAY_PROGRAMS") ?? Launcher.BuiltFolder();
+        var programs = Launcher.BuiltFolder();
         var script = Path.Combine(Repository.Root, "lab", "scenarios", "libraries.sh");
 
         var start = new ProcessStartInfo(script, [judge, programs, "--stack", "mainstay", "--only", .. names])
