@@ -22,7 +22,7 @@ from qualification.results import Results
 from qualification.runner import Runner, build_packages
 from qualification.signals import STOP_SIGNALS
 from qualification.standing import Standing, Standings, State
-from selection import TableError
+from selection import SelectionError
 
 
 def parse_arguments() -> argparse.Namespace:
@@ -144,7 +144,7 @@ if __name__ == "__main__":
             signal.signal(stop_signal, interrupt)
     try:
         sys.exit(main())
-    except (Refusal, TableError) as refusal:
+    except (Refusal, SelectionError) as refusal:
         sys.exit(f"eng/qualify.py: {refusal}")
     except KeyboardInterrupt:
         sys.exit("eng/qualify.py: the run is stopped, and the same command resumes it")

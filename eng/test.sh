@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Runs a suite of the tests that a plain "dotnet test" leaves out.
+# Runs tests that a plain "dotnet test" leaves out: a whole suite, or parts from tests/parts.txt.
 #
-# Usage: eng/test.sh [--no-build] SUITE [OPTION...]
+# Usage: eng/test.sh [--no-build] PART...
+#        eng/test.sh [--no-build] [--project PROJECT] SUITE [OPTION...]
 #   long       campaigns of the simulators and fuzzers, and other slow tests
 #   recorded   comparisons with the outside recordings in ../shared
 #   host       tests that need root or Debian's packages, but no lab
@@ -79,6 +80,11 @@ if [ "${1:-}" = --no-build ]; then
     builds=false
     shift
 fi
+only_project=
+if [ "${1:-}" = --project ] && [ $# -ge 2 ]; then
+    only_project=$2
+    shift 2
+fi
 suite=${1:-}
 [ $# = 0 ] || shift
 
@@ -103,9 +109,19 @@ lab)
     need_package
     own_project=Mainstay.Lab.Tests ;;
 --help) usage; exit 0 ;;
+[a-z]*)
+    $builds || set -- "$@" --no-build
+    exec env --chdir=eng python3 -B -m selection.run_parts "$suite" "$@" ;;
 *) usage >&2; exit 64 ;;
 esac
 mapfile -t projects < <(grep -rlF "[Suite(Suite.${suite^})]" tests --include='*.cs' | cut -d / -f 2 | sort -u)
+if [ "$only_project" = "$own_project" ] && [ -n "$only_project" ]; then
+    projects=()
+elif [ -n "$only_project" ]; then
+    [[ " ${projects[*]} " = *" $only_project "* ]] || fail "$only_project has no test of the suite $suite: name another project"
+    projects=("$only_project")
+    own_project=
+fi
 
 if $builds; then
     [ "${#projects[@]}" = 0 ] || dotnet build Mainstay.slnx

@@ -14,6 +14,7 @@ PRODUCT = (
     "src", "packaging", "eng/package*", "eng/native*", "eng/sysroot.sh", "eng/*.targets", "global.json", "Directory.*")
 
 # No change of these files outdates anything.
+TESTS = ("tests/*",)
 MANUAL = ("*.md", "docs/*", "packaging/man/*", "packaging/debian/changelog", "evidence/*")
 CHECKERS = (
     "src/Mainstay.Simulator/*/Checkers/*", "src/Mainstay.Simulator/*Checker.cs", "src/Mainstay.Simulator/Excusing/*",
@@ -53,7 +54,7 @@ def is_product(path: str) -> bool:
 
 
 def _is_harmless(path: str) -> bool:
-    return any(fnmatchcase(path, pattern) for pattern in MANUAL + CHECKERS)
+    return any(fnmatchcase(path, pattern) for pattern in TESTS + MANUAL + CHECKERS)
 
 
 def _substance_of(entry: Difference, texts: dict[str, str]) -> tuple[str, str]:

@@ -5,10 +5,10 @@ from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from pathlib import Path
 
-from . import TableError
+from . import SelectionError
 
 TABLE = "tests/areas.txt"
-KEYS = ("paths", "tests", "surveys")
+KEYS = ("paths", "tests", "surveys", "programs")
 
 
 @dataclass(frozen=True)
@@ -17,6 +17,7 @@ class Area:
     paths: tuple[str, ...]      # Patterns of files and folders.
     tests: tuple[str, ...]      # Patterns of the names in tests/parts.txt.
     surveys: tuple[str, ...]    # Patterns of the names in eng/acceptance/parts.txt.
+    programs: tuple[str, ...]   # The programs that CI compiles to machine code for this area.
 
     def holds(self, path: str) -> bool:
         return any(is_below(path, pattern) for pattern in self.paths)
@@ -34,14 +35,14 @@ def read_areas(root: Path) -> list[Area]:
     try:
         table.read_string((root / TABLE).read_text(encoding="utf-8"), source=TABLE)
     except configparser.Error as error:
-        raise TableError(f"{error}: correct that line") from error
+        raise SelectionError(f"{error}: correct that line") from error
 
     areas = []
     for name in table.sections():
         if unknown := sorted(set(table[name]) - set(KEYS)):
-            raise TableError(f"{TABLE}: the area {name} has the key '{unknown[0]}': use {', '.join(KEYS)}")
-        paths, tests, surveys = (tuple(table[name].get(key, "").split()) for key in KEYS)
-        areas.append(Area(name, paths, tests, surveys))
+            raise SelectionError(f"{TABLE}: the area {name} has the key '{unknown[0]}': use {', '.join(KEYS)}")
+        paths, tests, surveys, programs = (tuple(table[name].get(key, "").split()) for key in KEYS)
+        areas.append(Area(name, paths, tests, surveys, programs))
     return areas
 
 
@@ -49,3 +50,12 @@ def areas_of(areas: list[Area], paths: Iterable[str]) -> list[Area]:
     """The areas that hold one of the paths. A path may lie in several."""
     changed = list(paths)
     return [area for area in areas if any(area.holds(path) for path in changed)]
+
+
+def innermost_with_tests(areas: list[Area], path: str) -> Area | None:
+    """Only one area chooses the slow tests of a file: the one with the longest pattern that holds it."""
+    candidates = [area for area in areas if area.tests]
+    matches = [(len(pattern), area) for area in candidates for pattern in area.paths if is_below(path, pattern)]
+    if not matches:
+        return None
+    return max(matches, key=lambda match: match[0])[1]

@@ -32,10 +32,16 @@ internal sealed class HostScript : IDisposable
 
     private static string Folder => Path.Combine(Repository.Root, "tests", "Mainstay.Lab.Tests", "Hosts", "Scripts");
 
-    /// <summary>The scripts with, or without, programs of the reference; MAINSTAY_SCRIPTS narrows them by a pattern.</summary>
-    public static TheoryData<string> Names(bool withReference) =>
-        [.. Directory.GetFiles(Folder, Environment.GetEnvironmentVariable("MAINSTAY_SCRIPTS") ?? "*.txt")
-            .Select(file => Path.GetFileName(file)).Where(name => name.StartsWith("real-", StringComparison.Ordinal) == withReference)];
+    /// <summary>The scripts with, or without, programs of the reference; MAINSTAY_SCRIPTS narrows them by patterns.</summary>
+    public static TheoryData<string> Names(bool withReference)
+    {
+        var patterns = Environment.GetEnvironmentVariable("MAINSTAY_SCRIPTS") ?? "*.txt";
+        var names = patterns.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            .SelectMany(pattern => Directory.GetFiles(Folder, pattern))
+            .Select(file => Path.GetFileName(file))
+            .Distinct();
+        return [.. names.Where(name => name.StartsWith("real-", StringComparison.Ordinal) == withReference)];
+    }
 
     public static async Task RunAsync(string name)
     {
