@@ -63,7 +63,7 @@ public sealed class LabLoadAttribute(bool isBusy) : BeforeAfterTestAttribute
             s_areBusy = isBusy;
         }
 
-        // xUnit counts the wait as part of the test. eng/slowest-tests.py subtracts it.
+        // xUnit counts the wait as part of the test. eng/ci/reports.py subtracts it.
         TestContext.Current.TestOutputHelper?.WriteLine($"queued-ms={waiting.ElapsedMilliseconds}");
     }
 

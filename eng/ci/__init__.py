@@ -1,0 +1,1 @@
+"""The run that every commit must pass. .ci/run starts it."""
