@@ -243,9 +243,12 @@ internal static class Excuses
     public static Excuse ReusedRingId { get; } = Define(
         "reused-ring-id", "ring", "I4, I10",
         "Nodes disagree on the members or messages of a ring whose id may have been used before.",
-        new StatedReason(
-            "A node that has lost its stored ring id may use an id again. The checks of packets and tokens skip such a ring, and "
-            + "count nothing."));
+        new StatedReason("A node that has lost its stored ring id may use an id again."));
+
+    public static Excuse UncheckedRing { get; } = Define(
+        "unchecked-ring", "ring", "packets and tokens",
+        "The order of packets and the tokens are not checked on a ring whose id may have been used before.",
+        new StatedReason("The packets of two rings with one id cannot be told apart. Each such id counts once, with or without harm."));
 
     public static Excuse PausedHostKeepsQuorum { get; } = Define(
         "paused-host-keeps-quorum", "quorum", "one side has quorum",

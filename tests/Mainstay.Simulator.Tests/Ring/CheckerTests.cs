@@ -330,6 +330,20 @@ public sealed class CheckerTests
         Assert.Equal("excuses: 1 (reused-ring-id 1)", checker.Excused.ToString());
     }
 
+    [Fact]
+    public void A_ring_whose_tokens_are_not_checked_is_counted_once()
+    {
+        var checker = Tokens();
+        checker.Identities.Note(new WirePacket(WireType.MergeDetect, false, 1, s_first.Representative, s_first.Sequence, 0, 0, 0));
+        checker.Identities.Forget(s_first.Representative);
+
+        SendToken(checker, 1, tokenSequence: 1, sequence: 0, aru: 0);
+        SendToken(checker, 2, tokenSequence: 3, sequence: 0, aru: 0);
+
+        Assert.Empty(checker.Violations);
+        Assert.Equal("excuses: 1 (unchecked-ring 1)", checker.Excused.ToString());
+    }
+
     private static TokenChecker Tokens() => new(initialSequence: 0, windowSize: 50);
 
     private static void Expect(string rule, RingChecker checker, Action<RingChecker> history)

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Ring.Checkers;
 
@@ -11,6 +12,7 @@ internal sealed class TokenChecker(uint initialSequence, uint windowSize) : Ring
     private const uint WindowSlots = 16384;
 
     private readonly Dictionary<RingKey, RingTokens> _rings = [];
+    private readonly HashSet<RingKey> _uncheckedRings = [];
 
     /// <summary>The ring asked for last: nearly always the next one too.</summary>
     private RingKey _lastRing;
@@ -19,8 +21,14 @@ internal sealed class TokenChecker(uint initialSequence, uint windowSize) : Ring
     public override void OnSend(uint node, in WirePacket packet, ReadOnlySpan<byte> bytes)
     {
         var ring = new RingKey(packet.Representative, packet.RingSequence);
-        if (packet.Type is not (WireType.Token or WireType.CommitToken or WireType.Message) || !IsUnique(ring))
+        if (packet.Type is not (WireType.Token or WireType.CommitToken or WireType.Message))
         {
+            return;
+        }
+
+        if (!IsUnique(ring))
+        {
+            if (_uncheckedRings.Add(ring)) Excused.Add(Excuses.UncheckedRing);
             return;
         }
 
