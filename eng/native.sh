@@ -215,4 +215,9 @@ rm -rf "$folder/web"
 mkdir "$folder/web"
 cp -r "$tree/out/web/mainstay-web" "$tree/out/web/wwwroot" "$folder/web/"
 is_native Web || install -m 644 -t "$folder/web" "$tree"/out/web/*.{dll,json}
+# rpmlint refuses large duplicates.
+for assembly in "$folder"/web/Mainstay.*.dll; do
+    name=${assembly##*/}
+    if [ -e "$folder/sim/$name" ]; then ln -sfn "../web/$name" "$folder/sim/$name"; fi
+done
 [ "$folder" != "$PWD/artifacts/bin" ] || touch "$folder/.native" "$folder/.built"
