@@ -21,6 +21,11 @@ CHECKERS = (
     "src/Mainstay.Simulator/Predictions/PredictionJudge.cs", "src/*/PublicAPI.*.txt",
     "eng/package/check.sh", "eng/package/rpmlint.sh", "packaging/rpm/rpmlint.toml")
 
+# Surveys type the commands of the tutorials, so those count although the rest of the manual does not.
+TUTORIALS = "docs/tutorials/*.md"
+CONSOLE_BLOCK = re.compile(r"^ *```console$.*?^ *```$", re.M | re.S)
+PACKAGE_VERSION = re.compile(r"(?<=mainstay[_-])\d+\.\d+\.\d+")
+
 # The section ends where another section or a macro begins a line.
 RPM_CHANGELOG = re.compile(r"^%changelog\n(^(?!%).*\n)*", re.M)
 
@@ -54,6 +59,8 @@ def is_product(path: str) -> bool:
 
 
 def _is_harmless(path: str) -> bool:
+    if fnmatchcase(path, TUTORIALS):
+        return False
     return any(fnmatchcase(path, pattern) for pattern in TESTS + MANUAL + CHECKERS)
 
 
@@ -66,6 +73,8 @@ def _substance_of(entry: Difference, texts: dict[str, str]) -> tuple[str, str]:
 
 @cache
 def _substance(path: str, text: str) -> str:
+    if fnmatchcase(path, TUTORIALS):
+        return PACKAGE_VERSION.sub("", "\n".join(CONSOLE_BLOCK.findall(text)))
     if path.endswith(".spec"):
         return RPM_CHANGELOG.sub("", text)
     return without_comments(path, text)

@@ -10,7 +10,9 @@ from .scratch import Scratch
 SPEC = "packaging/rpm/mainstay.spec"
 LOCK = "src/A/packages.lock.json"
 PROPS = "Directory.Build.props"
+TUTORIAL = "docs/tutorials/a.md"
 FILES = {
+    TUTORIAL: "Install it.\n\n```console\nn1# apt-get install ./mainstay_0.4.0_amd64.deb\n```\n",
     "src/A/a.cs": "int a;",
     SPEC: "Name: a\n%changelog\n* Sun Jan 03 2027 - %{version}\n",
     LOCK: '"Mainstay.Cib": "[0.4.0, )", "Other": "[1.0.0, )"',
@@ -33,7 +35,7 @@ class ChangeTests(unittest.TestCase):
             "src/Mainstay.Simulator/Manager/Checkers/HostTroubles.cs": "int b;",
             "src/Mainstay.Simulator/Databases/DatabaseChecker.cs": "int b;",
             SPEC: FILES[SPEC].replace("Sun Jan 03", "Mon Jan 04") + "- More.\n",
-            "packaging/debian/changelog": "b", "CHANGELOG.md": "b", "docs/tutorials/b.md": "b", "packaging/man/b.8": "b"
+            "packaging/debian/changelog": "b", "CHANGELOG.md": "b", "docs/concepts/b.md": "b", "packaging/man/b.8": "b"
         }))
 
     def test_the_rest_of_the_simulator_and_checkers_of_other_programs_count(self) -> None:
@@ -52,6 +54,14 @@ class ChangeTests(unittest.TestCase):
 
     def test_a_file_outside_the_product_can_only_select_surveys(self) -> None:
         self.assertEqual(Changes([], ["bench/b.py"]), self.changes({"bench/b.py": "b = 1"}))
+
+    def test_a_changed_test_outdates_nothing(self) -> None:
+        self.assertEqual(Changes([], []), self.changes({"tests/A.Tests/a.cs": "int b;"}))
+
+    def test_only_the_commands_of_a_tutorial_count(self) -> None:
+        reworded = FILES[TUTORIAL].replace("Install it", "Get it").replace("0.4.0", "0.5.0")
+        self.assertEqual(Changes([], []), self.changes({TUTORIAL: reworded}))
+        self.assertEqual(Changes([], [TUTORIAL]), self.changes({TUTORIAL: reworded.replace("apt-get", "apt")}))
 
     def test_a_moved_file_counts_in_both_places(self) -> None:
         self.scratch.git("mv", "src/A/a.cs", "src/ü b.cs")
