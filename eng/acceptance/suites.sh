@@ -12,6 +12,9 @@ ci_of_clone() {
     git clone --quiet "file://$root" "$clone" || return 1
     env -u MAINSTAY_PACKAGE -u MAINSTAY_PROGRAMS -u MAINSTAY_EVIDENCE -u MAINSTAY_LAB_FOLDER \
         bash "$clone/.ci/run" --since HEAD --no-fill || failed=1
+    # CI builds only the launcher's demo. Its other commands need a second build, with ReadyToRun code.
+    rm -f "$clone/artifacts/bin/.built"
+    bash "$clone/mainstay" ring-sim --seed=5 || failed=1
     passed=$(read_member "$result" passed) || return 1
     python3 "$evidence" count "$passed" 'tests in CI' || return 1
     [ -z "${MAINSTAY_EVIDENCE:-}" ] || read_member "$result" steps >"$MAINSTAY_EVIDENCE/steps.json" || return 1

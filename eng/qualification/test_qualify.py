@@ -221,7 +221,8 @@ class SuiteTests(CommandCase):
             "eng/acceptance/common.sh": (ROOT / "eng/acceptance/common.sh").read_text() + "need_programs() { :; }\n",
             "eng/sysroot.sh": "", "lab/labkit/evidence.py": (ROOT / "lab/labkit/evidence.py").read_text()})
 
-    def prepare_ci(self, code: int) -> None:
+    def prepare_ci(self, code: int, launcher_code: int = 0) -> None:
+        self.commit({"mainstay": f"exit {launcher_code}"})
         result = json.dumps({"passed": 7, "failed": code, "skipped": 0, "seconds": 1200, "steps": self.STEPS})
         self.prepare("ci", ".ci/run", f"""
             [ "$*${{MAINSTAY_PACKAGE:-}}" = '--since HEAD --no-fill' ] || exit 64
@@ -238,6 +239,10 @@ class SuiteTests(CommandCase):
         self.prepare_ci(1)
         self.assertIn("0 passed, 1 failed", self.qualify(1))
         self.assertEqual(self.STEPS, self.result("ci")["steps"])
+
+    def test_a_launcher_that_cannot_build_fails_the_gate_of_ci(self) -> None:
+        self.prepare_ci(0, launcher_code=1)
+        self.assertIn("0 passed, 1 failed", self.qualify(1))
 
     def test_a_suite_counts_its_last_summary_and_passes_by_its_exit_code(self) -> None:
         self.prepare("suite-lab", "eng/test.sh", """
