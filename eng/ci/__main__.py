@@ -48,7 +48,7 @@ def main() -> int:
     was_committed = history.is_committed()
     baseline = history.find_baseline(options.since)
     changed = history.changed_files(baseline)
-    plan = make_plan(read_parts(root), read_areas(root), changed)
+    plan = make_plan(read_parts(root), read_areas(root), changed, baseline.owed)
     seed = None if options.no_fill else head
     print(describe(baseline, changed))
     print(plan.describe(), flush=True)
@@ -68,7 +68,7 @@ def main() -> int:
     # The commit of --since may not have passed, and a later run must not build on that.
     if has_passed and was_committed and baseline.source is not Source.OPTION:
         try:
-            history.record_pass(head)
+            history.record_pass(head, summary.left_out)
         except OSError as error:
             print(f"The next run will not know that this commit has passed: {error}")
     print(f"\n{summary.text()}")

@@ -21,7 +21,7 @@ class TestResult:
     name: str
     outcome: Outcome
     seconds: float
-    message: str
+    message: str        # Why the test has failed, or was skipped.
 
 
 def read_reports(folder: Path) -> list[TestResult]:
@@ -42,4 +42,5 @@ def _read_test(test: ElementTree.Element) -> TestResult:
     waited = int(queued[1]) / 1000 if queued else 0
     seconds = max(0.0, float(test.get("time", "0")) - waited)
     outcome = OUTCOMES[test.attrib["result"]]
-    return TestResult(test.attrib["name"], outcome, seconds, test.findtext("failure/message", ""))
+    message = test.findtext("failure/message") or test.findtext("reason") or ""
+    return TestResult(test.attrib["name"], outcome, seconds, message)

@@ -41,8 +41,12 @@ class Run:
 
         choice = self._plan.choose(self._steps.elapsed(), seed)
         print(choice.describe(), flush=True)
-        self._run_parts(choice.selected + choice.fill)
-        return choice.left_out
+        parts = choice.selected + choice.fill
+        impossible = self._lacking_recordings(parts)
+        for batch in in_batches(part for part in parts if part not in impossible):
+            environment = self._environment | batch.environment() | {"MAINSTAY_REPORTS": REPORTS}
+            self._steps.run(batch.title, batch.command(builds=False), environment)
+        return impossible + choice.left_out
 
     def _prepare(self, background: ThreadPoolExecutor) -> bool:
         """Two lanes keep both processors busy. The tests run alone, because some of them have time limits."""
@@ -110,11 +114,9 @@ class Run:
         environment = {"MAINSTAY_SHARED": f"{REPORTS}/nowhere", "TestingPlatformCommandLineArguments": options}
         self._steps.run("dotnet test", ["dotnet", "test"], self._environment | environment)
 
-    def _run_parts(self, parts: list[Part]) -> None:
-        recordings = Path(os.environ.get("MAINSTAY_SHARED") or self._root.parent / "shared") / "cases"
-        for batch in in_batches(parts):
-            if batch.suite == "recorded" and not recordings.is_dir():
-                print(f"The suite 'recorded' is left out, because {recordings} is missing (CONTRIBUTING.md).")
-                continue
-            environment = self._environment | batch.environment() | {"MAINSTAY_REPORTS": REPORTS}
-            self._steps.run(batch.title, batch.command(builds=False), environment)
+    def _lacking_recordings(self, parts: list[Part]) -> list[Part]:
+        recordings = self._root / (os.environ.get("MAINSTAY_SHARED") or "../shared") / "cases"
+        if recordings.is_dir():
+            return []
+        print(f"The suite 'recorded' is left out, because {recordings} is missing (CONTRIBUTING.md).")
+        return [part for part in parts if part.suite == "recorded"]

@@ -16,7 +16,7 @@ MESSAGE_LINES = 45
 class Summary:
     steps: list[StepResult]
     seconds: int
-    left_out: list[str]     # The parts that the changes have selected, and for which there was no time.
+    left_out: list[str]     # The parts that the changes need, and that have not run.
 
     def count(self, outcome: Outcome) -> int:
         """A failed step counts as one failure, unless a failed test accounts for it."""
@@ -35,7 +35,7 @@ class Summary:
     def text(self) -> str:
         """Readers of a long log look at its end, so the failures come last."""
         totals = ", ".join(f"{self.count(outcome)} {outcome.value}" for outcome in Outcome)
-        sections = [self._slowest_tests(), self._times(), self._not_run(), self._failed(), [totals]]
+        sections = [self._slowest_tests(), self._skipped(), self._times(), self._not_run(), self._failed(), [totals]]
         return "\n\n".join("\n".join(lines) for lines in sections if lines)
 
     def _in_order(self) -> list[StepResult]:
@@ -45,6 +45,11 @@ class Summary:
         tests = sorted((test for step in self.steps for test in step.tests), key=lambda test: -test.seconds)
         lines = [f"{test.seconds:6.0f} s  {test.name[:170]}" for test in tests[:SLOWEST_COUNT]]
         return ["== slowest tests", *lines] if lines else []
+
+    def _skipped(self) -> list[str]:
+        skipped = [test for step in self.steps for test in step.tests if test.outcome is Outcome.SKIPPED]
+        lines = [f"{test.name[:170]}: {test.message or 'it runs only when it is asked for'}" for test in skipped]
+        return ["== skipped tests", *lines] if lines else []
 
     def _times(self) -> list[str]:
         lines = [f"{step.started:6} s {step.seconds:6} s  {step.name}" for step in self._in_order()]
@@ -56,7 +61,7 @@ class Summary:
             return []
         return [
             "== not run",
-            "The changes also need these parts, for which this run had no time. Run them with:",
+            "The changes also need these parts, which this run has left out. Run them with:",
             f"    eng/test.sh {' '.join(self.left_out)}"]
 
     def _failed(self) -> list[str]:

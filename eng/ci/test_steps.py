@@ -12,7 +12,7 @@ from .summary import Summary
 
 REPORT = """<assemblies><assembly><collection>
 <test name="Good" result="Pass" time="7.5"><output>queued-ms=5000</output></test>
-<test name="Skipped" result="Skip" time="0" />
+<test name="Skipped" result="Skip" time="0"><reason>no old glibc</reason></test>
 <test name="Bad" result="Fail" time="1"><failure><message>two copies run</message></failure></test>
 </collection></assembly></assemblies>"""
 
@@ -40,6 +40,7 @@ class StepTests(unittest.TestCase):
         self.assertEqual("1 passed, 3 failed, 1 skipped", text.splitlines()[-1])
         for expected in ("failed test: Bad", "two copies run", "failed step: lint", "failed step: missing"):
             self.assertIn(expected, text)
+        self.assertIn("Skipped: no old glibc", text)
         self.assertIn("line too long", self.output.getvalue())
         self.assertEqual(2.5, self.steps.results[0].tests[0].seconds)
 

@@ -1,6 +1,7 @@
 """Finds the commit with which a run compares the checkout, and the files that have changed since."""
 import os
 import subprocess
+from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import Enum
 from pathlib import Path
@@ -22,6 +23,7 @@ class Source(Enum):
 class Baseline:
     commit: str | None      # None if the history does not reach back far enough. Then every file counts as changed.
     source: Source
+    owed: tuple[str, ...] = ()      # The parts for which that commit's run had no time.
 
 
 def default_record() -> Path:
@@ -41,11 +43,11 @@ class History:
     def find_baseline(self, since: str | None) -> Baseline:
         if since is not None:
             return Baseline(self._resolve(since), Source.OPTION)
-        recorded = set(self.record.read_text().split()) if self.record.exists() else set()
+        recorded = self._read_record()
         upstream = self._upstream_before_changes()
         for commit in self._git("rev-list", "--topo-order", "HEAD").split():
             if commit in recorded:
-                return Baseline(commit, Source.RECORD)
+                return Baseline(commit, Source.RECORD, recorded[commit])
             if commit == upstream:
                 return Baseline(commit, Source.UPSTREAM)
         return Baseline(self._commit_before_recent_ones(), Source.AGE)
@@ -62,10 +64,15 @@ class History:
     def is_committed(self) -> bool:
         return not self._git("status", "--porcelain")
 
-    def record_pass(self, commit: str) -> None:
+    def record_pass(self, commit: str, left_out: Sequence[str] = ()) -> None:
         self.record.parent.mkdir(parents=True, exist_ok=True)
         with self.record.open("a") as file:
-            print(commit, file=file)
+            print(commit, *left_out, file=file)
+
+    def _read_record(self) -> dict[str, tuple[str, ...]]:
+        """Each line has a commit, and the parts that its run has left out."""
+        lines = self.record.read_text().splitlines() if self.record.exists() else []
+        return {words[0]: tuple(words[1:]) for words in map(str.split, lines) if words}
 
     def _resolve(self, name: str) -> str:
         commit = self._try_git("rev-parse", "--verify", "--quiet", "--end-of-options", f"{name}^{{commit}}")

@@ -68,8 +68,8 @@ class Batch:
 
     def command(self, *, builds: bool) -> list[str]:
         methods = [method for part in self.parts for method in part.methods]
-        if self._scripts():
-            methods.append(f"*.{SCRIPT_METHOD}")
+        players = {"ReferenceHostTests" if name.startswith("real-") else "HostScriptTests" for name in self._scripts()}
+        methods += [f"*.{player}.{SCRIPT_METHOD}" for player in sorted(players)]
         command = ["bash", "eng/test.sh"]
         if not builds:
             command.append("--no-build")

@@ -1,5 +1,6 @@
 """Decides which slow parts a run of CI has time for. It reads no clock and no file."""
 import hashlib
+from collections.abc import Collection
 from dataclasses import dataclass
 from itertools import zip_longest
 
@@ -46,6 +47,7 @@ class Plan:
     fixed: Area
     changed: list[Area]
     edited: list[Part]      # The parts whose own tests have changed.
+    owed: list[Part]        # The parts that the last run has left out.
 
     @property
     def limit_seconds(self) -> int:
@@ -86,16 +88,17 @@ class Plan:
         """Each area names its most important parts first, so the areas take turns."""
         lists = [find_parts(self.parts, area.tests) for area in self.changed]
         in_turns = [part for turn in zip_longest(*lists) for part in turn if part is not None]
-        return list(dict.fromkeys([*self.edited, *in_turns]))
+        return list(dict.fromkeys([*self.edited, *in_turns, *self.owed]))
 
 
-def make_plan(parts: list[Part], areas: list[Area], changed_files: list[str]) -> Plan:
+def make_plan(parts: list[Part], areas: list[Area], changed_files: list[str], owed: Collection[str] = ()) -> Plan:
     fixed = next((area for area in areas if area.name == FIXED_AREA), None)
     if fixed is None:
         raise SelectionError(f"{TABLE} has no area '{FIXED_AREA}': add it, with the parts that every run needs")
     changed = {innermost_with_tests(areas, path) for path in changed_files}
     edited = [part for part in parts if any(part.has_source(path) for path in changed_files)]
-    return Plan(parts, fixed, [area for area in areas if area in changed], edited)
+    owed_parts = [part for part in parts if part.name in owed]
+    return Plan(parts, fixed, [area for area in areas if area in changed], edited, owed_parts)
 
 
 def _names(parts: list[Part]) -> str:

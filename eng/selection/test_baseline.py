@@ -49,6 +49,12 @@ class BaselineTests(unittest.TestCase):
 
         self.assertEqual(Baseline(self.commits[2], Source.RECORD), self.clone("next").find_baseline(None))
 
+    def test_the_parts_that_the_last_run_has_left_out_are_remembered(self) -> None:
+        self.history.record_pass(self.commits[1], ["paid"])
+        self.history.record_pass(self.commits[2], ["lab-web", "long-cli"])
+
+        self.assertEqual(("lab-web", "long-cli"), self.history.find_baseline(None).owed)
+
     def test_an_old_pass_counts_although_more_commits_follow_it_than_are_recent(self) -> None:
         self.history.record_pass(self.commits[0])
 

@@ -60,6 +60,14 @@ class PlanTests(unittest.TestCase):
 
         self.assertEqual(["Fixed", "Other7", "Db", "Takeover", "DbSmall"], names(selected))
 
+    def test_what_the_last_run_has_left_out_follows_the_parts_of_the_change_or_stays_owed(self) -> None:
+        plan = make_plan(PARTS, AREAS, ["src/Takeover/Run.cs"], owed=["DbHuge", "Other3", "Deleted"])
+
+        choice = plan.choose(plan.preparation_seconds, None)
+
+        self.assertEqual(["Fixed", "Takeover", "Other3"], names(choice.selected))
+        self.assertEqual(["DbHuge"], names(choice.left_out))
+
     def test_a_slow_machine_drops_the_fill_but_keeps_the_tests_of_the_change(self) -> None:
         choice = plan_for("src/Db/Keeper.cs").choose(ONE_AREA_SECONDS, "commit")
 
@@ -94,7 +102,7 @@ class PlanTests(unittest.TestCase):
 
         self.assertEqual(
             ["bash", "eng/test.sh", "--no-build", "--project", LAB, "lab",
-             "--filter-method", "*.Db.*", "*.What_an_administrator_types_has_its_effect"],
+             "--filter-method", "*.Db.*", "*.HostScriptTests.What_an_administrator_types_has_its_effect"],
             batch.command(builds=False))
         self.assertEqual({"MAINSTAY_SCRIPTS": "web.txt crm.txt"}, batch.environment())
 
