@@ -60,7 +60,7 @@ class TableTests(unittest.TestCase):
                 self.assertIn(find_parts(PARTS, area.tests)[0], choice.selected)
 
     def test_a_change_to_the_databases_runs_all_their_tests(self) -> None:
-        plan = make_plan(PARTS, AREAS, ["src/Mainstay.Databases/Keeping/Rebuilder.cs"])
+        plan = make_plan(PARTS, AREAS, ["src/Mainstay.Databases.Core/Keeping/Rebuilder.cs"])
         choice = plan.choose(plan.preparation_seconds, None)
 
         self.assertIn("lab-databases", [part.name for part in choice.selected])
