@@ -37,7 +37,8 @@ def parse_arguments() -> argparse.Namespace:
 def describe(baseline: Baseline, changed: list[str]) -> str:
     if baseline.commit is None:
         return "All files count as changed, because this clone has no commit that is known to have passed."
-    return f"{len(changed)} files have changed since {baseline.commit[:8]}: {baseline.source.value}."
+    reason = f"That commit is the baseline, because {baseline.source.value}."
+    return f"Changed files since {baseline.commit[:8]}: {len(changed)}. {reason}"
 
 
 def main() -> int:

@@ -15,8 +15,8 @@ RECENT_HOURS = 4
 class Source(Enum):
     OPTION = "the option --since names it"
     RECORD = "it is the last commit that has passed on this machine"
-    UPSTREAM = "the upstream branch has it, and so it has passed"
-    AGE = f"no commit is known to have passed, so the commits of the last {RECENT_HOURS} hours before HEAD count as new"
+    UPSTREAM = "the upstream branch has it"
+    AGE = f"no commit is known to have passed, and it is {RECENT_HOURS} hours or more older than HEAD"
 
 
 @dataclass(frozen=True)
