@@ -145,8 +145,8 @@ printf 'Test run summary of the suite %s:\n  failed: %s\n  succeeded: %s\n  skip
 [ ! -e "$logs/failed" ] || exit 1
 [ "$passed" -gt 0 ] || fail "no test of the suite $suite has run: check the options and the reasons above"
 
-# Three tests need an old glibc, and single others depend on the machine. More skips mean that the suite has not really run.
+# Single tests depend on the machine, such as those for an old glibc. More skips mean that the suite has not really run.
 # The explicit tests belong to eng/acceptance.sh, so they do not count.
 explicit=$(cat "$logs"/*.log | grep -c 'due to explicit test filtering' || true)
-[ $(((skipped - explicit - 3) * 5)) -le "$passed" ] ||
+[ $(((skipped - explicit) * 5)) -le "$passed" ] ||
     fail "the suite $suite skipped $skipped tests: provide what the reasons above name"
