@@ -179,6 +179,15 @@ public sealed class ExcuseCountTests
         Assert.Equal(2, report.RootElement.GetProperty("excuses").GetProperty(Excuses.ResumedWithVote.Name).GetInt32());
     }
 
+    [Fact]
+    [Suite(Suite.Long)]
+    public void A_campaign_of_rings_prints_the_rings_whose_packets_it_has_not_checked()
+    {
+        var lines = Print(RingSimulationTool.Run, "--seed=4279689092000 --count=30");
+
+        Assert.Contains(Excuses.UncheckedRing.Name, lines[0], StringComparison.Ordinal);
+    }
+
     private static (SimCluster Cluster, SimNode Owner) StartService(ManagerMutation mutation = ManagerMutation.None)
     {
         var plans = new ServicePlans();

@@ -69,6 +69,7 @@ public sealed partial class RingSimulation
         {
             Identities = _identities,
             Violations = _violations,
+            Excused = _excused,
         };
         _order = new OrderChecker(options.InitialSequence) { Identities = _identities, Violations = _violations };
         _checkers =
