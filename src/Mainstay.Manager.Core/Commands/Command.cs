@@ -77,7 +77,7 @@ internal sealed record HelloCommand : Command
     /// The protocol that managers of this version understand. The first release has 0, and the constants below name the others.
     /// While an upgrade goes from node to node, members of several kinds work together.
     /// </summary>
-    public const int CurrentProtocol = OutsiderProtocol;
+    public const int CurrentProtocol = Release5Protocol;
 
     /// <summary>The first protocol with roll calls.</summary>
     public const int RollCallProtocol = 1;
@@ -104,8 +104,11 @@ internal sealed record HelloCommand : Command
     /// </summary>
     public const int Release4Protocol = 5;
 
-    /// <summary>The first protocol that has <see cref="StateSnapshot.OutsiderAttributes"/>.</summary>
+    /// <summary>The protocol of 0.4.0, and the first that has <see cref="StateSnapshot.OutsiderAttributes"/>.</summary>
     public const int OutsiderProtocol = 6;
+
+    /// <summary>The protocol of 0.5.0. See <see cref="StateSnapshot.AllSpeakRelease5"/>.</summary>
+    public const int Release5Protocol = 7;
 
     /// <summary>The protocol that the sender understands.</summary>
     public int Protocol { get; init; }

@@ -27,6 +27,13 @@ internal sealed class StateSnapshot
     /// <summary>The attributes of hosts that are no nodes. It is null while a member with an earlier protocol takes part.</summary>
     public List<AttributeView>? OutsiderAttributes { get; set; }
 
+    /// <summary>
+    /// Whether all members of the last exchange speak <see cref="HelloCommand.Release5Protocol"/>. Until then the state
+    /// follows the rules of 0.4.0 and has none of the newer fields, because the digests of all members must agree.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AllSpeakRelease5 { get; set; }
+
     public List<uint> MemberOrder { get; set; } = [];
 
     /// <summary>The number of membership changes so far. It ties a quorum report to a membership.</summary>

@@ -49,6 +49,7 @@ internal sealed partial class ReplicatedState
         Data.Position++;
         Data.MembershipCount++;
         Data.Lineage = round.Nonce;
+        Data.AllSpeakRelease5 = hellos.TrueForAll(hello => hello.Protocol >= HelloCommand.Release5Protocol);
         Data.Quorum.IsCurrent = false;
         Data.Durability.IsActive = false;
         ResetTerm(hellos, round.LateTerms);
