@@ -29,6 +29,7 @@ packages=(
     podman crun containernetworking-plugins iptables libgnutls30                   # bundles, and the TLS of remote nodes
     e2fsprogs mount psmisc libatomic1                                              # the nemesis's shared disk, and what Redis loads
     strace                                                                         # failing system calls
+    spin                                                                           # the model checker of eng/spin.sh
     shellcheck flake8 mypy                                                         # eng/lint.sh
 )
 
