@@ -275,25 +275,8 @@ public sealed partial class ManagerCore
     private bool Plan(ReplicatedState state, ClusterOptionValues options, CoreOutbox outbox)
     {
         if (_planRetryMs > _now.MonotonicMs || IsDelayed(state, options)) return false;
-        var document = StatusView.Compose(state.Configuration, state.Version, state, forScheduler: true);
-        NodeEntries.Align(document.Section("nodes"), _directory);
-        NodeQuarantine.Decorate(document, state, _now.EpochSeconds);
-
-        // The scheduler shuts down only nodes that are in the node list.
-        var leaving = state.Data.Nodes.Values.Where(node => node is { IsShuttingDown: true, Remote: null });
-        NodeEntries.Complete(document.Section("nodes"), leaving.Select(node => (node.Id, node.Name)));
-        StartState.Apply(document.Section("nodes"), state);
-        if (!RunsRemotes) UnsupportedResources.Disable(document.Section("resources"));
-        BegunMigrations.PreferTargets(document.Section("constraints"), state);
-        BegunMigrations.MarkConnectedRemotes(document.PackedRoot.Element("status"), state);
-        var recheckMs = options.Milliseconds("cluster-recheck-interval");
-        LeftNodes.KeepDown(document.PackedRoot.Element("status"), state, _eventAges, _now, recheckMs);
-        _failureAges.Date(document.PackedRoot.Element("status"), state, _now);
-
-        // A member that has just returned may be the only one that can take a connection, and the remote node would be fenced.
-        if (_returned.IsWaiting && state.RemoteNodes.Any(node => node.Remote is { IsUp: true })) _returned.Admit();
-        _returned.AdmitMigrationTargets(state);
-        _returned.MarkDown(document.PackedRoot.Element("status"), state);
+        _returned.AdmitNeeded(state);
+        var document = SchedulerInput.Prepare(state, PlanningFactsNow(options));
         Scheduler.TransitionGraph graph;
         try
         {
@@ -321,6 +304,9 @@ public sealed partial class ManagerCore
         SendTransition(state, actions, isRunning, actions > 0 ? TransitionOutline.Of(graph) : null, outbox);
         return true;
     }
+
+    private PlanningFacts PlanningFactsNow(ClusterOptionValues options) =>
+        new(_now, options, _directory, RunsRemotes, _eventAges, _failureAges, _returned);
 
     /// <summary>Applies <c>transition-delay</c>, so that all events within that time share one plan.</summary>
     private bool IsDelayed(ReplicatedState state, ClusterOptionValues options)

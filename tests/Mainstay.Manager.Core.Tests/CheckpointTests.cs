@@ -17,7 +17,7 @@ public sealed class CheckpointTests
         _effects _unsentResults _asking _round _call _backlog _postponed _codec._partial
         _engine._run _engine._givenUp _engine._held _engine._byTransitionKey _engine._byFencing _engine._notified
         _executor.IsRemote _remotes._deadlines _remotes._executors
-        _isIdleStep _limits _engine._changes _engine._attributes
+        _isIdleStep _limits _engine._changes _engine._attributes _engine._busy
         """;
 
     /// <summary>The names that recordings have. A later release finds its fields by them.</summary>

@@ -9,7 +9,7 @@ namespace Mainstay.Manager.Core;
 /// </summary>
 internal sealed class ChangeWaits
 {
-    private readonly List<Wait> _waits = [];
+    private readonly List<Hold> _waits = [];
 
     /// <summary>Records which resources must wait because of a change.</summary>
     /// <param name="state">The state with the new configuration.</param>
@@ -48,7 +48,7 @@ internal sealed class ChangeWaits
         {
             var members = relatives[actions.Key].ToList();
             var isSplit = members.Exists(member => families.Find(member) != families.Find(members[0]));
-            if (isSplit) _waits.Add(new Wait([.. actions], members));
+            if (isSplit) _waits.Add(new Hold([.. actions], members));
         }
     }
 
@@ -75,7 +75,7 @@ internal sealed class ChangeWaits
             if (isChanged || mayNeedRoom) successors.AddRange(Primitives(top).Where(id => !exempt.Contains(id)));
         }
 
-        if (successors.Count > 0) _waits.Add(new Wait(leaving, successors));
+        if (successors.Count > 0) _waits.Add(new Hold(leaving, successors));
     }
 
     private static IEnumerable<XElement> Resolved(XElement? resources)
@@ -87,5 +87,5 @@ internal sealed class ChangeWaits
             .Select(top => top.HasReferences ? top.ToXml() : top.Element);
     }
 
-    private sealed record Wait(List<InFlightAction> Actions, List<string> Resources);
+    private sealed record Hold(List<InFlightAction> Actions, List<string> Resources);
 }

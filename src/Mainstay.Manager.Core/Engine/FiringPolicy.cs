@@ -3,21 +3,6 @@ using Mainstay.Scheduler;
 
 namespace Mainstay.Manager.Core;
 
-/// <summary>Whether the cluster may fence now.</summary>
-internal enum FencingVerdict
-{
-    /// <summary>Fencing may begin.</summary>
-    Go,
-
-    /// <summary>Fencing must wait for a grace period, an earlier fencing of the node, or a migration to it.</summary>
-    Hold,
-
-    /// <summary>
-    /// Fencing is not tried in this transition. A new transition begins when the pause is over or the node has joined.
-    /// </summary>
-    GivenUp,
-}
-
 /// <summary>
 /// Limits the actions that the engine fires, by load (spec/agents.md section 6.6). Planned fencing waits if the node
 /// has not been seen since this cluster's state began (dc-deadtime), or if the node is still on the ring and only its
@@ -50,7 +35,7 @@ internal sealed class FiringPolicy
     private readonly SortedDictionary<uint, int> _remoteLoad = [];
     private readonly SortedDictionary<uint, int> _probes = [];
     private readonly OrdinalMap<int> _migrations = [];
-    private readonly HashSet<(uint Node, string Resource)> _busy = [];
+    private readonly Dictionary<(uint Node, string Resource), string> _runningTasks = [];
 
     /// <summary>The remote nodes on which actions are under way.</summary>
     private readonly HashSet<string> _workingRemotes = new(StringComparer.Ordinal);
@@ -98,14 +83,16 @@ internal sealed class FiringPolicy
     private int ActionsPerRemote => Processors is { } count ? Math.Min(2 * count, ActionsPerRemoteMax) : ActionsPerRemoteMax;
 
     /// <summary>
-    /// Whether a node may be permitted to shut down now. The plan stops nothing that is unmanaged, so it does not wait
+    /// Why a node may not shut down now; null if it may. The plan stops nothing that is unmanaged, so it does not wait
     /// for a start that began before the maintenance did. If the node left, the cluster would never learn that the
     /// service runs.
     /// </summary>
-    public bool MayShutDown(ReplicatedState state, GraphAction shutdown)
+    public static Wait? FindShutdownWait(ReplicatedState state, GraphAction shutdown)
     {
-        if (state.FindNode(shutdown.NodeName ?? "") is not { } node) return true;
-        return !state.Data.InFlight.Values.Any(action => (action.RouterId ?? action.NodeId) == node.Id && action.IntervalMs == 0);
+        if (state.FindNode(shutdown.NodeName ?? "") is not { } node) return null;
+        var running = state.Data.InFlight.Values
+            .FirstOrDefault(action => (action.RouterId ?? action.NodeId) == node.Id && action.IntervalMs == 0);
+        return running is null ? null : Wait.ForAction(running, state);
     }
 
     /// <summary>The number of further probes that a node may be given now.</summary>
@@ -115,63 +102,90 @@ internal sealed class FiringPolicy
         return ProbesPerNodeMax - _probes.GetValueOrDefault(node);
     }
 
-    /// <summary>Whether a node may be given one more action now; counts it, if so.</summary>
-    public bool TryDispatch(ReplicatedState state, ActionRoute route, GraphAction action)
+    /// <summary>Why a node may not be given one more action now; null if it may.</summary>
+    public Wait? FindLimit(ReplicatedState state, ActionRoute route, Step step)
     {
-        var node = route.NodeId;
-        if (AwaitsFencing(state, node, action) || (route.RouterId is { } router && AwaitsFencing(state, router, action))) return false;
-        if (_isStartGrace && action.Task != "monitor" && UnseenManagers.AreAwaited(state, HasPromisedReset)) return false;
+        var action = step.Action;
+        var node = action.NodeName ?? "";
+        if (step.IsProbe && RoomForProbes(state, route.NodeId) <= 0) return Wait.ForLimit(WaitKind.ProbeLimit, ProbesPerNodeMax, node);
+        if (FindFencedNode(state, route.NodeId, action) is { } fenced) return Wait.ForFencing(fenced);
+        if (route.RouterId is { } router && FindFencedNode(state, router, action) is { } owner) return Wait.ForFencing(owner);
+        if (_isStartGrace && action.Task != "monitor" && UnseenManagers.AreAwaited(state, HasPromisedReset)) return Wait.ForUnseenNodes();
         CountInFlight(state);
-        if (IsRemoteFull(state, route) && !IsProbe(action.Task, action.IntervalMs)) return false;
-        var remote = route.RouterId is null ? null : action.NodeName;
-        var isConnectionChange = RunsRemotes && ChangesConnection(action);
-        if (remote is not null && _changingConnections.Contains(remote)) return false;
-        if (isConnectionChange && MustLeaveConnection(state, action)) return false;
+        if (IsRemoteFull(state, route) && !IsProbe(action.Task, action.IntervalMs))
+        {
+            return Wait.ForLimit(WaitKind.RemoteLimit, ActionsPerRemote, node);
+        }
 
-        var resource = action.Resource?.Id ?? "";
+        if (route.RouterId is not null && _changingConnections.Contains(node)) return Wait.ForConnectionChange(node);
+        if (RunsRemotes && ChangesConnection(action) && FindConnectionWait(state, action) is { } connection) return connection;
 
         // A plan may have two notifications of different events ready at once. The agent must get them in sequence.
-        if (IsExclusive(action.Task, action.IntervalMs) && _busy.Contains((node, resource))) return false;
-        var ends = Ends(action.Task, action.Attribute);
-        if (_batchLimit > 0 && _total >= _batchLimit) return false;
-        if (_nodeActionLimit > 0 && _load.GetValueOrDefault(route.Member) >= _nodeActionLimit) return false;
-        if (_migrationLimit > 0 && ends.Any(end => _migrations.GetValueOrDefault(end) >= _migrationLimit)) return false;
-        Count(state, route, resource, action.Task, action.IntervalMs, ends);
-        if (remote is not null) _workingRemotes.Add(remote);
-        if (isConnectionChange) _changingConnections.Add(resource);
-        return true;
+        var resource = action.Resource?.Id ?? "";
+        if (IsExclusive(action.Task, action.IntervalMs) && _runningTasks.TryGetValue((route.NodeId, resource), out var task))
+        {
+            return Wait.ForAction(resource, task, node);
+        }
+
+        return FindConfiguredLimit(state, route, action);
     }
 
-    /// <summary>Decides whether a node may be fenced now, or unfenced if the action is <c>on</c>.</summary>
-    public FencingVerdict JudgeFencing(ReplicatedState state, string target, string action = "reboot")
+    /// <summary>Counts an action that is fired in this round, after <see cref="FindLimit"/> has found room for it.</summary>
+    public void CountFired(ReplicatedState state, ActionRoute route, GraphAction action)
     {
-        if (_pausing.Contains(FencingBackOff.Key(target, action))) return FencingVerdict.GivenUp;
-        var node = state.FindNode(target);
-        if (action == "on")
-        {
-            // The scheduler asks as soon as the node is on the ring. But the result is kept in attributes, which only
-            // a member has, so the node would be unfenced again when its manager joins.
-            if (node is not { IsMember: true }) return FencingVerdict.GivenUp;
+        var resource = action.Resource?.Id ?? "";
+        Count(state, route, resource, action.Task, action.IntervalMs, Ends(action.Task, action.Attribute));
+        if (route.RouterId is not null && action.NodeName is { } remote) _workingRemotes.Add(remote);
+        if (RunsRemotes && ChangesConnection(action)) _changingConnections.Add(resource);
+    }
 
-            // A fenced node stays a member until the ring notices its loss. A plan from before its fencing must not
-            // unfence it.
-            if (node.IsFenced) return FencingVerdict.GivenUp;
+    /// <summary>
+    /// Whether a fencing, or an unfencing if the action is <c>on</c>, is not tried in this transition. A new transition
+    /// begins when the pause is over or the node has joined.
+    /// </summary>
+    public bool GivesUpFencing(ReplicatedState state, string target, string action)
+    {
+        if (_pausing.Contains(FencingBackOff.Key(target, action))) return true;
 
-            // An "off" that the device carries out after the "on" would leave the node without its storage.
-            return state.IsBeingFenced(target) ? FencingVerdict.Hold : FencingVerdict.Go;
-        }
+        // The scheduler asks for an unfencing as soon as the node is on the ring. But the result is kept in attributes, which
+        // only a member has, so the node would be unfenced again when its manager joins. And a fenced node stays a member
+        // until the ring notices its loss. A plan from before its fencing must not unfence it.
+        return action == "on" && state.FindNode(target) is not { IsMember: true, IsFenced: false };
+    }
+
+    /// <summary>Why a node may not be fenced now, or unfenced if the action is <c>on</c>; null if it may.</summary>
+    public Wait? FindFencingWait(ReplicatedState state, string target, string action)
+    {
+        // An "off" that the device carries out after the "on" would leave the node without its storage.
+        if (action == "on") return state.IsBeingFenced(target) ? Wait.ForFencing(target) : null;
 
         // A second request would queue behind the first, and could hit the node when it has joined again. If the node boots
         // faster than the device answers, each such hit causes the next request.
-        if (state.HasOperationAgainst(target)) return FencingVerdict.Hold;
+        if (state.HasOperationAgainst(target)) return Wait.ForFencing(target);
+        if (state.FindNode(target) is not { } node) return _isStartGrace ? Wait.ForUnseenNodes() : null;
 
         // The manager that is about to return may be the only one that can connect to this remote node again.
-        if (node?.Remote is { Owner: 0 } remote && _recentlyLostManagers.Contains(remote.LastOwner)) return FencingVerdict.Hold;
-        if (node is null) return _isStartGrace ? FencingVerdict.Hold : FencingVerdict.Go;
-        if (state.MustAwaitMigrationTo(node)) return FencingVerdict.Hold;
-        return node is { IsManagerLost: true, RingSince: > 0 } && _recentlyLostManagers.Contains(node.Id)
-            ? FencingVerdict.Hold
-            : FencingVerdict.Go;
+        if (node.Remote is { Owner: 0 } remote && _recentlyLostManagers.Contains(remote.LastOwner))
+        {
+            return Wait.ForManager(state.NodeName(remote.LastOwner));
+        }
+
+        if (state.MustAwaitMigrationTo(node)) return Wait.ForArrival(target);
+        if (node is { IsManagerLost: true, RingSince: > 0 } && _recentlyLostManagers.Contains(node.Id)) return Wait.ForManager(target);
+        return null;
+    }
+
+    private Wait? FindConfiguredLimit(ReplicatedState state, ActionRoute route, GraphAction action)
+    {
+        if (_batchLimit > 0 && _total >= _batchLimit) return Wait.ForLimit(WaitKind.BatchLimit, _batchLimit);
+        if (_nodeActionLimit > 0 && _load.GetValueOrDefault(route.Member) >= _nodeActionLimit)
+        {
+            return Wait.ForLimit(WaitKind.NodeLimit, _nodeActionLimit, state.NodeName(route.Member));
+        }
+
+        if (_migrationLimit <= 0) return null;
+        var full = Array.Find(Ends(action.Task, action.Attribute), end => _migrations.GetValueOrDefault(end) >= _migrationLimit);
+        return full is null ? null : Wait.ForLimit(WaitKind.MigrationLimit, _migrationLimit, full);
     }
 
     private static bool ChangesConnection(GraphAction action) =>
@@ -182,25 +196,32 @@ internal sealed class FiringPolicy
     private static bool IsConnectionChange(string task) => task is "start" or "stop" or "migrate_to" or "migrate_from";
 
     /// <summary>
-    /// Whether a connection must stay as it is for now. Its owner would lose the results of the actions behind it, or would wait
+    /// Why a connection must stay as it is for now. Its owner would lose the results of the actions behind it, or would wait
     /// for them without the connection's monitor. And a node that is connected during its fencing could be given resources that the
     /// fence device then takes down.
     /// </summary>
-    private bool MustLeaveConnection(ReplicatedState state, GraphAction action)
+    private Wait? FindConnectionWait(ReplicatedState state, GraphAction action)
     {
         var node = action.Resource!.Id;
-        return _workingRemotes.Contains(node) || (action.Task != "stop" && state.IsBeingFenced(node));
+        if (_workingRemotes.Contains(node)) return Wait.ForConnectionInUse(node);
+        return action.Task != "stop" && state.IsBeingFenced(node) ? Wait.ForFencing(node) : null;
     }
 
-    /// <summary>Without quorum a node still stops its resources at once, because others may take them over.</summary>
-    private static bool AwaitsFencing(ReplicatedState state, uint node, GraphAction action)
+    /// <summary>
+    /// The node whose fencing an action must wait for. Without quorum a node still stops its resources at once, because
+    /// others may take them over.
+    /// </summary>
+    private static string? FindFencedNode(ReplicatedState state, uint node, GraphAction action)
     {
-        if (!state.HasFencingUnderWay) return false;
-        if (!state.Data.Quorum.IsQuorate && !LocalRest.Begins(action.Task)) return false;
-        if (state.IsBeingFenced(state.NodeName(node))) return true;
+        if (!state.HasFencingUnderWay) return null;
+        if (!state.Data.Quorum.IsQuorate && !LocalRest.Begins(action.Task)) return null;
+        var name = state.NodeName(node);
+        if (state.IsBeingFenced(name)) return name;
 
         // A live migration puts the service on its target, although the agent runs on the source.
-        return action.Task == "migrate_to" && state.IsBeingFenced(action.Attribute("CRM_meta_migrate_target") ?? "");
+        if (action.Task != "migrate_to") return null;
+        var target = action.Attribute("CRM_meta_migrate_target") ?? "";
+        return state.IsBeingFenced(target) ? target : null;
     }
 
     /// <summary>
@@ -247,6 +268,6 @@ internal sealed class FiringPolicy
         else if (route.RouterId is not null) _remoteLoad[host] = _remoteLoad.GetValueOrDefault(host) + 1;
         foreach (var end in ends) _migrations[end] = _migrations.GetValueOrDefault(end) + 1;
         _total++;
-        if (IsExclusive(task, intervalMs)) _busy.Add((node, resource));
+        if (IsExclusive(task, intervalMs)) _runningTasks[(node, resource)] = task;
     }
 }

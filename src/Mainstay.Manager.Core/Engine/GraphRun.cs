@@ -46,6 +46,9 @@ internal sealed class Step(GraphAction action, Synapse synapse, long transition,
     /// <summary>Whether this plan will not fire the step, although it is open.</summary>
     public bool IsSkipped { get; set; }
 
+    /// <summary>Why the step is not fired although it is ready; null if it does not wait.</summary>
+    public Wait? Wait { get; set; }
+
     /// <summary>Whether the action fences a node. Unfencing and the pseudo fencing of a guest do not count.</summary>
     public bool TakesNodeDown =>
         Action is { Kind: GraphActionKind.CrmEvent, Task: "stonith" }
@@ -90,7 +93,7 @@ internal sealed class Step(GraphAction action, Synapse synapse, long transition,
 /// </summary>
 internal sealed class GraphRun
 {
-    private readonly SortedDictionary<int, Step> _steps = [];
+    private readonly SortedDictionary<int, Step> _steps;
     private readonly SortedSet<int> _ready = [];
     private readonly SortedDictionary<uint, Queue<Step>> _deferredProbes = [];
     private OrdinalMap<List<Step>>? _beginnings;
@@ -102,16 +105,7 @@ internal sealed class GraphRun
     {
         Graph = graph;
         Id = id;
-        foreach (var synapse in graph.Synapses)
-        {
-            foreach (var action in synapse.Actions) _steps[action.Id] = new Step(action, synapse, id, coordinator);
-        }
-
-        if (runsRemotes) ConnectionOrders.Loosen(_steps);
-        if (runsRemotes) ProbeCircles.Break(_steps);
-        ProbeDependencies.Add(_steps);
-        if (runsRemotes) GuestFencings.AwaitProof(_steps, state);
-        if (runsRemotes) ConnectionOrders.MarkMachineRecoveries(_steps, state);
+        _steps = GraphCorrections.Apply(graph, id, coordinator, state, runsRemotes);
         foreach (var synapse in graph.Synapses)
         {
             foreach (var action in synapse.Actions) Connect(_steps[action.Id]);

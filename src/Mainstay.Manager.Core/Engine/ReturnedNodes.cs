@@ -72,13 +72,16 @@ internal sealed class ReturnedNodes
     /// </summary>
     public void Admit() => _waiting.Clear();
 
-    /// <summary>
-    /// Admits the targets of open migrations. A slow agent may have put its service on such a node after the fencing, so the plan
-    /// must probe that node before it starts the service anywhere.
-    /// </summary>
-    public void AdmitMigrationTargets(ReplicatedState state)
+    /// <summary>Admits the nodes that the next plan cannot do without.</summary>
+    public void AdmitNeeded(ReplicatedState state)
     {
         if (!IsWaiting) return;
+
+        // A member that has just returned may be the only one that can take a connection, and the remote node would be fenced.
+        if (state.RemoteNodes.Any(node => node.Remote is { IsUp: true })) Admit();
+
+        // A slow agent may have put its service on the target of an open migration after the fencing, so the plan must probe
+        // that node before it starts the service anywhere.
         foreach (var (_, migration) in state.Data.Nodes.Values.SelectMany(source => source.OpenMigrations ?? []))
         {
             if (state.TargetOf(migration) is { } target) _waiting.Remove(target.Id);

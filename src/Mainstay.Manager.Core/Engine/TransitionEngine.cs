@@ -9,7 +9,7 @@ namespace Mainstay.Manager.Core;
 /// families follow the new plan without waiting. The engine is not replicated. A new coordinator plans from the
 /// replicated state, which lists every running action.
 /// </summary>
-internal sealed class TransitionEngine
+internal sealed partial class TransitionEngine
 {
     private readonly List<GivenUpRun> _givenUp = [];
     private readonly OrdinalMap<(GraphRun Run, Step Step)> _byTransitionKey = [];
@@ -17,6 +17,9 @@ internal sealed class TransitionEngine
     private readonly SortedSet<string> _held = new(StringComparer.Ordinal);
     private readonly DeliveredNotifications _notified = new();
     private readonly ChangeWaits _changes = new();
+
+    /// <summary>Why each family was busy at the last look.</summary>
+    private Dictionary<string, Wait> _busy = [];
     private AwaitedAttributes _attributes = new();
     private ResourceFamilies _families = new();
     private CibDocument? _familiesOf;
@@ -57,6 +60,7 @@ internal sealed class TransitionEngine
         _byTransitionKey.Clear();
         _byFencing.Clear();
         _held.Clear();
+        _busy.Clear();
         _notified.Clear();
         _familiesOf = null;
         Base = -1;
@@ -104,7 +108,8 @@ internal sealed class TransitionEngine
         // The new plan adopts a running fencing if it still needs it.
         foreach (var step in _byFencing.Values) _run?.Move(step, StepState.Waiting);
         _byFencing.Clear();
-        GiveUp(BusyFamilies(state));
+        _busy = BusyFamilies(state);
+        GiveUp();
         _mustPlan = false;
         _isVerified = isFollowUp && _isVerified;
 
@@ -144,7 +149,11 @@ internal sealed class TransitionEngine
         while (isProgress && run.Resume(node => policy.RoomForProbes(state, node))) isProgress = FireReady(run, IsFree, firing);
         return firing.Finish();
 
-        bool IsFree(Step step) => !MustWaitForFamily(step, state) && !MustWaitForMachine(run, step, state);
+        bool IsFree(Step step)
+        {
+            step.Wait = FindHold(run, step, state);
+            return step.Wait is null;
+        }
     }
 
     /// <summary>An action in flight has ended.</summary>
@@ -214,39 +223,15 @@ internal sealed class TransitionEngine
 
     private bool IsHeld(string resource) => _held.Count > 0 && _held.Contains(_families.Find(resource));
 
-    /// <summary>
-    /// A plan that is made during the last stop of a live migration wants to restart the machine and all that runs in its guest.
-    /// The machine is held and will be planned again, so the guest's services wait for that plan too.
-    /// </summary>
-    private bool MustWaitForMachine(GraphRun run, Step step, ReplicatedState state) =>
-        step.Action is { Task: "stop" or "demote", RouterNode: not null }
-        && state.Data.Quorum.IsQuorate
-        && state.FindRemote(step.Action.NodeName)?.Remote is { Owner: not 0, Facts.Container: { } machine }
-        && IsHeld(machine)
-        && run.Beginnings(machine).Any();
-
-    private bool MustWaitForFamily(Step step, ReplicatedState state)
-    {
-        if (step.Resource is not { } resource || !IsHeld(resource)) return false;
-        if (!step.IsAwaitedByShutdown) return true;
-
-        // A long start on another node does not change what this probe finds, so it must not delay the shutdown.
-        var family = _families.Find(resource);
-        var node = state.FindNode(step.Action.NodeName ?? "");
-        return state.Data.InFlight.Values
-            .Where(action => action.NodeId == node?.Id || action.Task is "migrate_to" or "migrate_from")
-            .Any(action => _families.Find(action.ResourceId) == family);
-    }
-
     /// <summary>Whether a held family is no longer busy and so needs a new plan.</summary>
     private bool HasIdleHeldFamily(ReplicatedState state)
     {
         if (_held.Count == 0) return false;
-        var busy = BusyFamilies(state);
-        return !_held.IsSubsetOf(busy);
+        _busy = BusyFamilies(state);
+        return !_held.All(_busy.ContainsKey);
     }
 
-    private SortedSet<string> BusyFamilies(ReplicatedState state)
+    private Dictionary<string, Wait> BusyFamilies(ReplicatedState state)
     {
         if (!ReferenceEquals(_familiesOf, state.Configuration))
         {
@@ -258,19 +243,19 @@ internal sealed class TransitionEngine
             _size = state.Configuration.Section("resources")?.Descendants("primitive").Count() ?? 0;
         }
 
-        var busy = new SortedSet<string>(StringComparer.Ordinal);
-        foreach (var action in state.Data.InFlight.Values) busy.Add(_families.Find(action.ResourceId));
+        var busy = new Dictionary<string, Wait>(StringComparer.Ordinal);
+        foreach (var action in state.Data.InFlight.Values) busy.TryAdd(_families.Find(action.ResourceId), Wait.ForAction(action, state));
         if (state.Data.Quorum.IsQuorate)
         {
             // Without quorum these precautions would only delay the stops that the other side counts on.
-            busy.UnionWith(_changes.Waiting(state).Select(_families.Find));
-            busy.UnionWith(_attributes.WaitingFamilies(state, _families));
+            foreach (var resource in _changes.Waiting(state)) busy.TryAdd(_families.Find(resource), Wait.ForEarlierConfiguration());
+            foreach (var family in _attributes.WaitingFamilies(state, _families)) busy.TryAdd(family, Wait.ForAttribute());
         }
 
         foreach (var id in Returning)
         {
             if (!state.Data.Nodes.TryGetValue(id, out var node)) continue;
-            foreach (var resource in node.History.Keys) busy.Add(_families.Find(resource));
+            foreach (var resource in node.History.Keys) busy.TryAdd(_families.Find(resource), Wait.ForManager(node.Name));
         }
 
         return busy;
@@ -279,19 +264,19 @@ internal sealed class TransitionEngine
     /// <summary>
     /// Aborts the current run and holds the busy families. A family belongs to that run unless it was already held.
     /// </summary>
-    private void GiveUp(SortedSet<string> busy)
+    private void GiveUp()
     {
         // A configuration change can merge or split families. Each is named after one of its resources, so look it up
         // again.
         var earlier = _held.Select(_families.Find).ToHashSet(StringComparer.Ordinal);
         for (var i = 0; i < _givenUp.Count; i++)
         {
-            _givenUp[i] = _givenUp[i] with { Families = [.. _givenUp[i].Families.Select(_families.Find).Where(busy.Contains)] };
+            _givenUp[i] = _givenUp[i] with { Families = [.. _givenUp[i].Families.Select(_families.Find).Where(_busy.ContainsKey)] };
         }
 
-        if (_run is { IsBusy: true }) _givenUp.Add(new GivenUpRun(_run, [.. busy.Where(family => !earlier.Contains(family))]));
+        if (_run is { IsBusy: true }) _givenUp.Add(new GivenUpRun(_run, [.. _busy.Keys.Where(family => !earlier.Contains(family))]));
         _held.Clear();
-        _held.UnionWith(busy);
+        _held.UnionWith(_busy.Keys);
     }
 
     /// <summary>
@@ -358,7 +343,12 @@ internal sealed class TransitionEngine
         }
 
         if (action.Kind == GraphActionKind.CrmEvent && action.Task == "stonith") return FireFencing(run, step, firing);
-        if (action.Task == "do_shutdown" && !firing.Policy.MayShutDown(firing.State, action)) return false;
+        if (action.Task == "do_shutdown" && FiringPolicy.FindShutdownWait(firing.State, action) is { } wait)
+        {
+            step.Wait = wait;
+            return false;
+        }
+
         if (action.Kind == GraphActionKind.CrmEvent || action.Task == "delete")
         {
             if (ClusterActions.For(step, firing.State, firing.WallMs) is { } command) firing.Commands.Add(command);
@@ -378,34 +368,22 @@ internal sealed class TransitionEngine
             return true;
         }
 
-        var nodeId = route.NodeId;
-        if (ConnectionOrders.AwaitsOwnersFencing(run, action, firing.State)) return false;
-        if (ConnectionOrders.KeepsReasonToFence(run, step, firing.State)) return false;
-        if (ConnectionOrders.AwaitsLostMembers(run, action, firing.State)) return false;
-        if (Connecting.Delay(run, step, firing.State)) return false;
-        if (firing.Unconfirmed.Forbid(step, nodeId) || ConnectionOrders.AwaitsConnection(run, step, firing.State))
+        step.Wait = FindWait(run, step, route, firing);
+        if (step.Wait is { } wait)
         {
             // While anything is under way, a probe may still answer, or the connection may come about.
-            if (!run.IsBusy) run.Skip(step);
+            if (wait.NeedsRunningAction && !run.IsBusy) run.Skip(step);
+            if (wait.Kind == WaitKind.ProbeLimit) run.Defer(step, route.NodeId);
             return false;
         }
 
-        if (run.UnseenGuests.Delay(step, nodeId, firing.State)) return false;
-        if (AwaitedProbes.Delay(run, step, nodeId, firing.State)) return false;
-        if (BegunMigrations.Delay(run, step, nodeId, firing.State)) return false;
         if (_notified.IsExhausted(step))
         {
             run.Move(step, StepState.Confirmed);
             return true;
         }
 
-        if (step.IsProbe && firing.Policy.RoomForProbes(firing.State, nodeId) <= 0)
-        {
-            run.Defer(step, nodeId);
-            return false;
-        }
-
-        if (!firing.Policy.TryDispatch(firing.State, route, action)) return false;
+        firing.Policy.CountFired(firing.State, route, action);
         if (!DeliveredNotifications.IsAnnouncement(step) && step.Resource is { } resource)
         {
             // Any other action may change what the agents have prepared, so the next announcement is sent in any case.
@@ -429,17 +407,14 @@ internal sealed class TransitionEngine
             return true;
         }
 
-        switch (firing.Policy.JudgeFencing(firing.State, target, operation))
+        if (firing.Policy.GivesUpFencing(firing.State, target, operation))
         {
-            case FencingVerdict.Hold:
-                return false;
-            case FencingVerdict.GivenUp:
-                run.Move(step, StepState.Failed);
-                return true;
-            default:
-                break;
+            run.Move(step, StepState.Failed);
+            return true;
         }
 
+        step.Wait = firing.Policy.FindFencingWait(firing.State, target, operation);
+        if (step.Wait is not null) return false;
         var command = ClusterActions.Fence(step, operation, run.Graph, firing.State, firing.Policy.TwoNodeDelayMs, firing.WallMs);
         var isRemote = firing.Policy.RunsRemotes && firing.State.ConfiguredRemotes.Contains(target);
         firing.Commands.Add(isRemote ? command with { IsRemote = true } : command);

@@ -18,12 +18,14 @@ internal sealed class ConnectingMembers
         if (action.OpensConnection) _byConnection.Remove(action.ResourceId);
     }
 
-    /// <summary>Whether a step must wait for the fencing of a lost member that may still connect.</summary>
-    public bool Delay(GraphRun run, Step step, ReplicatedState state) =>
+    /// <summary>The lost member that may still connect, and whose fencing a step must wait for.</summary>
+    public string? FindLostMember(GraphRun run, Step step, ReplicatedState state) =>
         step is { Action.Task: "start", Resource: { } connection }
         && _byConnection.TryGetValue(connection, out var id)
         && state.Data.Nodes.GetValueOrDefault(id) is { IsMember: false, RingSince: 0 } member
-        && run.IsFencing(member.Name);
+        && run.IsFencing(member.Name)
+            ? member.Name
+            : null;
 
     /// <summary>Saves or restores the fields.</summary>
     public void Keep(Checkpoint checkpoint) => checkpoint.Keep(_byConnection);

@@ -44,29 +44,33 @@ internal static class ConnectionOrders
     /// A plan starts a connection without waiting for the fencing of its owner. An owner that still lives would see its connection
     /// fail, and the healthy remote node would be fenced too. If the fencing fails, the start goes ahead as planned.
     /// </summary>
-    public static bool AwaitsOwnersFencing(GraphRun run, GraphAction action, ReplicatedState state) =>
-        action.Task == "start"
-        && state.FindRemote(action.Resource?.Id)?.Remote is { IsUp: true } remote
-        && run.IsFencing(state.NodeName(remote.LastOwner));
+    public static string? FindOwnerToFence(GraphRun run, GraphAction action, ReplicatedState state)
+    {
+        if (action.Task != "start" || state.FindRemote(action.Resource?.Id)?.Remote is not { IsUp: true } remote) return null;
+        var owner = state.NodeName(remote.LastOwner);
+        return run.IsFencing(owner) ? owner : null;
+    }
 
     /// <summary>
-    /// Whether the migration of a connection must wait for a fencing. The lost member may be the target of an earlier
+    /// The member whose fencing the migration of a connection must wait for. It may be the target of an earlier
     /// migration, and may still connect. The new owner would take that for a failure of the healthy remote node.
     /// </summary>
-    public static bool AwaitsLostMembers(GraphRun run, GraphAction action, ReplicatedState state) =>
-        action is { Task: "migrate_to", Resource: { } agent }
-        && RemoteNodeList.IsConnectionAgent(agent.Class, agent.Provider, agent.Type)
-        && state.RingNodes.Any(node => node is { IsMember: false, RingSince: 0 } && run.IsFencing(node.Name));
+    public static string? FindLostMember(GraphRun run, GraphAction action, ReplicatedState state)
+    {
+        if (action is not { Task: "migrate_to", Resource: { } agent }) return null;
+        if (!RemoteNodeList.IsConnectionAgent(agent.Class, agent.Provider, agent.Type)) return null;
+        return state.RingNodes.FirstOrDefault(node => node is { IsMember: false, RingSince: 0 } && run.IsFencing(node.Name))?.Name;
+    }
 
     /// <summary>
-    /// Whether the stop of a failed connection must wait, because its node's fencing waits for a migration. The stop
+    /// The node whose failed connection a step may not stop yet, because its fencing waits for a migration. The stop
     /// ends the failure, so the plan after the migration would no longer fence the node.
     /// </summary>
-    public static bool KeepsReasonToFence(GraphRun run, Step step, ReplicatedState state) =>
-        step.Action.Task == "stop"
-        && state.FindRemote(step.Resource) is { } node
-        && run.IsFencing(node.Name)
-        && state.MustAwaitMigrationTo(node);
+    public static string? FindNodeToKeepFailed(GraphRun run, Step step, ReplicatedState state)
+    {
+        if (step.Action.Task != "stop" || state.FindRemote(step.Resource) is not { } node) return null;
+        return run.IsFencing(node.Name) && state.MustAwaitMigrationTo(node) ? node.Name : null;
+    }
 
     /// <summary>
     /// Whether an action must wait because its node has no connection, and the cluster is about to deal with that. A probe that failed

@@ -1,0 +1,58 @@
+using Mainstay.Cib;
+
+namespace Mainstay.Manager.Core;
+
+/// <summary>What a plan depends on besides the replicated state.</summary>
+/// <param name="Now">The time of the plan.</param>
+/// <param name="Options">The cluster's options at that time.</param>
+/// <param name="Directory">The ring's node list.</param>
+/// <param name="RunsRemotes">Whether all members know remote nodes.</param>
+/// <param name="Events">The ages of events, as this member has measured them.</param>
+/// <param name="Failures">The ages of failures, as this member has measured them.</param>
+/// <param name="Returned">The fenced nodes that have come back.</param>
+internal sealed record PlanningFacts(
+    CoreTime Now,
+    ClusterOptionValues Options,
+    SortedDictionary<uint, ListedNode> Directory,
+    bool RunsRemotes,
+    EventAges Events,
+    FailureAges Failures,
+    ReturnedNodes Returned);
+
+/// <summary>The only place that prepares the scheduler's input. <see cref="GraphCorrections"/> corrects its output.</summary>
+internal static class SchedulerInput
+{
+    /// <summary>Composes the CIB from the state, and adds what the scheduler cannot learn from histories.</summary>
+    public static CibDocument Prepare(ReplicatedState state, PlanningFacts facts)
+    {
+        var document = StatusView.Compose(state.Configuration, state.Version, state, forScheduler: true);
+        EditConfiguration(document, state, facts);
+        EditStatus(document, state, facts);
+        return document;
+    }
+
+    private static void EditConfiguration(CibDocument document, ReplicatedState state, PlanningFacts facts)
+    {
+        var nodes = document.Section("nodes");
+        NodeEntries.Align(nodes, facts.Directory);
+
+        // The scheduler shuts down only nodes that are in the node list.
+        var leaving = state.Data.Nodes.Values.Where(node => node is { IsShuttingDown: true, Remote: null });
+        NodeEntries.Complete(nodes, leaving.Select(node => (node.Id, node.Name)));
+        StartState.Apply(nodes, state);
+        if (!facts.RunsRemotes) UnsupportedResources.Disable(document.Section("resources"));
+        BegunMigrations.PreferTargets(document.Section("constraints"), state);
+    }
+
+    private static void EditStatus(CibDocument document, ReplicatedState state, PlanningFacts facts)
+    {
+        var status = document.PackedRoot.Element("status");
+        NodeQuarantine.Decorate(document, state, facts.Now.EpochSeconds);
+        BegunMigrations.MarkConnectedRemotes(status, state);
+        LeftNodes.KeepDown(status, state, facts.Events, facts.Now, facts.Options.Milliseconds("cluster-recheck-interval"));
+        facts.Failures.Date(status, state, facts.Now);
+
+        // This comes last, because it removes all that the status says about a node.
+        facts.Returned.MarkDown(status, state);
+    }
+}
