@@ -14,7 +14,8 @@ try
     if (args is ["quorum", .. var ofQuorum]) return DeviceSimulationTool.Run(terminal, ofQuorum);
     if (args is ["predictions", .. var ofPredictions]) return PredictionTool.Run(terminal, ofPredictions);
     if (args is ["database", .. var ofDatabase]) return DatabaseSimulationTool.Run(terminal, ofDatabase);
-    terminal.Error.WriteLine("usage: mainstay-sim ring|cluster|large|quorum|predictions|database [OPTION...]; each has a --help");
+    if (args is ["interruptions", .. var ofInterruptions]) return InterruptionTool.Run(terminal, ofInterruptions);
+    terminal.Error.WriteLine("usage: mainstay-sim ring|cluster|interruptions|large|quorum|predictions|database [OPTION...]; each has a --help");
     return 64;
 }
 catch (IOException)

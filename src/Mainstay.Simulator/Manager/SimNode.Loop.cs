@@ -184,6 +184,7 @@ internal sealed partial class SimNode
 
     private void CarryOut(CoreOutput output)
     {
+        if (output is FencingAlert fencing) _cluster.Notify(checker => checker.FencingReported(this, fencing.Entry));
         switch (output)
         {
             case Multicast multicast when IsMuted(multicast): break;

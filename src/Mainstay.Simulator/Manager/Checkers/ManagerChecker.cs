@@ -76,6 +76,11 @@ internal abstract class ManagerChecker
     {
     }
 
+    /// <summary>A manager tells its users that a fencing has ended.</summary>
+    public virtual void FencingReported(SimNode by, FencingEntry entry)
+    {
+    }
+
     /// <summary>A host is down: a person says so, or its own watchdog has reset it.</summary>
     public virtual void Confirmed(SimHost target)
     {

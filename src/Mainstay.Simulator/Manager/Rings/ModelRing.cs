@@ -25,6 +25,9 @@ internal sealed class ModelRing(SimCluster cluster) : SimRing(cluster)
 
     public override bool IsSilent => _pauses.IsAnySilent;
 
+    /// <summary>Learns of each message when it gets its place in the order, before any manager has it.</summary>
+    public Action<SimMessage>? Ordered { get; set; }
+
     public override int VotesOf(SimNode node) => VotesOf([.. Component(node.Component)]);
 
     public override long SilentUntilMs(SimNode node) => _pauses.SilentUntilMs(node);
@@ -41,6 +44,12 @@ internal sealed class ModelRing(SimCluster cluster) : SimRing(cluster)
         sender.Outgoing.Enqueue(payload);
         var run = sender.Run;
         Cluster.At(Cluster.Random.Between(0, 1), () => SendNext(sender, run));
+    }
+
+    /// <summary>Orders at once what a node has sent, so that no message of another node comes before it.</summary>
+    public void Flush(SimNode sender)
+    {
+        while (sender.IsInGroup && sender.Outgoing.TryDequeue(out var message)) Order(sender, message);
     }
 
     public override void Overlook()
@@ -140,6 +149,7 @@ internal sealed class ModelRing(SimCluster cluster) : SimRing(cluster)
     private void Order(SimNode sender, byte[] message)
     {
         var entry = new SimMessage(++_order, sender.Id, message);
+        Ordered?.Invoke(entry);
         foreach (var peer in Cluster.Nodes)
         {
             if (peer.IsInGroup && peer.Component == sender.Component && peer.Group.Contains(sender.Id)) peer.Push(entry);

@@ -1,0 +1,100 @@
+using Mainstay.Simulator.Manager;
+
+namespace Mainstay.Simulator.Interruptions;
+
+/// <summary>Why the cluster may rightly wait for an administrator.</summary>
+internal enum RightWait
+{
+    /// <summary>No running member has quorum.</summary>
+    NoQuorum,
+
+    /// <summary>A node has stopped in order with services running, and no device can fence it.</summary>
+    StoppedWithServices,
+
+    /// <summary>Every host on which the service may run has had a fault.</summary>
+    NoHostLeft,
+}
+
+/// <summary>Something that is not as it should be at the end.</summary>
+internal sealed record SceneFlaw(string Rule, string Text);
+
+/// <summary>Compares what really runs with what the administrator has asked for.</summary>
+internal sealed class SceneJudge(SceneCluster stage, SceneAdministrator administrator, SceneHostFaults faults)
+{
+    private const string Service = SceneCluster.Service;
+
+    private readonly SimCluster _cluster = stage.Cluster;
+
+    public bool IsDisabled { get; set; }
+
+    /// <summary>Where the service, or its promoted role, belongs while all hosts work; null if it may stay anywhere.</summary>
+    public SimHost? Home { get; set; }
+
+    /// <summary>No agent, device or manager is at work.</summary>
+    public bool IsQuiet =>
+        administrator.IsContent
+        && _cluster.Devices.Running == 0
+        && !_cluster.Hosts.Any(host => host.Agents.IsBusy)
+        && _cluster.Nodes.TrueForAll(node => !node.IsInGroup || (node.Core.IsIdle && !node.Core.AwaitsFencingRetry));
+
+    /// <summary>What is wrong while hosts may still be down; null if nothing is.</summary>
+    public SceneFlaw? FindFlaw()
+    {
+        var hosts = _cluster.Hosts.Where(host => host.Agents.Find(Service) is { Life: not ServiceLife.Down }).ToList();
+        if (administrator.HasDeleted && hosts.Count > 0) return new SceneFlaw("DEL-1", $"{Service} is deleted, but runs on {hosts[0].Name}");
+        if (IsDisabled && hosts.Count > 0) return Late($"{Service} is disabled, but runs on {hosts[0].Name}");
+        if (IsWanted && FindLack(Service) is { } lack) return lack;
+        if (IsWanted && stage.IsPromotable && !hosts.Exists(host => host.Agents.IsPromoted(Service))) return Late($"{Service} has no primary");
+        if (FindLack(SceneCluster.Bystander) is { } other) return other;
+        if (_cluster.Hosts.FirstOrDefault(faults.Stopping.Contains) is { } stopping) return Late($"{stopping.Name} does not stop");
+        if (!administrator.IsContent) return Late("a change is not acknowledged");
+        return IsQuiet ? null : Late("the cluster is not idle");
+    }
+
+    /// <summary>What is wrong although all hosts could work; null if nothing is.</summary>
+    public SceneFlaw? FindLastFlaw()
+    {
+        if (FindFlaw() is { } flaw) return flaw;
+        if (_cluster.Hosts.FirstOrDefault(host => !IsServed(host)) is { } absent) return Late($"{absent.Name} is not in the cluster");
+        if (!IsWanted) return null;
+        if (stage.IsPromotable && _cluster.Where(Service).Count != 2) return Late($"{Service} lacks an instance");
+        var isAtHome = Home is null || (stage.IsPromotable ? Home.Agents.IsPromoted(Service) : Home.Agents.IsActive(Service));
+        return isAtHome ? null : Late($"{Service} is not on {Home!.Name}, which it prefers");
+    }
+
+    /// <summary>The reason for which the cluster cannot go on by itself; null if it has none.</summary>
+    public RightWait? FindWait()
+    {
+        if (!_cluster.Nodes.Exists(node => node.IsInGroup && _cluster.Ring.IsQuorate(node))) return RightWait.NoQuorum;
+        if (stage.Scene.Fencing == SceneFencing.Watchdog && faults.Stopped.Any(IsStranded)) return RightWait.StoppedWithServices;
+        var isDown = IsWanted && _cluster.Where(Service).Count == 0;
+        return isDown && stage.AllowedHosts.All(IsHarmed) ? RightWait.NoHostLeft : null;
+    }
+
+    private bool IsWanted => !IsDisabled && !administrator.HasDeleted;
+
+    private static SceneFlaw Late(string text) => new("LIVE-1", text);
+
+    private static bool IsServed(SimHost host) => host switch
+    {
+        SimNode member => member.IsInGroup,
+        SimRemoteHost remote => remote is { IsListening: true, Owners.Count: 1 },
+        _ => false,
+    };
+
+    /// <summary>A guest is fenced by a stop of its machine, so it needs no device.</summary>
+    private bool IsStranded(SimHost host) =>
+        host is not SimRemoteHost { Machine: not null }
+        && stage.Plans.Services.Exists(service => host.Agents.Find(service.Id) is { Life: not ServiceLife.Down });
+
+    private bool IsHarmed(SimHost host) => faults.Harmed.Contains(host) && !IsServed(host);
+
+    /// <summary>A copy that nobody monitors has been forgotten, although it runs.</summary>
+    private SceneFlaw? FindLack(string service)
+    {
+        var hosts = _cluster.Hosts.Where(host => host.Agents.IsActive(service)).ToList();
+        if (hosts.Count == 0) return Late($"{service} runs nowhere");
+        var unwatched = hosts.Find(host => !IsServed(host) || !host.Agents.Watches(host.Agents.Service(service)));
+        return unwatched is null ? null : Late($"{service} runs on {unwatched.Name} without a monitor");
+    }
+}
