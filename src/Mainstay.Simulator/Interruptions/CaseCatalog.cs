@@ -11,14 +11,17 @@ internal static class CaseCatalog
         [
             new(SceneMoment.Before, MomentKind.Rest),
             new(SceneMoment.Asked, MomentKind.Message),
-            .. passed,
+            .. scene.IsFencing ? UpToTheRecovery(passed) : passed,
             new(SceneMoment.After, MomentKind.Rest),
         ];
         return moments
-            .SelectMany(moment => CasesAt(scene, moment, interruptions))
-            .Where(IsDistinct)
+            .SelectMany(moment => CasesAt(scene, moment, interruptions).Where(listed => IsWorthPlaying(listed, moment)))
             .Prepend(InterruptionCase.Undisturbed(scene));
     }
+
+    /// <summary>What follows a fencing is a start, which has scenes of its own.</summary>
+    private static IEnumerable<SceneMoment> UpToTheRecovery(IReadOnlyList<SceneMoment> passed) =>
+        passed.TakeWhile(moment => moment.Name != "done-start");
 
     private static List<Interruption> InterruptionsOf(Scene scene)
     {
@@ -55,9 +58,23 @@ internal static class CaseCatalog
         }
     }
 
-    /// <summary>Where no host is hit, any fencing is a violation. The case with a device then stands for the one with watchdogs.</summary>
-    private static bool IsDistinct(InterruptionCase listed) =>
-        listed.Scene.Fencing == SceneFencing.Device
-        || listed.Scene.IsFencing
-        || listed.Interruptions.Any(interruption => interruption.HitsHost);
+    /// <summary>The scene with a device and default discovery has all cases. Others have those in which their difference matters.</summary>
+    private static bool IsWorthPlaying(InterruptionCase listed, SceneMoment moment) =>
+        (listed.Scene.Fencing == SceneFencing.Device || MayFence(listed))
+        && (listed.Scene.Discovery == SceneDiscovery.Always || DependsOnProbes(listed, moment));
+
+    /// <summary>In any other case, a fencing by either means is a violation.</summary>
+    private static bool MayFence(InterruptionCase listed) => listed.Scene.IsFencing || listed.Interruptions.Any(hit => hit.HitsHost);
+
+    /// <summary>
+    /// Discovery matters where a history is lost, and only orders and results change a history. An exclusive service is probed on all
+    /// its hosts, so it gets no pairs. Watchdogs and discovery meet in pairs only at rest.
+    /// </summary>
+    private static bool DependsOnProbes(InterruptionCase listed, SceneMoment moment)
+    {
+        var last = listed.Second ?? listed.First!;
+        if (last.OpensWindow || last.Kind is InterruptionKind.Undo or InterruptionKind.Cleanup) return false;
+        if (listed.Second is null) return moment.Kind != MomentKind.Message;
+        return listed.Scene.Discovery == SceneDiscovery.Never && (listed.Scene.Fencing == SceneFencing.Device || moment.Kind == MomentKind.Rest);
+    }
 }

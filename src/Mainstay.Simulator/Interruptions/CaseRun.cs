@@ -94,6 +94,7 @@ internal sealed class CaseRun
     {
         _cluster.StartAll();
         _judge.Home = _stage.Source;
+        if (_stage.IsPromotable) DrawTo(_stage.Source);
         Expect(_judge.FindLastFlaw, PauseMs, "after the start");
         if (_case.Interruptions.Any(interruption => interruption.Kind == InterruptionKind.CleanupFailure))
         {

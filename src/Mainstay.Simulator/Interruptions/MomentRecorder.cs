@@ -13,6 +13,9 @@ internal enum MomentKind
     /// <summary>The ring has ordered a message that sets an agent or a fence device to work.</summary>
     Order,
 
+    /// <summary>The ring has ordered a change, the result of an action or the end of a fencing.</summary>
+    Result,
+
     /// <summary>The ring has ordered any other message, or the operation has just been asked for.</summary>
     Message,
 
@@ -50,7 +53,7 @@ internal sealed class MomentRecorder : ManagerChecker
         var command = message.ToInput().Decoded;
         if (command is DigestCommand or DigestReportCommand) return;
         LastActivityMs = Cluster.Now;
-        if (IsRecording) Add(NameOf(command), IsOrder(command) ? MomentKind.Order : MomentKind.Message);
+        if (IsRecording) Add(NameOf(command), KindOf(command));
     }
 
     public override void Begun(AgentRun run) => NoteWork(run, "during");
@@ -63,18 +66,24 @@ internal sealed class MomentRecorder : ManagerChecker
         if (IsRecording) Add("done-fence", MomentKind.Work);
     }
 
-    private static bool IsOrder(Command? command) => command switch
+    private static MomentKind KindOf(Command? command) => command switch
     {
-        DispatchCommand dispatch => dispatch.Actions.Exists(action => action is { ResourceId: SceneCluster.Service, Task: not "monitor" }),
-        _ => command is FenceRunCommand,
+        DispatchCommand dispatch when FindStep(dispatch) is not null => MomentKind.Order,
+        FenceRunCommand => MomentKind.Order,
+        ConfigureCommand or ResultCommand or ResultsCommand or ConnectionResultCommand => MomentKind.Result,
+        ConnectionLostCommand or FenceEndCommand or GuestFencedCommand => MomentKind.Result,
+        _ => MomentKind.Message,
     };
+
+    private static InFlightAction? FindStep(DispatchCommand dispatch) =>
+        dispatch.Actions.Find(action => action is { ResourceId: SceneCluster.Service, Task: not ("monitor" or "cancel") });
 
     private static string NameOf(Command? command) => command switch
     {
         ConfigureCommand => "change",
         StoredCommand => "stored",
         TransitionCommand transition => transition.IsRunning ? "plan" : "plan-over",
-        DispatchCommand { Actions: [var first, ..] } => $"order-{first.Task}",
+        DispatchCommand { Actions: [var first, ..] } dispatch => $"order-{(FindStep(dispatch) ?? first).Task}",
         ResultCommand result => $"result-{result.Record.Operation}",
         ResultsCommand { Results: [var first, ..] } => $"result-{first.Record.Operation}",
         AttributeCommand => "attribute",

@@ -78,7 +78,7 @@ internal sealed class SceneJudge(SceneCluster stage, SceneAdministrator administ
     private static bool IsServed(SimHost host) => host switch
     {
         SimNode member => member.IsInGroup,
-        SimRemoteHost remote => remote is { IsListening: true, Owners.Count: 1 },
+        SimRemoteHost remote => remote is { IsListening: true, Owners: [var owner] } && !remote.IsCutFrom(owner),
         _ => false,
     };
 

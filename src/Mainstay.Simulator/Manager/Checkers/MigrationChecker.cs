@@ -13,11 +13,20 @@ internal sealed class MigrationChecker : ManagerChecker
     /// <summary>A ring that stands still can deliver a node's request to shut down after a migration to it has begun.</summary>
     private readonly HashSet<string?> _leaving = new(StringComparer.Ordinal);
 
+    /// <summary>The services that an administrator has deleted, disabled or told to restart.</summary>
+    private readonly HashSet<string> _unwanted = new(StringComparer.Ordinal);
+
     public override void ShutdownOrdered(SimHost node) => _leaving.Add(node.Name);
 
     public override void ManagerGone(SimHost node) => _leaving.Remove(node.Name);
 
-    public override void Recovered() => _leaving.Clear();
+    public override void InterruptionOrdered(string service) => _unwanted.Add(service);
+
+    public override void Recovered()
+    {
+        _leaving.Clear();
+        _unwanted.Clear();
+    }
 
     public override void Begun(AgentRun run)
     {
@@ -28,7 +37,7 @@ internal sealed class MigrationChecker : ManagerChecker
         }
 
         if (run.Action.Name != "stop" || !_begun.TryGetValue(resource, out var migration)) return;
-        if (run.Node.Agents.IsActive(resource))
+        if (run.Node.Agents.IsActive(resource) && !_unwanted.Contains(resource))
         {
             var harm = $"{resource} is stopped on {run.Node.Name} while it is on its way";
             if (HasUnreachableGuest(resource, run.Node)) LetPass(Excuses.MigrationOfCutOffGuest, harm);
