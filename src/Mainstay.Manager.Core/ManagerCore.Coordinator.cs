@@ -299,6 +299,12 @@ public sealed partial class ManagerCore
 
         _engine.Begin(state, graph, _identity.Incarnation, _now.MonotonicMs, RunsRemotes);
         ArmRecheck(options);
+        if (TransitionText.Cycle(_engine.Id, _engine.StepsInCycles) is { } cycle)
+        {
+            var id = _engine.Id.ToString(CultureInfo.InvariantCulture);
+            outbox.Add(new Trace(TraceTopic.Transition, cycle, Subject: id) { Level = TraceLevel.Warning });
+        }
+
         var actions = graph.Synapses.Sum(synapse => synapse.Actions.Count);
         var isRunning = actions > 0 || _returned.IsWaiting;
         SendTransition(state, actions, isRunning, actions > 0 ? TransitionOutline.Of(graph) : null, outbox);

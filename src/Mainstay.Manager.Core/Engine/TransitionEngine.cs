@@ -52,6 +52,9 @@ internal sealed partial class TransitionEngine
     /// <summary>Nothing is being carried out.</summary>
     public bool IsAtRest => _run is null && _givenUp.Count == 0 && _held.Count == 0;
 
+    /// <summary>The steps of the current plan that wait for each other.</summary>
+    public IEnumerable<Step> StepsInCycles => _run?.Steps.Where(step => step.Wait?.Kind == WaitKind.Cycle) ?? [];
+
     /// <summary>Discards all plans of this coordinator and requests a new plan.</summary>
     public void Reset()
     {

@@ -5,6 +5,8 @@ namespace Mainstay.Manager.Core;
 /// <summary>A transition in one line of the log: which actions it has and why, and how it ended.</summary>
 internal static class TransitionText
 {
+    private const int CycleKeysMax = 12;
+
     /// <summary>
     /// The event that a transition begins. A coordinator of an earlier release sends only English text.
     /// </summary>
@@ -33,6 +35,17 @@ internal static class TransitionText
         return incomplete == 0
             ? Message.Of("event-transition-executed", $"Transition {id:id} ({counts:counts}): Complete")
             : Message.Of("event-transition-terminated", $"Transition {id:id} ({counts:counts}): Terminated");
+    }
+
+    /// <summary>The warning that some steps of a plan wait for each other; null if none do.</summary>
+    public static Message? Cycle(long id, IEnumerable<Step> steps)
+    {
+        var keys = steps.Select(step => step.Action.Key).Distinct(StringComparer.Ordinal).Take(CycleKeysMax).ToList();
+        if (keys.Count == 0) return null;
+        return Message.Of(
+            "event-transition-cycle",
+            $"Transition {id:id} cannot be completed, because these actions wait for each other: "
+            + $"{Message.Join(ListStyle.Commas, keys):actions}. Check the order constraints of their resources");
     }
 
     private static Message Of(OutlineStep step) => step.Kind switch

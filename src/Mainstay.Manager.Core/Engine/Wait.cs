@@ -54,6 +54,9 @@ internal enum WaitKind
     /// <summary>Actions are under way behind a connection that is to change.</summary>
     ConnectionInUse,
 
+    /// <summary>The plan orders the action after itself (<see cref="CycleBreaking"/>). Such an action never becomes ready.</summary>
+    Cycle,
+
     /// <summary>The cluster runs as many actions as <c>batch-limit</c> allows.</summary>
     BatchLimit,
 
@@ -129,6 +132,8 @@ internal readonly record struct Wait(WaitKind Kind)
     public static Wait ForConnectionChange(string node) => new(WaitKind.ConnectionChange) { Node = node };
 
     public static Wait ForConnectionInUse(string node) => new(WaitKind.ConnectionInUse) { Node = node };
+
+    public static Wait ForCycle() => new(WaitKind.Cycle);
 
     public static Wait ForLimit(WaitKind kind, int limit, string? node = null) => new(kind) { Limit = limit, Node = node };
 }

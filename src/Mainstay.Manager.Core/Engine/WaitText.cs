@@ -14,27 +14,29 @@ internal static class WaitText
         {
             WaitKind.Action => Message.Of("wait-action", $"{task:operation} of {resource:resource} on {node:node} has not ended"),
             WaitKind.EarlierConfiguration => Message.Of(
-                "wait-earlier-configuration", $"an action that began before the last change of the configuration has not ended"),
+                "wait-earlier-configuration", "an action that began before the last change of the configuration has not ended"),
             WaitKind.Attribute => Message.Of(
-                "wait-attribute", $"an agent is about to set a node attribute that a location rule of the resource reads"),
+                "wait-attribute", "an agent is about to set a node attribute that a location rule of the resource reads"),
             WaitKind.Manager => Message.Of("wait-manager", $"the manager on {node:node} has ended, and gets a few seconds to return"),
-            WaitKind.NextPlan => Message.Of("wait-next-plan", $"the resource is about to be planned again"),
+            WaitKind.NextPlan => Message.Of("wait-next-plan", "the resource is about to be planned again"),
             WaitKind.Machine => Message.Of("wait-machine", $"an action on the guest's machine {resource:resource} has not ended"),
             WaitKind.UnseenNodes => Message.Of(
-                "wait-unseen-nodes", $"the cluster has just started, and the other nodes may join until dc-deadtime is over"),
+                "wait-unseen-nodes", "the cluster has just started, and the other nodes may join until dc-deadtime is over"),
             WaitKind.Fencing => Message.Of("wait-fencing", $"the fencing of {node:node} has not ended"),
             WaitKind.Arrival => Message.Of("wait-arrival", $"a live migration to {node:node} must end before that node is fenced"),
             WaitKind.UnconfirmedCopy => Message.Of(
-                "wait-unconfirmed-copy", $"the resource may still run on a remote node that has not been probed"),
+                "wait-unconfirmed-copy", "the resource may still run on a remote node that has not been probed"),
             WaitKind.UnseenGuest => Message.Of(
-                "wait-unseen-guest", $"the resource may still run in a guest whose machine has not been found"),
+                "wait-unseen-guest", "the resource may still run in a guest whose machine has not been found"),
             WaitKind.Probe => Message.Of(
                 "wait-probe", $"the probe of {resource:resource} on {node:node} may show that the action is not needed"),
-            WaitKind.MigrationProbe => Message.Of("wait-migration-probe", $"the target of a live migration has not been probed"),
+            WaitKind.MigrationProbe => Message.Of("wait-migration-probe", "the target of a live migration has not been probed"),
             WaitKind.Connection => Message.Of("wait-connection", $"the cluster has no connection to {node:node}"),
             WaitKind.ConnectionChange => Message.Of(
                 "wait-connection-change", $"the connection to {node:node} is being started, moved or stopped"),
             WaitKind.ConnectionInUse => Message.Of("wait-connection-in-use", $"actions on {node:node} still use the connection"),
+            WaitKind.Cycle => Message.Of(
+                "wait-cycle", "it is one of several actions that wait for each other; check the order constraints of their resources"),
             WaitKind.BatchLimit => Message.Of("wait-batch-limit", $"the cluster has reached its batch-limit of {limit:limit}"),
             WaitKind.NodeLimit => Message.Of("wait-node-limit", $"{node:node} has reached the node-action-limit of {limit:limit}"),
             WaitKind.MigrationLimit => Message.Of(

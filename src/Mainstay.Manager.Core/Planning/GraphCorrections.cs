@@ -9,10 +9,10 @@ internal static class GraphCorrections
     /// <param name="graph">The scheduler's graph, which is not changed.</param>
     /// <param name="id">The number of the transition.</param>
     /// <param name="coordinator">The incarnation of the manager that carries it out.</param>
-    /// <param name="state">The state that the plan was made from.</param>
+    /// <param name="state">The state that the plan was made from. A prediction has none.</param>
     /// <param name="runsRemotes">Whether all members know remote nodes.</param>
     public static SortedDictionary<int, Step> Apply(
-        TransitionGraph graph, long id, string coordinator, ReplicatedState state, bool runsRemotes)
+        TransitionGraph graph, long id, string coordinator, ReplicatedState? state, bool runsRemotes)
     {
         var steps = new SortedDictionary<int, Step>();
         foreach (var synapse in graph.Synapses)
@@ -21,10 +21,16 @@ internal static class GraphCorrections
         }
 
         if (runsRemotes) ConnectionOrders.Loosen(steps);
-        if (runsRemotes) ProbeCircles.Break(steps);
+        CycleBreaking.Break(steps);
         ProbeDependencies.Add(steps);
-        if (runsRemotes) GuestFencings.AwaitProof(steps, state);
-        if (runsRemotes) ConnectionOrders.MarkMachineRecoveries(steps, state);
+        if (runsRemotes && state is not null)
+        {
+            GuestFencings.AwaitProof(steps, state);
+            ConnectionOrders.MarkMachineRecoveries(steps, state);
+        }
+
+        // This comes last, so that it also covers the orders that were added above.
+        foreach (var step in Cycles.Find(steps).SelectMany(cycle => cycle)) step.Wait = Wait.ForCycle();
         return steps;
     }
 }
