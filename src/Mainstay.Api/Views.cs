@@ -34,6 +34,10 @@ public sealed record ClusterView
     [Description("Whether actions are under way.")]
     public bool IsBusy { get; set; }
 
+    /// <summary>The actions that have been held back for more than a second; at most 50.</summary>
+    [Description("The actions that have been held back for more than a second; at most 50.")]
+    public IReadOnlyList<WaitingActionView> WaitingActions { get; set; } = [];
+
     /// <summary>What is wrong, the gravest first.</summary>
     [Description("What is wrong, the gravest first.")]
     public IReadOnlyList<ApiReport> Problems { get; set; } = [];
@@ -62,6 +66,13 @@ public sealed record ClusterView
     [Description("For a cluster that is down: who has stopped it on this node. It is null if that is unknown.")]
     public OrderlyStop? Stopped { get; set; }
 }
+
+/// <summary>An action that is planned, and that the cluster does not begin yet.</summary>
+public sealed record WaitingActionView(
+    [property: Description("An operation of an agent, or 'probe', 'fence', 'unfence' or 'shutdown'.")] string Operation,
+    [property: Description("The resource; null for an action on a whole node.")] string? Resource,
+    [property: Description("The node.")] string? Node,
+    [property: Description("Why the action waits.")] Message Reason);
 
 /// <summary>A ticket at this site.</summary>
 public sealed record TicketView(

@@ -139,7 +139,17 @@ public sealed record TransitionStatus
 
     /// <summary>Actions sent and not answered.</summary>
     public IReadOnlyList<PendingAction> PendingActions { get; init; } = [];
+
+    /// <summary>Actions that the coordinator has held back for more than a second; at most 50.</summary>
+    public IReadOnlyList<WaitingAction> WaitingActions { get => field ?? []; init; }
 }
+
+/// <summary>An action that is planned, and that the coordinator does not begin yet.</summary>
+/// <param name="Operation">An operation of an agent, or <c>probe</c>, <c>fence</c>, <c>unfence</c> or <c>shutdown</c>.</param>
+/// <param name="Resource">The resource; null for an action on a whole node.</param>
+/// <param name="Node">The node.</param>
+/// <param name="Reason">Why it waits. The codes begin with <c>wait-</c>.</param>
+public sealed record WaitingAction(string Operation, string? Resource, string? Node, Message Reason);
 
 /// <summary>An action in flight.</summary>
 /// <param name="Key">Operation key, for example <c>web_start_0</c>.</param>

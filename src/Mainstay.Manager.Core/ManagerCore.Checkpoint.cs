@@ -100,6 +100,7 @@ public sealed partial class ManagerCore
         _engine.Keep(checkpoint.Of(nameof(_engine)));
         _timers.Keep(checkpoint.Of(nameof(_timers)));
         _returned.Keep(checkpoint.Of(nameof(_returned)));
+        _waitBoard.Keep(checkpoint.Of(nameof(_waitBoard)));
         _deadlines.Keep(checkpoint);
         _failureAges.Keep(checkpoint.Of(nameof(_failureAges)));
         _eventAges.Keep(checkpoint.Of(nameof(_eventAges)));

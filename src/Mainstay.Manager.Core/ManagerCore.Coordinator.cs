@@ -26,6 +26,7 @@ public sealed partial class ManagerCore
 
     private readonly TimerTable _timers = new();
     private readonly ReturnedNodes _returned = new();
+    private readonly WaitBoard _waitBoard = new();
     private readonly SortedDictionary<uint, long> _lostManagers = [];
     private uint _lastCoordinator;
     private RingQuorum? _reportedQuorum;
@@ -54,6 +55,7 @@ public sealed partial class ManagerCore
             next = Math.Min(next, Math.Min(NextAttributeWriteMs, _engine.NextPlanMs));
             next = Math.Min(next, _returned.DeadlineMs);
             next = Math.Min(next, _deadlines.EarliestMs);
+            if (_waitBoard.DeadlineMs > _now.MonotonicMs) next = Math.Min(next, _waitBoard.DeadlineMs);
             if (_managersDueMs > _now.MonotonicMs) next = Math.Min(next, _managersDueMs);
             next = Math.Min(next, NextFencingDeadlineMs);
             foreach (var lost in _lostManagers.Values)
@@ -129,6 +131,7 @@ public sealed partial class ManagerCore
         var text = Message.Of("event-coordinator-changed", $"{name:node} coordinates the cluster");
         outbox.Add(new Trace(TraceTopic.Coordinator, text, name));
         _engine.Reset();
+        _waitBoard.StopLooking();
         _delayedUntilMs = null;
         _returned.Admit();
         _reportedQuorum = null;
@@ -147,6 +150,15 @@ public sealed partial class ManagerCore
         DirectFencing(state, outbox);
         RunTransition(state, outbox);
         EndRace(state, outbox);
+        AnnounceWaits(outbox);
+    }
+
+    private void AnnounceWaits(CoreOutbox outbox)
+    {
+        if (Protocol < HelloCommand.Release5Protocol) return;
+        if (_waitBoard.Review(_engine, _identity.NodeId, _now.MonotonicMs) is not { } waits) return;
+        _waitBoard.Take(_identity.NodeId, waits);
+        if (_rollCall.AllSpeak(HelloCommand.Release5Protocol)) Send(new WaitsCommand(waits) { Time = _now.WallMs }, outbox);
     }
 
     /// <summary>

@@ -194,6 +194,7 @@ public sealed partial class ManagerCore
         }
 
         _exchange.Begin(sender, start, outbox);
+        _waitBoard.Reset();
         if (SharedState is { } state)
         {
             // This node may have missed the roll call that declared these members absent.

@@ -52,6 +52,9 @@ public sealed record CoreStatus(
     /// <summary>The current scheduler failure; null if planning works.</summary>
     public PlanningTrouble? PlanningTrouble { get; init; }
 
+    /// <summary>The actions that the coordinator has held back for more than a second.</summary>
+    public IReadOnlyList<WaitView> Waits { get; init; } = [];
+
     /// <summary>This node's watchdog.</summary>
     public WatchdogFacts Watchdog { get; init; } = WatchdogFacts.None;
 
@@ -191,6 +194,7 @@ public sealed partial class ManagerCore
             [.. state.Data.InFlight.Values.Select(action => new PendingView(action.Key, state.NodeName(action.NodeId), action.Since))])
         {
             FencingTroubles = FencingTroubles(state),
+            Waits = Mode == ReplicaMode.Member ? _waitBoard.Under(state.Coordinator) : [],
             Watchdog = _selfFencer.Watchdog,
             RemoteNodes = [.. state.ConfiguredRemotes.Nodes.Select(node => View(node, state))],
             PlanningTrouble = state.Data.PlanFailure is { } failure

@@ -303,6 +303,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
             case AbsentCommand absent:
                 TakeAbsence(absent, outbox);
                 return;
+            case WaitsCommand waits:
+                if (sender != _identity.NodeId) _waitBoard.Take(sender, waits.Waits);
+                return;
             case DigestCommand digest:
                 if (SharedState is { } state) _digests.Report(digest, state, outbox);
                 return;

@@ -43,6 +43,14 @@ public sealed class CallerViewTests
                 new FencingTrouble("n2", "reboot", 1, "open says no", null, ["open"]),
             ],
             PlanningTrouble = new PlanningTrouble(plannedOn, 1, 0, "a defect"),
+            Waits =
+            [
+                new WaitView("start", "open", "n1", Message.Of("wait-fencing", $"the fencing of {"n1":node} has not ended")),
+                new WaitView("stop", "open", "n1", Message.Of("wait-fencing", $"the fencing of {"n2":node} has not ended")),
+                new WaitView("probe", "open", "n1", Message.Of("wait-machine", $"{"hidden":resource} is busy")),
+                new WaitView("start", "hidden", "n1", Message.Of("wait-next-plan", "soon")),
+                new WaitView("fence", Resource: null, "n2", Message.Of("wait-next-plan", "soon")),
+            ],
         };
         return new CallerView(CibDocument.Parse(Configuration).Document!, new ApiCaller("joe", [], isPrivileged)).Filter(status);
     }
@@ -56,6 +64,15 @@ public sealed class CallerViewTests
         Assert.NotNull(Seen(isPrivileged: false, "n1").PlanningTrouble);
         Assert.Null(Seen(isPrivileged: false, "n2").PlanningTrouble);
         Assert.Equal(3, Seen(isPrivileged: true, "n2").FencingTroubles.Count);
+    }
+
+    [Fact]
+    public void Waits_are_told_without_nodes_and_resources_that_are_denied()
+    {
+        Assert.Equal(
+            ["start open wait-fencing", "stop open fence-reason-hidden", "probe open fence-reason-hidden"],
+            Seen(isPrivileged: false, "n1").Waits.Select(wait => $"{wait.Operation} {wait.Resource} {wait.Reason.Code}"));
+        Assert.Equal(5, Seen(isPrivileged: true, "n1").Waits.Count);
     }
 
     [Theory]

@@ -36,6 +36,7 @@ namespace Mainstay.Manager.Core;
 [JsonDerivedType(typeof(PresentCommand), "here")]
 [JsonDerivedType(typeof(AbsentCommand), "absent")]
 [JsonDerivedType(typeof(PlanFailedCommand), "noplan")]
+[JsonDerivedType(typeof(WaitsCommand), "waits")]
 [JsonDerivedType(typeof(ConnectionResultCommand), "rresult")]
 [JsonDerivedType(typeof(ConnectionLostCommand), "rlost")]
 [JsonDerivedType(typeof(RemoteBackCommand), "rback")]
@@ -216,6 +217,9 @@ internal sealed record AbsentCommand(string Nonce, uint NodeId) : Command;
 
 /// <summary>The coordinator's scheduler failed on the state at this position: another member is to try.</summary>
 internal sealed record PlanFailedCommand(long Base, string Reason) : Command;
+
+/// <summary>The actions that wait now (<see cref="WaitBoard"/>). It is sent only if all members can read it.</summary>
+internal sealed record WaitsCommand(List<WaitView> Waits) : Command;
 
 /// <summary>A change of the configuration (or of the status, by tools).</summary>
 internal sealed record ConfigureCommand(string Request, string Origin, List<CibChange> Changes) : Command

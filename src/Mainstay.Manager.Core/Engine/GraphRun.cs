@@ -111,6 +111,7 @@ internal sealed class GraphRun
             foreach (var action in synapse.Actions) Connect(_steps[action.Id]);
         }
 
+        HasStuckSteps = _steps.Values.Any(step => step.Wait is not null);
         _openProbes = _steps.Values.Count(step => step.IsProbe);
         UnseenGuests = new UnseenGuests(_steps, state);
     }
@@ -124,6 +125,9 @@ internal sealed class GraphRun
 
     /// <summary>Whether any action of the plan has failed.</summary>
     public bool HasFailed { get; private set; }
+
+    /// <summary>Whether a step is skipped or lies on a cycle, so that this plan will end without it.</summary>
+    public bool HasStuckSteps { get; private set; }
 
     /// <summary>Whether any action of the plan is running.</summary>
     public bool IsBusy => _fired > 0;
@@ -155,6 +159,7 @@ internal sealed class GraphRun
     public void Skip(Step step)
     {
         step.IsSkipped = true;
+        HasStuckSteps = true;
         _ready.Remove(step.Action.Id);
     }
 

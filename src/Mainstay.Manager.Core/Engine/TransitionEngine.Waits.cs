@@ -1,8 +1,29 @@
+using Mainstay.Scheduler;
+
 namespace Mainstay.Manager.Core;
 
 /// <content>Chooses why a ready step is not fired. A new rule is one line here, with a kind of <see cref="Wait"/>.</content>
 internal sealed partial class TransitionEngine
 {
+    /// <summary>The waits of the last plan that ended without their actions. They hold until the next plan.</summary>
+    private readonly List<WaitView> _leftOver = [];
+
+    /// <summary>Whether <see cref="ListWaits"/> may find anything. It takes no time that grows with the plan.</summary>
+    public bool HasWaits => _run is { } run ? run.HasReadySteps || run.HasStuckSteps : _leftOver.Count > 0;
+
+    /// <summary>The actions that wait, up to the size of an announcement.</summary>
+    public List<WaitView> ListWaits()
+    {
+        if (_run is null) return [.. _leftOver];
+        var waiting = _run.Steps
+            .Where(step => step is { State: StepState.Waiting, Wait: not null, Action.Kind: not GraphActionKind.PseudoEvent })
+            .ToLookup(step => step.Wait!.Value.IsForLimit);
+
+        // The end of a line waits longest.
+        var listed = waiting[false].Concat(waiting[true].TakeLast(WaitBoard.LimitedMax)).Take(WaitBoard.ActionsMax);
+        return [.. listed.Select(step => WaitText.Describe(step, step.Wait!.Value))];
+    }
+
     /// <summary>Why an agent may not be run now; null if it may.</summary>
     private Wait? FindWait(GraphRun run, Step step, ActionRoute route, Firing firing)
     {

@@ -64,6 +64,7 @@ internal sealed partial class TransitionEngine
         _byFencing.Clear();
         _held.Clear();
         _busy.Clear();
+        _leftOver.Clear();
         _notified.Clear();
         _familiesOf = null;
         Base = -1;
@@ -106,6 +107,7 @@ internal sealed partial class TransitionEngine
         ReplicatedState state, TransitionGraph graph, string coordinator, long nowMs, bool runsRemotes = false)
     {
         _plannedAt = nowMs;
+        _leftOver.Clear();
         var isFollowUp = Base >= state.Data.LastTrigger && _mustPlan;
 
         // The new plan adopts a running fencing if it still needs it.
@@ -185,6 +187,7 @@ internal sealed partial class TransitionEngine
         var incomplete = run.Count(StepState.Waiting);
         var outcome = TransitionText.Outcome(
             Id, run.Count(StepState.Confirmed), run.Count(StepState.Failed), incomplete);
+        if (run.HasStuckSteps) _leftOver.AddRange(ListWaits());
         _run = null;
         _notified.Clear();
 
@@ -209,6 +212,7 @@ internal sealed partial class TransitionEngine
         Base = checkpoint.Pass(Base);
         NextPlanMs = checkpoint.Pass(NextPlanMs);
         RecheckBy = checkpoint.Pass(RecheckBy);
+        checkpoint.Keep(_leftOver);
         checkpoint.Keep(Returning);
         Connecting.Keep(checkpoint.Of(nameof(Connecting)));
     }

@@ -97,6 +97,9 @@ internal readonly record struct Wait(WaitKind Kind)
     /// </summary>
     public bool NeedsRunningAction => Kind is WaitKind.UnconfirmedCopy or WaitKind.Connection;
 
+    /// <summary>Whether the action only stands in line, as most do when many resources start.</summary>
+    public bool IsForLimit => Limit > 0;
+
     public static Wait ForAction(InFlightAction action, ReplicatedState state) =>
         ForAction(action.ResourceId, action.Task, state.NodeName(action.NodeId));
 

@@ -1,18 +1,33 @@
+using Mainstay.Scheduler;
+
 namespace Mainstay.Manager.Core;
 
-/// <summary>The words for each <see cref="Wait"/>. Each text continues "start of web on node1 waits: ".</summary>
+/// <summary>The words for each <see cref="Wait"/>. Each text continues "The start of web on node1 waits: ".</summary>
 internal static class WaitText
 {
+    /// <summary>A step with its reason.</summary>
+    public static WaitView Describe(Step step, Wait wait)
+    {
+        var action = step.Action;
+        var operation = action.Task switch
+        {
+            "stonith" => action.Attribute("CRM_meta_stonith_action") == "on" ? "unfence" : "fence",
+            "do_shutdown" => "shutdown",
+            _ => step.IsProbe ? "probe" : action.Task,
+        };
+        return new WaitView(operation, step.Resource, action.NodeName, Of(wait));
+    }
+
     /// <summary>The reason with its code and arguments.</summary>
     public static Message Of(Wait wait)
     {
         var node = wait.Node ?? "";
         var resource = wait.Resource ?? "";
-        var task = wait.Task ?? "";
+        var task = OperationName.Of(wait.Task ?? "");
         var limit = wait.Limit;
         return wait.Kind switch
         {
-            WaitKind.Action => Message.Of("wait-action", $"{task:operation} of {resource:resource} on {node:node} has not ended"),
+            WaitKind.Action => Message.Of("wait-action", $"the {task:operation} of {resource:resource} on {node:node} has not ended"),
             WaitKind.EarlierConfiguration => Message.Of(
                 "wait-earlier-configuration", "an action that began before the last change of the configuration has not ended"),
             WaitKind.Attribute => Message.Of(

@@ -93,6 +93,7 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
 [JsonSerializable(typeof(FeedWatchdog))]
 [JsonSerializable(typeof(WatchdogPromise))]
 [JsonSerializable(typeof(RingTimings))]
+[JsonSerializable(typeof(WaitView))]
 [JsonSerializable(typeof(ManagerCore.ObservedAction))]
 [JsonSerializable(typeof(ManagerCore.AttributeWait))]
 [JsonSerializable(typeof(ManagerCore.FencingPause))]

@@ -135,6 +135,7 @@ public sealed class InputText
         PulseCommand pulse => new($"sends pulse {Number(pulse.Number)}", IsNews: false),
         ForgetFencingCommand forget => new($"forget the fencing history of {forget.Target ?? "all nodes"}", IsNews: true),
         FenceConfirmCommand confirm => new($"an administrator confirms that {confirm.Target} is down", IsNews: true),
+        WaitsCommand { Waits: var waits } => new($"has {Count(waits.Count, "waiting action")}", IsNews: false),
         DigestCommand => new("requests a state comparison", IsNews: false),
         DigestReportCommand => new("sends the digest of its state", IsNews: false),
         _ => new(command.GetType().Name, IsNews: true),

@@ -46,6 +46,7 @@ internal static class ApiViews
             Id = status.TransitionId,
             IsRunning = !status.IsIdle,
             PendingActions = [.. status.Pending.Select(action => new PendingAction(action.Key, action.Node, action.Since))],
+            WaitingActions = [.. status.Waits.Select(wait => new WaitingAction(wait.Operation, wait.Resource, wait.Node, wait.Reason))],
         },
         FencingProblems = [.. status.FencingTroubles.Select(Problem)],
         PlanningProblem = status.PlanningTrouble is { } failure

@@ -89,6 +89,11 @@ internal sealed class CallerView
             .. status.FencingTroubles.Where(trouble => Shows(trouble.Target))
                 .Select(trouble => trouble.Devices.All(ShowsResource) ? trouble : WithoutReason(trouble)),
         ],
+        Waits =
+        [
+            .. status.Waits.Where(wait => Shows(wait.Node) && (wait.Resource is null || ShowsResource(wait.Resource)))
+                .Select(wait => wait.Reason.Arguments.All(ShowsArgument) ? wait : wait with { Reason = s_hiddenReason }),
+        ],
         PlanningTrouble = Shows(status.PlanningTrouble?.Node) ? status.PlanningTrouble : null,
     };
 
@@ -139,6 +144,14 @@ internal sealed class CallerView
 
     private static bool Has(CibDocument? document, string? node, string? name) => NodeElements(document).Any(element =>
         element.Id() == node && element.Descendants("nvpair").Any(pair => name is not null && pair.Value("name") == name));
+
+    /// <summary>An argument of an unknown kind may name anything, so it counts as hidden.</summary>
+    private bool ShowsArgument(MessageArgument argument) => argument.Name switch
+    {
+        "node" => Shows(argument.Value),
+        "resource" => ShowsResource(argument.Value),
+        _ => argument.Name is "operation" or "limit",
+    };
 
     private bool ShowsAction(string key) =>
         Cib?.Status?.Descendants("lrm_rsc_op").Any(operation => operation.Value("operation_key") == key) == true;

@@ -14,13 +14,15 @@ public static class Explanations
         var input = PlanningInput.Load(context, request.File, request.Date);
         var cluster = new PlannedCluster(input.Document, input.Options, showsLines: input.IsFile);
         if (!input.IsFile) RefuseReducedCib(context, input, cluster.State);
-        return request.Subject switch
+        var answer = request.Subject switch
         {
             ExplainSubject.Node => new NodeAnswers(cluster).Explain(Node(cluster, request.Name), request.TriesChanges),
             ExplainSubject.Action => new ActionAnswers(cluster).Explain(request.Name),
             _ when input.IsFile => Resource(cluster, request.Name, request.OnNode, request.TriesChanges),
             _ => DatabaseAnswers.AddTo(Resource(cluster, request.Name, request.OnNode, request.TriesChanges), context, input.Document),
         };
+        var isPresent = !input.IsFile && request.Date is null;
+        return isPresent ? WaitAnswers.AddTo(answer, context, cluster) : answer;
     }
 
     /// <summary>Explains where a resource runs, or why it does or does not run on one node.</summary>

@@ -37,6 +37,9 @@ public sealed class ClusterSnapshot
     /// <summary>Why the cluster has no plan; null where it has one, and for a file.</summary>
     public Client.PlanningProblem? PlanningProblem { get; init; }
 
+    /// <summary>The actions that the coordinator holds back; empty for a file.</summary>
+    public IReadOnlyList<Client.WaitingAction> WaitingActions { get; init; } = [];
+
     /// <summary>Members that lack the vote of the quorum device; empty for a file.</summary>
     public IReadOnlyList<string> WithoutDeviceVote { get; set; } = [];
 
@@ -88,6 +91,7 @@ public sealed class ClusterSnapshot
             Fencing = fencing ?? [],
             FencingProblems = status?.FencingProblems ?? [],
             PlanningProblem = status?.PlanningProblem,
+            WaitingActions = status?.Transition.WaitingActions ?? [],
         };
     }
 

@@ -41,6 +41,21 @@ public static class ProblemMessages
             + $"{LocalTime.Text(problem.Since):since}, last on {problem.Node:node}: {problem.Reason:reason}");
     }
 
+    /// <summary>Which action waits, and why.</summary>
+    public static Message Describe(WaitingAction wait)
+    {
+        var (node, reason) = (wait.Node ?? "", wait.Reason);
+        var operation = Scheduler.OperationName.Of(wait.Operation);
+        return wait.Operation switch
+        {
+            "fence" => Message.Of("status-fencing-waits", $"The fencing of {node:node} waits: {reason:reason}."),
+            "unfence" => Message.Of("status-unfencing-waits", $"The unfencing of {node:node} waits: {reason:reason}."),
+            "shutdown" => Message.Of("status-shutdown-waits", $"The shutdown of {node:node} waits: {reason:reason}."),
+            _ => Message.Of(
+                "status-action-waits", $"The {operation:operation} of {wait.Resource:resource} on {node:node} waits: {reason:reason}."),
+        };
+    }
+
     /// <summary>Why a node cannot be fenced, and what to do.</summary>
     public static Message Describe(NodeWatchdog watchdog)
     {

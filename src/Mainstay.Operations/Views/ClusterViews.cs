@@ -45,6 +45,7 @@ internal static class ClusterViews
         var nodes = state.Nodes.Where(node => !node.IsBundleNode).DistinctBy(node => node.Name, StringComparer.Ordinal);
         var facts = live ?? new ClusterFacts(cib.Upgraded, cib.Time) { IsBrief = true };
         var health = ClusterHealth.Read(session.Context, facts);
+        var waits = status?.Transition.WaitingActions ?? [];
         var conf = condition == "past" ? null : TryReadConf(session);
         return new ClusterView
         {
@@ -55,6 +56,7 @@ internal static class ClusterViews
             Time = cib.Time,
             HasQuorum = state.HasQuorum,
             IsBusy = status?.Transition.IsRunning ?? false,
+            WaitingActions = [.. waits.Select(wait => new WaitingActionView(wait.Operation, wait.Resource, wait.Node, wait.Reason))],
             Problems = ClusterProblems.Of(health),
             Health = health,
             Nodes = [.. nodes.Select(node => Node(node) with { Addresses = AddressesOf(node.Name, conf) })],

@@ -88,6 +88,34 @@ public sealed class ExplainToolTests : IDisposable
         Assert.DoesNotContain("(line", run.Out, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("explain web", true)]
+    [InlineData("explain node beta", true)]
+    [InlineData("explain action web_start_0", true)]
+    [InlineData("explain node alpha", false)]
+    [InlineData("status --full", true)]
+    [InlineData("status --output-format json", true)]
+    [InlineData("status", false)]
+    public void A_wait_is_shown_with_all_that_it_holds_up(string command, bool isShown)
+    {
+        const string Status = """
+            {"node":"alpha","replica":"member","cibVersion":"0.1.0","transition":{"waitingActions":[
+            {"operation":"probe","resource":"web","node":"beta","reason":{"code":"wait-next-plan","text":"no room","arguments":[]}},
+            {"operation":"start","resource":"db","node":"gamma","reason":{"code":"wait-cycle","text":"unrelated","arguments":[]}}]}}
+            """;
+        using var manager = new FakeManager()
+            .Answer("GET /v1/cib", Cib)
+            .Answer("GET /v1/cib?brief", Cib)
+            .Answer("GET /v1/fencing/history", "[]")
+            .Answer("GET /v1/status", Status);
+        using var run = ToolRun.OnSocket(manager.SocketPath);
+
+        Assert.Equal(0, run.Run("mainstay", command.Split(' ')));
+        var expected = command.EndsWith("json", StringComparison.Ordinal) ? "wait-next-plan" : "The probe of web on beta waits: no room.";
+        Assert.Equal(isShown, run.Out.Contains(expected, StringComparison.Ordinal));
+        if (command.StartsWith("explain", StringComparison.Ordinal)) Assert.DoesNotContain("unrelated", run.Out, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_cluster_that_does_not_answer_is_an_error_of_its_own()
     {

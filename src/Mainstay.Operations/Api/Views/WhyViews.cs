@@ -11,15 +11,19 @@ internal static class WhyViews
     public static WhyView OfNode(ApiSession session, string name, string? moment)
     {
         var cluster = Planned(session.CibAt(moment));
-        return Of(new NodeAnswers(cluster).Explain(Explanations.Node(cluster, name), triesChanges: true));
+        var answer = new NodeAnswers(cluster).Explain(Explanations.Node(cluster, name), triesChanges: true);
+        return Of(moment is null ? WaitAnswers.AddTo(answer, session.Context, cluster) : answer);
     }
 
     /// <summary>Why a resource is where it is, or (not) on a node.</summary>
     public static WhyView OfResource(ApiSession session, string name, string? node, string? moment)
     {
         var cib = session.CibAt(moment);
-        var answer = Explanations.Resource(Planned(cib), name, node, triesChanges: true);
-        return Of(moment is null && session.Source.IsLive ? DatabaseAnswers.AddTo(answer, session.Context, cib.Upgraded) : answer);
+        var cluster = Planned(cib);
+        var answer = Explanations.Resource(cluster, name, node, triesChanges: true);
+        if (moment is not null || !session.Source.IsLive) return Of(answer);
+        DatabaseAnswers.AddTo(answer, session.Context, cib.Upgraded);
+        return Of(WaitAnswers.AddTo(answer, session.Context, cluster));
     }
 
     private static PlannedCluster Planned(CibMoment cib) => new(cib.Upgraded, cib.Planning, showsLines: false);

@@ -42,6 +42,7 @@ internal static class StatusCommand
         if (session.ShowsTables)
         {
             Tables(session, snapshot, options, now);
+            PrintWaits(session, snapshot);
             return session.Print(HealthText.StatusSection(health));
         }
 
@@ -62,6 +63,7 @@ internal static class StatusCommand
             session.Print(snapshot.Watchdogs.Select(watchdog => "  * " + WatchdogText.Line(watchdog)));
         }
 
+        PrintWaits(session, snapshot);
         session.Print(HealthText.StatusSection(health));
         if (snapshot.IsLive)
         {
@@ -189,6 +191,13 @@ internal static class StatusCommand
             yield return $"Run '{program} constraint location' or '{program} resource clear <resource id>' to view or remove the "
                 + "constraints, respectively";
         }
+    }
+
+    private static void PrintWaits(PcsSession session, ClusterSnapshot snapshot)
+    {
+        if (!session.Options.Has("full") || snapshot.WaitingActions.Count == 0) return;
+        session.Print(["", "Waiting Actions:"]);
+        session.Print(snapshot.WaitingActions.Select(wait => "  * " + ProblemMessages.Describe(wait).Text));
     }
 
     private static void Tables(PcsSession session, ClusterSnapshot snapshot, MonitorOptions options, DateTimeOffset now)

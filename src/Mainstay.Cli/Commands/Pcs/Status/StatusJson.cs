@@ -49,6 +49,12 @@ internal static class StatusJson
                 ("failures", p.Failures),
                 ("reason", p.Reason),
                 ("next_try", p.NextTry))))),
+            ("waiting_actions", Json.Array(snapshot.WaitingActions.Select(wait => Json.Object(
+                ("operation", wait.Operation),
+                ("resource", wait.Resource),
+                ("node", wait.Node),
+                ("code", wait.Reason.Code),
+                ("reason", wait.Reason.Text))))),
             ("without_device_vote", Json.Array(snapshot.WithoutDeviceVote.Select(node => (JsonNode)node))),
             ("planning_problem", snapshot.PlanningProblem is { } planning
                 ? Json.Object(
