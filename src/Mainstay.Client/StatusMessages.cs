@@ -50,6 +50,9 @@ public sealed record ManagerStatus
     /// <summary>The latest reset after that watchdog's last feeding, in milliseconds; null if its driver is not known.</summary>
     public int? WatchdogResetMs { get; init; }
 
+    /// <summary>Why this node could not finish an orderly stop now, and what to do; null if it could.</summary>
+    public Message? StopObstacle { get; init; }
+
     /// <summary>All known nodes, ascending by id.</summary>
     public IReadOnlyList<NodeStatus> Nodes { get; init; } = [];
 

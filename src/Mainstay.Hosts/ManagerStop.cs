@@ -13,6 +13,9 @@ internal sealed class ManagerStop(LocalHost host)
         // While it stops the manager's unit, systemd restarts neither daemon.
         host.Ring.AwaitRestart();
         if (host.Ring.IsAnswering) host.Manager.AwaitRestart();
+
+        // systemd cannot take a stop back. One that cannot end would run into shutdown-escalation, and the watchdog would fire.
+        if (host.Status()?.StopObstacle is { } obstacle) throw new HostException(obstacle);
         for (var attempt = 1; ; attempt++)
         {
             StartIfServicesAreLeft();

@@ -30,6 +30,9 @@ internal interface IReplicaContext
     /// <summary>Whether the protocol lets the members store each other's watchdog promises.</summary>
     bool SharesPromises { get; }
 
+    /// <summary>Whether the protocol withdraws a promise before it is broken. A core that emulates release 0.4.0 does not.</summary>
+    bool WithdrawsPromises => Protocol >= HelloCommand.Release5Protocol;
+
     /// <summary>The cluster properties that are in force now.</summary>
     ClusterOptionValues Options(ReplicatedState state);
 

@@ -120,6 +120,7 @@ public sealed partial class ManagerCore
         ExtendRemotePromises(outbox);
         RunHeldBack(outbox);
         _selfFencer.EndWaits(outbox);
+        if (_selfFencer.TryFinishStop()) EndInOrder(outbox);
         AnswerIdle(outbox);
     }
 

@@ -18,12 +18,6 @@ public sealed partial class ManagerCore
         return new ShutdownProgress(
             IsPermitted: _state?.FindNode(_identity.NodeName) is { IsExpectedDown: true, IsFenced: false, IsShuttingDown: true },
             Active: [.. active],
-            HasFailedStop: running.Exists(entry => HasFailedToStop(entry.Value)));
-    }
-
-    private static bool HasFailedToStop(ResourceHistory history)
-    {
-        var actions = history.Entries.Values.Where(record => record.IntervalMs == 0 && record.Operation != "notify");
-        return actions.MaxBy(record => record.CallId) is { Operation: "stop" or "demote" } and not { ExitCode: 0, Status: 0 };
+            HasFailedStop: running.Exists(entry => LocalRest.HasFailedToStop(entry.Value)));
     }
 }

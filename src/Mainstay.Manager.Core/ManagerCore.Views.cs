@@ -58,6 +58,9 @@ public sealed record CoreStatus(
     /// <summary>This node's watchdog.</summary>
     public WatchdogFacts Watchdog { get; init; } = WatchdogFacts.None;
 
+    /// <summary>Why an orderly stop of this node could not end now; null if it could.</summary>
+    public Message? StopObstacle { get; init; }
+
     /// <summary>The remote and guest nodes, in the order of the configuration.</summary>
     public IReadOnlyList<RemoteNodeView> RemoteNodes { get; init; } = [];
 }
@@ -196,6 +199,7 @@ public sealed partial class ManagerCore
             FencingTroubles = FencingTroubles(state),
             Waits = Mode == ReplicaMode.Member ? _waitBoard.Under(state.Coordinator) : [],
             Watchdog = _selfFencer.Watchdog,
+            StopObstacle = Mode == ReplicaMode.Member ? _selfFencer.FindStopObstacle(state) : null,
             RemoteNodes = [.. state.ConfiguredRemotes.Nodes.Select(node => View(node, state))],
             PlanningTrouble = state.Data.PlanFailure is { } failure
                 ? new PlanningTrouble(failure.Node, failure.Count, failure.Since, failure.Reason)

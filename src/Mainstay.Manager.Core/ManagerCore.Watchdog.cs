@@ -14,7 +14,7 @@ public sealed partial class ManagerCore
     /// Whether this node may start resources. It must not while the others may consider it fenced, because the dispatch
     /// may be stale. It resumes when a majority replies or, without a watchdog, when its own message is delivered.
     /// </summary>
-    private bool MayStartResources => _selfFencer.HoldsLease && _rollCall.IsCaughtUp;
+    private bool MayStartResources => _selfFencer.HoldsLease && !_selfFencer.AwaitsWatchdog && _rollCall.IsCaughtUp;
 
     /// <summary>Handles the report that the watchdog was found, was opened or is unavailable.</summary>
     public void HandleWatchdog(CoreTime now, WatchdogFacts facts, CoreOutbox outbox)
@@ -47,6 +47,49 @@ public sealed partial class ManagerCore
         Advance(now);
         _selfFencer.EndWrite(ticket, isSuccess: error is null);
         Settle(now, outbox);
+    }
+
+    private void OnShutdownPermitted(uint nodeId, CoreOutbox outbox)
+    {
+        if (Protocol < HelloCommand.Release5Protocol)
+        {
+            if (nodeId == _identity.NodeId) EndInOrder(outbox);
+            return;
+        }
+
+        _selfFencer.NotePermit(_state!, nodeId, outbox);
+        if (_selfFencer.TryFinishStop()) EndInOrder(outbox);
+    }
+
+    private void EndInOrder(CoreOutbox outbox)
+    {
+        _selfFencer.Leave(outbox);
+        outbox.Add(new EndProcess(0, ShutdownText()));
+    }
+
+    /// <summary>Fails an action that would put a service under a promise which this node cannot keep.</summary>
+    private bool RefusesStart(InFlightAction action, CoreOutbox outbox)
+    {
+        const int GenericError = 1;
+        const int NotExecuted = 4;
+        if (action is not { Task: "start" or "promote" or "migrate_from", Class: not "stonith", IsConnection: false }) return false;
+        if (_selfFencer.FindStartRefusal() is not { } reason) return false;
+        ObserveStart(action);
+
+        // The executor records the failure as usual, but its order to run the agent is dropped.
+        var orders = new CoreOutbox();
+        _executor.Start(action, _now.WallMs, orders);
+        foreach (var order in orders.Items.Where(order => order is not RunAction)) outbox.Add(order);
+        var outcome = new ActionOutcome
+        {
+            TransitionKey = action.TransitionKey,
+            ExitCode = GenericError,
+            Status = NotExecuted,
+            ExitReason = reason.Text,
+            LastChange = _now.EpochSeconds,
+        };
+        Finish(_executor, outcome, outbox);
+        return true;
     }
 
     private bool HoldsBack(InFlightAction action)

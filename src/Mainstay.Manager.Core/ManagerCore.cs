@@ -208,6 +208,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     {
         Advance(now);
         _unprobed.Inherit(adopted.Running ?? [], _stored, now.Local);
+        _selfFencer.Inherit(adopted.Running ?? []);
         foreach (var action in adopted.Actions)
         {
             ObserveStart(_executor.Adopt(action, now.WallMs));
@@ -390,9 +391,8 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
             case HistoryErased erased:
                 OnHistoryErased(erased, outbox);
                 break;
-            case ShutdownPermitted permitted when permitted.NodeId == _identity.NodeId:
-                _selfFencer.Leave(outbox);
-                outbox.Add(new EndProcess(0, ShutdownText()));
+            case ShutdownPermitted permitted:
+                OnShutdownPermitted(permitted.NodeId, outbox);
                 break;
             case FenceQueried queried when queried.Operation.Asked.Contains(_identity.NodeId):
                 Query(queried.Operation, outbox);
@@ -452,6 +452,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
             return;
         }
 
+        if (RefusesStart(action, outbox)) return;
         if (action.Class != "stonith" && LocalRest.Begins(action.Task)) _selfFencer.BeforeStart(outbox);
         ObserveStart(action);
         var text = Message.Of(

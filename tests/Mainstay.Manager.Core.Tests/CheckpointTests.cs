@@ -33,6 +33,7 @@ public sealed class CheckpointTests
         _reportedQuorum _remoteResets _remotes _requests _returned _ringPauseHeldUntilMs _ringPauseMs _ringQuorum _selfFencing
         _silentSinceHit _state _storageError _storeGoal _storeTicket _storing _timers _timings _undelivered _watchdog
         _watchdogOption _race _withheld _urgent _hasUrgentChange _unprobed _deviceRuns _waitBoard
+        _end _hasUnprobedServices _hasWithdrawn _knowsPromises
         """;
 
     /// <summary>The parts of the core whose fields are stored without a prefix.</summary>

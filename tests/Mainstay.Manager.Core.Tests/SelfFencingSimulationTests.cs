@@ -90,6 +90,10 @@ public sealed class SelfFencingSimulationTests
     public void A_node_with_nowayout_can_be_stopped() =>
         AssertFound(ManagerMutation.NoWayOutLeftUnfed, "HEALTHY-1", Cluster(3, SimDriver.NoWayOut), ManagerFault.Shutdown);
 
+    [Fact]
+    public void A_stop_in_maintenance_ends_the_promise() =>
+        AssertFound(ManagerMutation.PromiseOutlivesStop, "RES-1", Cluster(3), ManagerFault.StopInMaintenance);
+
     private static SelfFencingSetup Cluster(int nodes, SimDriver driver = SimDriver.Exact) => new()
     {
         Drivers = [.. Enumerable.Repeat(driver, nodes)],

@@ -12,16 +12,15 @@ internal sealed class ManagedResources
     private readonly Dictionary<string, bool> _primitives = new(StringComparer.Ordinal);
     private readonly List<(string Prefix, bool IsManaged)> _bundles = [];
     private readonly bool _stopsDeleted;
+    private readonly bool _leavesAllAlone;
 
     public ManagedResources(CibDocument configuration, string node, CibDateTime now)
     {
         var options = ClusterOptions.Read(configuration, now);
         var entry = configuration.Section("nodes")?.Elements("node")
             .FirstOrDefault(element => string.Equals(element.Value("uname"), node, StringComparison.OrdinalIgnoreCase));
-        _stopsDeleted = options.Boolean("stop-removed-resources")
-            && !options.Boolean("maintenance-mode")
-            && !Unmanages(entry)
-            && !Unmanages(configuration.Section("rsc_defaults"));
+        _leavesAllAlone = options.Boolean("maintenance-mode") || Unmanages(entry) || Unmanages(configuration.Section("rsc_defaults"));
+        _stopsDeleted = options.Boolean("stop-removed-resources") && !_leavesAllAlone;
 
         var resources = configuration.Section("resources");
         foreach (var primitive in EffectiveResource.Primitives(resources))
@@ -38,6 +37,9 @@ internal sealed class ManagedResources
 
     /// <summary>Whether this configuration lets the cluster stop the resource once it is deleted.</summary>
     public bool MayStop(string resource) => _stopsDeleted && IsManaged(resource) != false;
+
+    /// <summary>Whether a setting keeps the cluster from stopping the resource.</summary>
+    public bool IsLeftAlone(string resource) => _leavesAllAlone || IsManaged(resource) == false;
 
     private static bool Unmanages(XElement? parent) =>
         parent?.Descendants("nvpair").Any(pair => Unmanages(pair.Value("name"), pair.Value("value"))) == true;

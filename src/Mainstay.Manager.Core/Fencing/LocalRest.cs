@@ -20,6 +20,13 @@ internal static class LocalRest
     public static bool RunsServices(IEnumerable<ResourceHistory> histories) =>
         histories.Any(history => history.Class != "stonith" && !IsStopped(history));
 
+    /// <summary>Whether the last action of a resource is a failed stop or demotion.</summary>
+    public static bool HasFailedToStop(ResourceHistory history)
+    {
+        var actions = history.Entries.Values.Where(record => record.IntervalMs == 0 && record.Operation != "notify");
+        return actions.MaxBy(record => record.CallId) is { Operation: "stop" or "demote" } and not { ExitCode: 0, Status: 0 };
+    }
+
     /// <summary>The last action of a resource has stopped it, or has found it stopped.</summary>
     public static bool IsStopped(ResourceHistory history)
     {

@@ -144,6 +144,11 @@ public sealed partial class ManagerCore
     {
         var resetWaitMs = SelfFencing.WaitFor(state, _selfFencer.Promises, operation.Target);
         var step = FencingDirector.Next(state, operation, resetWaitMs);
+        if (step is FencingFinish { IsNoDevice: true } failed && _selfFencer.Promises.Find(operation.Target) is { IsWithdrawn: true } ended)
+        {
+            return failed with { Reason = PromiseText.NoReset(PromiseText.Obstacle(ended)) };
+        }
+
         if (step is not FencingRun run) return step;
         if (run.Attempt.Device == SelfFencing.Device && RemoteResets.MustAwaitOwner(state, operation.Target)) return FencingWait.Instance;
         if (FencingDirector.WouldUndoFencing(state, operation))

@@ -103,6 +103,13 @@ public sealed record WatchdogPromise(
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Message? Reason { get; init; }
+
+    /// <summary>
+    /// Whether the promise has ended because the node may have stopped with services running. The status is then
+    /// <see cref="WatchdogStatus.Unavailable"/>, which earlier releases understand.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsWithdrawn { get; init; }
 }
 
 /// <summary>What a node keeps on its disk about self-fencing.</summary>

@@ -21,13 +21,24 @@ internal sealed class PromiseBook(uint self)
     /// <summary>The generation of this node's promise that each other node has on its disk.</summary>
     private readonly SortedDictionary<uint, long> _storedBy = [];
     private int _bindingMs;
+    private bool _isBroken;
+    private bool _isUntold;
     private long _ticket;
     private bool _isChanged;
     private bool _isWriting;
     private long _writeAtMs;
 
     /// <summary>The shortest promise of this node that another node may still count on; 0 for none.</summary>
-    public int BindingMs => _bindingMs;
+    public int OwedMs => _bindingMs;
+
+    /// <summary>The promise by which this node feeds its watchdog: the one that it owes, unless that cannot be kept.</summary>
+    public int BindingMs => _isBroken ? Own?.DownWithinMs ?? 0 : _bindingMs;
+
+    /// <summary>Whether this node's watchdog cannot keep the promise that the node owes.</summary>
+    public bool IsBroken { get => _isBroken; set => _isBroken = value; }
+
+    /// <summary>Whether this node has met no other manager since every quorum learnt of its last withdrawal.</summary>
+    public bool IsUntold { get => _isUntold; set => _isUntold = value; }
 
     /// <summary>This node's latest promise; null if it has made none.</summary>
     public WatchdogPromise? Own => _promises.GetValueOrDefault(self);
@@ -37,6 +48,9 @@ internal sealed class PromiseBook(uint self)
 
     /// <summary>When <see cref="TryBeginWrite"/> is due; the maximum for never.</summary>
     public long NextWriteMs => _isChanged && !_isWriting ? _writeAtMs : long.MaxValue;
+
+    /// <summary>Whether the disk lacks a change.</summary>
+    public bool IsUnwritten => _isChanged || _isWriting;
 
     public WatchdogPromise? Find(string node) =>
         _promises.Values.FirstOrDefault(promise => promise.Node.Equals(node, StringComparison.OrdinalIgnoreCase));
@@ -84,6 +98,23 @@ internal sealed class PromiseBook(uint self)
         return promise;
     }
 
+    /// <summary>
+    /// Ends a node's promise. Any member may do that, because it only makes the cluster wait. The entry takes the generation
+    /// that the node itself would give its withdrawal, and outranks any other promise of that generation.
+    /// </summary>
+    /// <returns>The new entry; null if the node has promised nothing.</returns>
+    public WatchdogPromise? Withdraw(uint nodeId, Message reason)
+    {
+        if (_promises.GetValueOrDefault(nodeId) is not { Status: WatchdogStatus.Armed } known) return null;
+        var promise = new WatchdogPromise(nodeId, known.Node, known.Generation + 1, WatchdogStatus.Unavailable, 0, reason.Text)
+        {
+            Reason = reason,
+            IsWithdrawn = true,
+        };
+        Merge(promise);
+        return promise;
+    }
+
     /// <summary>The node has been removed. A host that is added under its name has promised nothing.</summary>
     public void Forget(uint nodeId) => _isChanged |= nodeId != self && _promises.Remove(nodeId);
 
@@ -94,7 +125,11 @@ internal sealed class PromiseBook(uint self)
     }
 
     /// <summary>From now on only this node's latest promise binds it.</summary>
-    public void Relax() => Bind(Own?.DownWithinMs ?? 0);
+    public void Relax()
+    {
+        Bind(Own?.DownWithinMs ?? 0);
+        _isBroken = false;
+    }
 
     /// <summary>Records which generation of this node's promise another node has stored.</summary>
     public void NoteStored(uint nodeId, long generation) => _storedBy[nodeId] = generation;
@@ -105,6 +140,10 @@ internal sealed class PromiseBook(uint self)
         var generation = nodeId == self ? _onDisk.GetValueOrDefault(self) : _storedBy.GetValueOrDefault(nodeId);
         return generation >= Own?.Generation;
     }
+
+    /// <summary>Whether another node has stored what this node's withdrawal would tell it.</summary>
+    public bool HasStoredWithdrawal(uint nodeId) =>
+        Own is { Status: WatchdogStatus.Armed } own ? _storedBy.GetValueOrDefault(nodeId) > own.Generation : IsStoredBy(nodeId);
 
     /// <summary>Something else that is stored with the promises has changed.</summary>
     public void RequestWrite() => _isChanged = true;
@@ -143,6 +182,8 @@ internal sealed class PromiseBook(uint self)
         checkpoint.Keep(_writing);
         checkpoint.Keep(_storedBy);
         checkpoint.Keep(ref _bindingMs);
+        checkpoint.Keep(ref _isBroken);
+        checkpoint.Keep(ref _isUntold);
         checkpoint.Keep(ref _ticket);
         checkpoint.Keep(ref _isChanged);
         checkpoint.Keep(ref _isWriting);

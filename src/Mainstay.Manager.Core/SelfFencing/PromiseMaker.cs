@@ -6,6 +6,7 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
     private RingTimings _timings = RingTimings.Default;
     private long _watchdogOption;
     private bool _isWatchdogWanted;
+    private bool _hasWithdrawn;
     private long _ringPauseMs;
     private long _ringPauseHeldUntilMs;
 
@@ -28,6 +29,7 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
     /// <summary>Computes this node's current promise. If it has changed, the next pulse announces it.</summary>
     public void Revise(ReplicatedState state, WatchdogFacts watchdog, CoreOutbox outbox)
     {
+        if (_hasWithdrawn) return;
         var status = StatusOf(watchdog, state);
         var mayOpen = watchdog is { State: WatchdogState.Failed, IsUnverified: false };
         _isWatchdogWanted = status == WatchdogStatus.Armed || (status == WatchdogStatus.Unavailable && mayOpen);
@@ -45,17 +47,50 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
         lease.Promise(watchdog.State == WatchdogState.Foreign ? SelfFencing.Unpromised : downWithinMs);
     }
 
-    /// <summary>
-    /// Applies a weaker promise once no node can rely on the stricter promise, or if that cannot be kept anyway.
-    /// </summary>
+    /// <summary>Ends this node's promise for good, because its manager is about to leave services running.</summary>
+    public void Withdraw(CoreOutbox outbox)
+    {
+        _hasWithdrawn = true;
+        lease.Promise(0);
+        lease.PublishPromise();
+        if (promises.Withdraw(Self, PromiseText.Closed(replica.Identity.NodeName)) is { } promise) outbox.Add(PromiseTrace(promise));
+    }
+
+    /// <summary>Applies a weaker promise once no node can rely on the stricter promise.</summary>
     public void RelaxBinding(WatchdogFacts watchdog)
     {
-        if (!lease.HasPromised || promises.BindingMs == (promises.Own?.DownWithinMs ?? 0)) return;
-        if (CanKeepBinding(watchdog) && replica.SharesPromises && !IsPartOfEveryQuorum(promises.IsStoredBy)) return;
-        promises.Relax();
+        if (!lease.HasPromised) return;
+        var isWeaker = promises.OwedMs != (promises.Own?.DownWithinMs ?? 0);
+        if (!isWeaker && !promises.IsBroken) return;
+        var isBroken = !CanKeepBinding(watchdog);
+        var isStillOwed = isWeaker && replica.SharesPromises && !promises.IsUntold && !IsPartOfEveryQuorum(promises.IsStoredBy);
+
+        // Earlier releases forget a promise that they cannot keep.
+        if (!isStillOwed || (isBroken && !replica.WithdrawsPromises)) promises.Relax();
+        else if (isBroken != promises.IsBroken) promises.IsBroken = isBroken;
+        else return;
 
         // Until a pulse with the new deadline is confirmed, a long pause of the ring would still reset this node.
         lease.AskNow();
+    }
+
+    /// <summary>Whether a start must wait until the watchdog is open, or until the members have stored that it is worse.</summary>
+    public bool AwaitsWatchdog(WatchdogFacts watchdog)
+    {
+        if (!replica.WithdrawsPromises || promises.OwedMs == 0) return false;
+        if (promises.IsBroken) return IsPartOfEveryQuorum(replica.Group.Contains);
+
+        // A node that has never had quorum opens no watchdog, and starts something only if the policy ignores quorum.
+        if (!lease.HasPromised) return replica.RingQuorum is { IsQuorate: true };
+        return watchdog.State != WatchdogState.Armed || !CanKeepBinding(watchdog);
+    }
+
+    /// <summary>Why this node starts nothing while absent nodes count on a promise that it cannot keep; otherwise null.</summary>
+    public Message? FindRefusal()
+    {
+        if (!promises.IsBroken) return null;
+        var absent = replica.Directory.Values.Where(node => !replica.Group.Contains(node.NodeId));
+        return PromiseText.StartRefused(absent.Select(node => node.Name));
     }
 
     /// <summary>Notes what the pulse of another node promises, and which promise of this node it has stored.</summary>
@@ -87,6 +122,7 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
         checkpoint.Keep(ref _timings);
         checkpoint.Keep(ref _watchdogOption);
         checkpoint.Keep(ref _isWatchdogWanted);
+        checkpoint.Keep(ref _hasWithdrawn);
         checkpoint.Keep(ref _ringPauseMs);
         checkpoint.Keep(ref _ringPauseHeldUntilMs);
     }
@@ -127,12 +163,13 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
         };
         var reason = status is WatchdogStatus.Off or WatchdogStatus.Unsafe ? null : watchdog.Reason;
         var promise = promises.Revise(Self, replica.Identity.NodeName, status, downWithinMs, detail, reason);
+        if (before is { IsWithdrawn: true } && promises.OwedMs == 0) promises.IsUntold = replica.Group.Count == 1;
         promises.Tighten(downWithinMs);
         if (promise is null || !replica.SharesPromises) return;
         lease.PublishPromise();
         if (before is null && status == WatchdogStatus.Off) return;
         outbox.Add(PromiseTrace(promise));
-        if (promises.BindingMs == downWithinMs || IsPartOfEveryQuorum(replica.Group.Contains)) return;
+        if (promises.OwedMs == downWithinMs || IsPartOfEveryQuorum(replica.Group.Contains)) return;
         if (CanKeepBinding(watchdog))
         {
             var kept = Message.Of(
@@ -145,7 +182,7 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
         var broken = Message.Of(
             "event-watchdog-promise-broken",
             "This node cannot keep the watchdog promise that the absent nodes have stored. "
-            + "Let them start only where they can reach this node");
+            + "It starts no service until they are back or removed, or until its watchdog is restored");
         outbox.Add(new Trace(TraceTopic.Fencing, broken, replica.Identity.NodeName) { Level = TraceLevel.Error });
     }
 
@@ -159,7 +196,7 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
                 $"The watchdog is armed: if this node is lost, the others wait {waitSeconds:seconds} s"),
             WatchdogStatus.Off => Message.Of("event-self-fencing-off", "Self-fencing is switched off"),
             _ => Message.Of(
-                "event-watchdog-unusable", $"This node cannot be fenced by its watchdog: {Obstacle(promise):reason}"),
+                "event-watchdog-unusable", $"This node cannot be fenced by its watchdog: {PromiseText.Obstacle(promise):reason}"),
         };
         var isProblem = promise.Status is not (WatchdogStatus.Armed or WatchdogStatus.Off) && _watchdogOption != 0;
         return new Trace(TraceTopic.Fencing, text, replica.Identity.NodeName)
@@ -168,22 +205,13 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
         };
     }
 
-    private static Message Obstacle(WatchdogPromise promise) =>
-        SelfFencing.ReasonOf(promise) ?? Message.Of("event-watchdog-absent", "it has none");
-
     private bool CanKeepBinding(WatchdogFacts watchdog)
     {
         var isUsable =
             watchdog is { State: WatchdogState.Armed } or { State: WatchdogState.Available, IsUnverified: false };
         return isUsable
-            && SelfFencingBounds.FeedingMs(watchdog, promises.BindingMs) >= SelfFencingBounds.LeastFeedingMs;
+            && SelfFencingBounds.FeedingMs(watchdog, promises.OwedMs) >= SelfFencingBounds.LeastFeedingMs;
     }
 
-    /// <summary>Whether every quorum needs one of the selected nodes, even with the vote of a quorum device.</summary>
-    private bool IsPartOfEveryQuorum(Func<uint, bool> isAmongThem)
-    {
-        if (replica.RingQuorum is not { IsQuorate: true } quorum) return false;
-        var votes = replica.Directory.Values.Where(node => isAmongThem(node.NodeId)).Sum(node => (long)node.Votes);
-        return quorum.ExpectedVotes - votes < quorum.Quorum;
-    }
+    private bool IsPartOfEveryQuorum(Func<uint, bool> isAmongThem) => QuorumOverlap.IsPartOfEveryQuorum(replica, isAmongThem);
 }

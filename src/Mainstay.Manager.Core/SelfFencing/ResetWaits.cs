@@ -1,7 +1,7 @@
 namespace Mainstay.Manager.Core;
 
 /// <summary>Waits until a lost node must have reset itself, and then reports its fencing as done.</summary>
-internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses)
+internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses, PromiseBook promises)
 {
     private readonly OrdinalMap<Wait> _waits = [];
 
@@ -10,6 +10,9 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses)
 
     /// <summary>Until this moment a lost node may have had quorum without any node of this partition.</summary>
     private long _quorumSinceMs = long.MinValue / 2;
+
+    /// <summary>Whether the members have had quorum by themselves since it was last lost, so that they have missed no withdrawal.</summary>
+    private bool _knowsPromises;
 
     /// <summary>When the next wait ends; the maximum for never.</summary>
     public long DeadlineMs
@@ -31,11 +34,18 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses)
     /// </summary>
     public void NoticeQuorum(RingQuorum? before, RingQuorum quorum)
     {
+        _knowsPromises &= quorum.IsQuorate;
         if (!quorum.IsQuorate) return;
         var nodeVotes = quorum.Members.Sum(id => replica.Directory.TryGetValue(id, out var node) ? node.Votes : 1L);
         var needsDevice = nodeVotes < quorum.Quorum && nodeVotes < quorum.Votes;
         var isContinued = before is { IsQuorate: true } && (!needsDevice || before.Members.SequenceEqual(quorum.Members));
         if (!isContinued) _quorumSinceMs = NowMs;
+    }
+
+    /// <summary>The members of this state have told each other all the promises that they know.</summary>
+    public void NoticeMembers(ReplicatedState state)
+    {
+        if (!_knowsPromises) _knowsPromises = QuorumOverlap.HaveMembersQuorum(replica, state);
     }
 
     /// <summary>This node was chosen to wait for the target's reset.</summary>
@@ -57,19 +67,25 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses)
             if (isWanted && DownAt(wait) > NowMs && !HasBooted(wait)) continue;
             _waits.Remove(id);
             if (!isWanted) continue;
-            var done = new FenceDoneCommand(id, wait.Attempt, IsSuccess: true, IsUnanswered: false, "");
+            var doubt = HasBooted(wait) ? null : FindDoubt(wait);
+            var done = new FenceDoneCommand(id, wait.Attempt, IsSuccess: doubt is null, IsUnanswered: false, doubt?.Text ?? "");
             replica.Send(done with { Time = replica.Now.WallMs }, outbox);
         }
     }
 
     /// <summary>The connection to the ring is lost, so another member has to wait.</summary>
-    public void Reset() => _waits.Clear();
+    public void Reset()
+    {
+        _waits.Clear();
+        _knowsPromises = false;
+    }
 
     /// <summary>Saves or restores the fields, under the names that recordings have for them.</summary>
     public void Keep(Checkpoint checkpoint)
     {
         checkpoint.Keep(_waits, "_selfFencing");
         checkpoint.Keep(ref _quorumSinceMs);
+        checkpoint.Keep(ref _knowsPromises);
         checkpoint.Keep(_boots);
     }
 
@@ -86,6 +102,21 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses)
         && BootOf(wait.Target, node.Incarnation) is { } boot
         && boot != wait.Boot;
 
+    /// <summary>Why the wait proves no reset; null if it does. A member that joins can bring a promise that is newer than the wait.</summary>
+    private Message? FindDoubt(Wait wait)
+    {
+        if (!replica.WithdrawsPromises) return null;
+        if (!_knowsPromises) return PromiseText.NoReset(PromiseText.TooFewManagers);
+        if (promises.Find(wait.Target) is not { Status: not WatchdogStatus.Armed } promise) return null;
+        return PromiseText.NoReset(PromiseText.Obstacle(promise));
+    }
+
+    private long WaitMs(Wait wait)
+    {
+        var latestMs = replica.WithdrawsPromises ? promises.Find(wait.Target)?.DownWithinMs ?? 0 : 0;
+        return Math.Max(wait.WaitMs, SelfFencingBounds.WaitMs(latestMs));
+    }
+
     private long DownAt(Wait wait)
     {
         // If this partition has no quorum, the target may be in the quorate partition and never reset.
@@ -94,7 +125,7 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses)
         // If this node has never heard the target, the target was lost before the wait began. Its last pulse cannot be
         // newer than that.
         var heardMs = replica.State?.FindNode(wait.Target) is { } node ? pulses.HeardAt(node.Id) : null;
-        return Math.Max(heardMs ?? wait.SinceMs, _quorumSinceMs) + wait.WaitMs;
+        return Math.Max(heardMs ?? wait.SinceMs, _quorumSinceMs) + WaitMs(wait);
     }
 
     internal readonly record struct Wait(int Attempt, string Target, long SinceMs, long WaitMs, string? Boot = null);

@@ -13,6 +13,7 @@ internal sealed class SelfFencer
     private readonly PromiseMaker _maker;
     private readonly WatchdogFeeding _feeder;
     private readonly ResetWaits _waits;
+    private readonly OrderlyEnd _end;
     private WatchdogFacts _watchdog = WatchdogFacts.None;
 
     public SelfFencer(IReplicaContext replica, RollCall rollCall, LocalExecutor executor)
@@ -23,7 +24,8 @@ internal sealed class SelfFencer
         _lease = new WatchdogLease(replica, rollCall, _pulses, _promises);
         _maker = new PromiseMaker(replica, _lease, _promises);
         _feeder = new WatchdogFeeding(replica, executor, _lease, _promises);
-        _waits = new ResetWaits(replica, _pulses);
+        _waits = new ResetWaits(replica, _pulses, _promises);
+        _end = new OrderlyEnd(replica, _lease, _promises, _maker, _feeder);
         Declarations = new FencingDeclarations(replica, _feeder, _lease, _promises);
     }
 
@@ -41,6 +43,9 @@ internal sealed class SelfFencer
 
     /// <inheritdoc cref="WatchdogLease.IsHeld"/>
     public bool HoldsLease => _lease.IsHeld;
+
+    /// <inheritdoc cref="PromiseMaker.AwaitsWatchdog"/>
+    public bool AwaitsWatchdog => _maker.AwaitsWatchdog(_watchdog);
 
     /// <inheritdoc cref="PulseBook.HasLatePulses"/>
     public bool HasLatePulses => _pulses.HasLatePulses;
@@ -72,7 +77,7 @@ internal sealed class SelfFencer
     {
         get
         {
-            var next = Math.Min(_lease.NextPulseMs, _waits.DeadlineMs);
+            var next = Math.Min(_lease.NextPulseMs, Math.Min(_waits.DeadlineMs, _end.DeadlineMs));
             return _replica.SharesPromises ? Math.Min(next, _promises.NextWriteMs) : next;
         }
     }
@@ -86,6 +91,9 @@ internal sealed class SelfFencer
         _feeder.Inherit(facts.WasIdle);
     }
 
+    /// <summary>Notes the resources that the previous manager has left running.</summary>
+    public void Inherit(IEnumerable<RunningResource> running) => _feeder.Inherit(running);
+
     /// <summary>The ring's timeouts are known, or have changed.</summary>
     public void TakeTimings(RingTimings timings) => _maker.TakeTimings(timings);
 
@@ -96,7 +104,8 @@ internal sealed class SelfFencer
     public void EndWrite(long ticket, bool isSuccess)
     {
         _promises.EndWrite(ticket, isSuccess, _replica.Now.MonotonicMs);
-        if (_promises.BindingMs > 0) _lease.Hurry();
+        if (_promises.OwedMs > 0) _lease.Hurry();
+        _end.EndWrite();
     }
 
     /// <summary>A pulse was delivered.</summary>
@@ -104,11 +113,15 @@ internal sealed class SelfFencer
     {
         _lease.TakePulse(sender, pulse);
         _maker.TakePromise(sender, pulse);
+        if (sender == _replica.Identity.NodeId) _end.TakeOwnPulse(pulse);
     }
 
     /// <inheritdoc cref="WatchdogLease.ChangeMembers"/>
-    public void ChangeMembers(IReadOnlyList<uint> joined, IReadOnlyList<Departure> left) =>
+    public void ChangeMembers(IReadOnlyList<uint> joined, IReadOnlyList<Departure> left)
+    {
         _lease.ChangeMembers(joined, left);
+        if (_replica.Group.Count > 1) _promises.IsUntold = false;
+    }
 
     /// <summary>The ring has reported its quorum.</summary>
     public void ChangeQuorum(RingQuorum? before, RingQuorum quorum)
@@ -148,6 +161,7 @@ internal sealed class SelfFencer
         if (state is not null)
         {
             _feeder.NoticeProbes(state);
+            _waits.NoticeMembers(state);
             if (state.Data.Quorum is { IsCurrent: true, IsQuorate: true }) _maker.Revise(state, _watchdog, outbox);
         }
 
@@ -174,6 +188,22 @@ internal sealed class SelfFencer
     /// <inheritdoc cref="WatchdogFeeding.BeforeCleanup"/>
     public void BeforeCleanup(string resource) => _feeder.BeforeCleanup(resource);
 
+    /// <inheritdoc cref="PromiseMaker.FindRefusal"/>
+    public Message? FindStartRefusal() => _maker.FindRefusal();
+
+    /// <inheritdoc cref="OrderlyEnd.FindObstacle"/>
+    public Message? FindStopObstacle(ReplicatedState state) => _end.FindObstacle(state, _watchdog);
+
+    /// <summary>The cluster has permitted a node to shut down.</summary>
+    public void NotePermit(ReplicatedState state, uint nodeId, CoreOutbox outbox)
+    {
+        if (nodeId == _replica.Identity.NodeId) _end.Begin(state, _watchdog, outbox);
+        else _end.NoteLeaving(state.Data.Nodes[nodeId]);
+    }
+
+    /// <inheritdoc cref="OrderlyEnd.TryFinish"/>
+    public bool TryFinishStop() => _end.TryFinish(_watchdog);
+
     /// <inheritdoc cref="WatchdogFeeding.Leave"/>
     public void Leave(CoreOutbox outbox) => _feeder.Leave(outbox);
 
@@ -192,6 +222,7 @@ internal sealed class SelfFencer
         _maker.Keep(checkpoint);
         _feeder.Keep(checkpoint);
         _waits.Keep(checkpoint);
+        _end.Keep(checkpoint.Of(nameof(_end)));
         Declarations.Keep(checkpoint);
     }
 }

@@ -9,27 +9,44 @@ internal sealed class WatchdogFeeding(
 
     /// <summary>Resources may run of which the executor knows nothing: those of an earlier manager, or after a cleanup.</summary>
     private bool _isUnsure = true;
+
+    /// <summary>Services have run here that the executor does not know, and no probe has looked for them since.</summary>
+    private bool _hasUnprobedServices;
     private bool _isLapsed;
 
     /// <summary>Whether it is certain that no resource runs on this node.</summary>
     public bool IsAtRest => !_isUnsure && LocalRest.IsAtRest(executor);
+
+    /// <summary>Whether something shows that a service runs here. A node that has just booted is merely unsure.</summary>
+    public bool KnowsOfServices => _hasUnprobedServices || !LocalRest.IsAtRest(executor);
+
+    /// <summary>Whether the shell has an order to feed, so that the device is open or about to be opened.</summary>
+    public bool HasOrdered => _feeding is not null;
 
     private long NowMs => replica.Now.MonotonicMs;
 
     /// <summary>Takes over the previous manager's record of whether any resource was running.</summary>
     public void Inherit(bool wasIdle) => _isUnsure = !wasIdle;
 
+    /// <summary>Notes the resources that the previous manager has left running.</summary>
+    public void Inherit(IEnumerable<RunningResource> running) =>
+        _hasUnprobedServices |= running.Any(resource => resource.Class != "stonith");
+
     /// <summary>A cleanup is about to erase the history of a resource, which does not stop that resource.</summary>
     public void BeforeCleanup(string resource)
     {
         if (executor.History.GetValueOrDefault(resource) is not { Class: not "stonith" } history) return;
-        if (!LocalRest.IsStopped(history)) _isUnsure = true;
+        if (LocalRest.IsStopped(history)) return;
+        _isUnsure = true;
+        _hasUnprobedServices = true;
     }
 
     /// <summary>Once the cluster has probed this node, the executor knows everything that runs here.</summary>
     public void NoticeProbes(ReplicatedState state)
     {
-        if (_isUnsure && HasBeenProbed(state)) _isUnsure = false;
+        if (!(_isUnsure || _hasUnprobedServices) || !HasBeenProbed(state)) return;
+        _isUnsure = false;
+        _hasUnprobedServices = false;
     }
 
     /// <summary>Sends the next feed order to the shell, or releases a watchdog that is not needed.</summary>
@@ -74,6 +91,7 @@ internal sealed class WatchdogFeeding(
         checkpoint.Keep(ref _feeding);
         checkpoint.Keep(ref _isWatchdogLeft);
         checkpoint.Keep(ref _isUnsure);
+        checkpoint.Keep(ref _hasUnprobedServices);
         checkpoint.Keep(ref _isLapsed);
     }
 

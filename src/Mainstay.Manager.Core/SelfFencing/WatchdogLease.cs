@@ -43,7 +43,7 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
     public bool HasPromised => _promise is not null;
 
     /// <summary>Another node may count on this node's reset, so this node needs its pulses confirmed.</summary>
-    private bool IsBound => promises.BindingMs > 0 || pulses.DeadlineMs != long.MaxValue;
+    private bool IsBound => promises.OwedMs > 0 || pulses.DeadlineMs != long.MaxValue;
 
     private NodeRecord? OwnRecord => replica.State?.Data.Nodes.GetValueOrDefault(Self);
 

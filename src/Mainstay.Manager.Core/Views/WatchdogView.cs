@@ -17,7 +17,7 @@ internal static class WatchdogView
             var (status, detail) = state.FindRemote(name) is null
                 ? Judge(state, promises.Find(name), name)
                 : JudgeRemote(state, promises, name);
-            element.SetAttributeValue("watchdog", status.ToString().ToLowerInvariant());
+            element.SetAttributeValue("watchdog", WordFor(status, state.FindNode(name), promises.Find(name)));
             element.SetAttributeValue("watchdog-detail", detail?.Text);
 
             // Reports show only why a watchdog is unusable, so an armed watchdog needs no message code.
@@ -29,6 +29,14 @@ internal static class WatchdogView
 
         return document;
     }
+
+    /// <summary>A node that was stopped or fenced feeds no watchdog. If it runs nothing, the others still count on its promise.</summary>
+    private static string WordFor(WatchdogStatus status, NodeRecord? node, WatchdogPromise? promise) => status switch
+    {
+        WatchdogStatus.Armed when node is { IsMember: false, IsExpectedDown: true } => "closed",
+        WatchdogStatus.Unavailable when promise is { IsWithdrawn: true } => "withdrawn",
+        _ => status.ToString().ToLowerInvariant(),
+    };
 
     private static (WatchdogStatus Status, Message? Detail) JudgeRemote(ReplicatedState state, PromiseBook promises, string node)
     {

@@ -21,6 +21,9 @@ public sealed record NodeWatchdog(string Node, string Status, Message? Reason, l
     /// <summary>Whether the node resets itself.</summary>
     public bool IsArmed => Status == "armed";
 
+    /// <summary>Whether the node may have closed its watchdog while services ran.</summary>
+    public bool IsWithdrawn => Status == "withdrawn";
+
     /// <summary>One entry for each member. The list is empty unless the cluster uses self-fencing.</summary>
     public static IReadOnlyList<NodeWatchdog> Read(CibDocument cib, ClusterState state, long now)
     {
@@ -46,7 +49,7 @@ public sealed record NodeWatchdog(string Node, string Status, Message? Reason, l
         var hasWait =
             long.TryParse((string?)entry?.Attribute("watchdog-wait"), CultureInfo.InvariantCulture, out var waitMs);
         var hasDevice = means.Devices.Any(device => device.IsMeans && device.Covers(node) != false);
-        var canBeFenced = !means.IsEnabled || hasDevice || status == "armed";
+        var canBeFenced = !means.IsEnabled || hasDevice || status is "armed" or "closed";
         return new NodeWatchdog(node, status, ReasonIn(entry), hasWait ? waitMs : null, canBeFenced);
     }
 

@@ -61,6 +61,11 @@ public static class ProblemMessages
     {
         var reason = watchdog.Reason
             ?? Message.Of("status-watchdog-state", $"its watchdog is {watchdog.Status:status}");
+        if (watchdog.IsWithdrawn)
+        {
+            return Message.Of("status-watchdog-withdrawn", $"No other node can take over from {watchdog.Node:node}: {reason:reason}");
+        }
+
         return Message.Of(
             "status-node-unfenceable",
             $"{watchdog.Node:node} cannot be fenced, so its loss would block failover: {reason:reason}. "

@@ -83,5 +83,5 @@ public sealed class FencingMeans
     public bool ResetsItself(string node) =>
         _hasWatchdog
         && _watchdogList?.Covers(node) != false
-        && (_watchdogs.Count == 0 || _watchdogs.GetValueOrDefault(node) == "armed");
+        && (_watchdogs.Count == 0 || _watchdogs.GetValueOrDefault(node) is "armed" or "closed");
 }

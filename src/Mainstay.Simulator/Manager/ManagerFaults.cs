@@ -15,6 +15,7 @@ internal sealed class ManagerFaults
     private readonly SimOperator _operator;
     private readonly TroubledPlanner _planner;
     private readonly List<ManagerFault> _kinds;
+    private readonly PromiseFaults? _promises;
     private readonly int _longestSplitMs;
     private readonly SortedSet<uint> _isolated = [];
     private readonly SortedDictionary<uint, int> _sides = [];
@@ -31,6 +32,8 @@ internal sealed class ManagerFaults
         {
             SelfFencing = new SelfFencingFaults(cluster, setup, random);
             _kinds.AddRange(scenario.Faults.Where(SelfFencingFaults.Kinds.Contains));
+            _promises = new PromiseFaults(cluster, people, setup, random);
+            _kinds.AddRange(scenario.Faults.Where(PromiseFaults.Kinds.Contains));
         }
 
         if (scenario.Remote is not null)
@@ -91,6 +94,7 @@ internal sealed class ManagerFaults
             case ManagerFault.Changes: _operator.Change(); break;
             case var _ when RemoteFaults.Kinds.Contains(kind): Remote?.Make(kind, node); break;
             case var _ when CombinedFaults.Kinds.Contains(kind): Combined?.Make(kind, node); break;
+            case var _ when PromiseFaults.Kinds.Contains(kind): _promises?.Make(kind, node); break;
             default: SelfFencing?.Make(kind, node); break;
         }
     }
@@ -104,6 +108,7 @@ internal sealed class ManagerFaults
         _cluster.Courses?.Heal();
         _planner.Heal();
         SelfFencing?.Heal();
+        _promises?.Heal();
         Remote?.Heal();
         Combined?.Heal();
         _isolated.Clear();

@@ -110,4 +110,7 @@ internal enum ManagerMutation
 
     /// <summary>A new manager does not know which resources the last one has left running.</summary>
     RunningResourcesNotInherited,
+
+    /// <summary>The others go on counting on the watchdog of a node that has stopped with its services running.</summary>
+    PromiseOutlivesStop,
 }

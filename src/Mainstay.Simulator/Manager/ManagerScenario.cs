@@ -150,6 +150,12 @@ public enum ManagerFault
 
     /// <summary>A resource is deleted while one manager, or all, restart.</summary>
     DeletionAtRestart,
+
+    /// <summary>Services become unmanaged, one node or all stop in order, and the services become managed again.</summary>
+    StopInMaintenance,
+
+    /// <summary>A host reboots with a much slower watchdog.</summary>
+    WatchdogSlower,
 }
 
 /// <summary>A simulated cluster's size, services and trouble; drawn from a seed.</summary>
@@ -255,7 +261,7 @@ public sealed record ManagerScenario
             ManagerFault.Shutdown, .. SelfFencingFaults.Kinds,
         ];
         var count = nodes > 0 ? nodes : sizes[random.Below(sizes.Length)];
-        return new ManagerScenario
+        var scenario = new ManagerScenario
         {
             Nodes = count,
             Profile = ManagerProfile.SelfFencing,
@@ -267,6 +273,9 @@ public sealed record ManagerScenario
             CalmMs = 20_000,
             SelfFencing = SelfFencingSetup.Draw(random, count),
         };
+
+        // These are drawn last, so that a seed which gets none of them keeps its run.
+        return scenario with { Faults = [.. scenario.Faults, .. PromiseFaults.Kinds.Where(_ => random.Below(3) == 0)] };
     }
 
     /// <summary>Some runs have their faults within moments of each other, so that they hit a recovery that is under way.</summary>
@@ -307,6 +316,7 @@ public sealed record ManagerScenario
         if (profile == ManagerProfile.Failover) return [ManagerFault.ServiceCrash, ManagerFault.PowerLoss, ManagerFault.ManagerKill];
         var share = random.Between(1, 6);
         var kinds = Enum.GetValues<ManagerFault>().Except(SelfFencingFaults.Kinds).Except(RemoteFaults.Kinds).Except(CombinedFaults.Kinds);
+        kinds = kinds.Except(PromiseFaults.Kinds);
         return [.. kinds.Where(kind => kind != ManagerFault.CarrierLoss && random.Below(10) < share)];
     }
 

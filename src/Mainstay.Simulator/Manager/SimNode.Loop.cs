@@ -243,6 +243,7 @@ internal sealed partial class SimNode
         _cluster.Note($"{Name} ends ({end.ExitCode}): {end.Reason}");
         StopProcess();
         ExitCode = end.ExitCode;
+        Watchdog.ManagerEnded();
         _cluster.Notify(static checker => checker.ConditionChanged());
         if (IsOnRing) _cluster.Ring.Leave(this, DepartureReason.Leave);
     }

@@ -84,6 +84,24 @@ internal sealed class SimOperator
         if (Anyone() is { } node) ChangeSetting(node, _settings.Single(setting => setting.Id == id));
     }
 
+    /// <summary>Takes the cluster, a node or a resource out of the cluster's hands. Returns the id of the setting.</summary>
+    public string? Unmanage()
+    {
+        var switches = _settings.FindAll(setting =>
+            setting.Id.Contains("maintenance", StringComparison.Ordinal) || setting.Id.EndsWith("is-managed", StringComparison.Ordinal));
+        var chosen = _random.Below(3) == 0 ? switches[0] : switches[_random.Below(switches.Count)];
+        if (Anyone() is not { } node) return null;
+        Set(node, chosen, chosen.Values.First(value => value != chosen.Normal));
+        return chosen.Id;
+    }
+
+    /// <summary>Gives the setting with this id its usual value.</summary>
+    public void Restore(string id)
+    {
+        var setting = _settings.Single(setting => setting.Id == id);
+        if (Anyone() is { } node) Set(node, setting, setting.Normal);
+    }
+
     /// <summary>Deletes the element of the setting with this id.</summary>
     public void Delete(string id)
     {

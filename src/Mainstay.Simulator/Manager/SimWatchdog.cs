@@ -87,6 +87,13 @@ internal sealed class SimWatchdog(SimCluster cluster, SimNode node)
         node.Input(node.Run, new WatchdogInput(Facts()));
     }
 
+    /// <summary>The manager has ended by its own decision.</summary>
+    public void ManagerEnded()
+    {
+        if (cluster.Mutation != ManagerMutation.PromiseOutlivesStop) return;
+        foreach (var other in cluster.Nodes.Where(other => other.IsRunning)) other.Watchdog.RevivePromiseOf(node);
+    }
+
     /// <summary>A full disk takes no new file, but lets the old one be removed.</summary>
     public void Store(StorePromises store)
     {
@@ -97,6 +104,15 @@ internal sealed class SimWatchdog(SimCluster cluster, SimNode node)
             Disk = node.IsDiskFull ? null : store.Promises;
             node.Input(run, new PromisesStoredInput(store.Ticket, Error: null));
         });
+    }
+
+    private void RevivePromiseOf(SimNode stopped)
+    {
+        var own = Disk?.Nodes.FirstOrDefault(promise => promise.NodeId == node.Id);
+        var ended = Disk?.Nodes.FirstOrDefault(promise => promise.NodeId == stopped.Id);
+        if (Disk is null || own is null || ended is not { IsWithdrawn: true }) return;
+        var revived = own with { NodeId = stopped.Id, Node = stopped.Name, Generation = ended.Generation + 1 };
+        node.Input(node.Run, new PromisesLoadedInput(Disk with { Nodes = [revived] }));
     }
 
     private StoredPromises? StoredPromises()

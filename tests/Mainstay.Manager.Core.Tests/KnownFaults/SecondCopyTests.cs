@@ -31,26 +31,6 @@ public sealed class SecondCopyTests
         KnownFault.Expect("erased-history", () => AssertAtMostOne(copies));
     }
 
-    [Theory]
-    [InlineData("cluster", 2)]
-    [InlineData("cluster", 3)]
-    [InlineData("node", 3)]
-    [InlineData("resource", 3)]
-    public void A_node_that_stops_in_maintenance_is_not_taken_for_reset(string scope, int nodes)
-    {
-        var cluster = StartWithWatchdogs(ServiceOn("node1"), nodes);
-        SetMaintenance(cluster, scope, "true");
-        cluster.StopManager(cluster[1]);
-        cluster[1].StopRing();
-        cluster.RunFor(1000);
-        cluster.AssertRunsOn("db", "node1");
-
-        SetMaintenance(cluster, scope, "false");
-        var copies = cluster.WatchCopies("db", 180_000);
-
-        KnownFault.Expect("stop-closes-watchdog", () => AssertAtMostOne(copies));
-    }
-
     [Fact]
     public void A_slow_migration_to_a_node_that_only_a_watchdog_has_fenced_leaves_one_copy()
     {
@@ -74,28 +54,6 @@ public sealed class SecondCopyTests
         var copies = cluster.WatchCopies("vm", 300_000);
 
         KnownFault.Expect("late-migration", () => AssertAtMostOne(copies));
-    }
-
-    [Fact]
-    public void A_returning_node_does_not_count_on_a_watchdog_that_has_become_slower_in_its_absence()
-    {
-        var cluster = StartWithWatchdogs(ServiceOn("node1"), nodes: 2);
-        var (active, absent) = (cluster[1], cluster[2]);
-        absent.PowerOff();
-        cluster.RunFor(60_000);
-        active.PowerOff();
-        active.Watchdog.Device.TimeoutMs = 120_000;
-        active.PowerOn();
-        cluster.RunFor(120_000);
-        cluster.AssertRunsOn("db", active.Name);
-
-        active.HangManager();
-        cluster.Isolate(active);
-        cluster.CutOffArbiter(active);
-        absent.PowerOn();
-        var copies = cluster.WatchCopies("db", 180_000);
-
-        KnownFault.Expect("worse-watchdog", () => AssertAtMostOne(copies));
     }
 
     [Fact]
@@ -131,15 +89,5 @@ public sealed class SecondCopyTests
         cluster.RunFor(60_000);
 
         KnownFault.Expect("renamed-in-maintenance", () => AssertAtMostOne([.. cluster.Where("db"), .. cluster.Where("shop")]));
-    }
-
-    private static void SetMaintenance(SimCluster cluster, string scope, string value)
-    {
-        var pair = Pair("maintenance", value);
-        var ofNode = $"<node id='1'><instance_attributes id='own'>{pair}</instance_attributes></node>";
-        var ofResource = $"<primitive id='db'><meta_attributes id='own'>{pair}</meta_attributes></primitive>";
-        if (scope == "cluster") cluster.SetProperty(cluster[2], "maintenance-mode", value);
-        if (scope == "node") cluster.Modify(cluster[2], "nodes", ofNode);
-        if (scope == "resource") cluster.Modify(cluster[2], "resources", ofResource);
     }
 }

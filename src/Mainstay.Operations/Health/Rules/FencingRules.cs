@@ -95,7 +95,9 @@ internal sealed class FencingRules
         var watchdogs = NodeWatchdog.Read(_cluster.Cib, state, _cluster.Time / 1000);
         foreach (var watchdog in watchdogs.Where(watchdog => !watchdog.CanBeFenced))
         {
-            yield return Unfenceable(watchdog.Node, ProblemMessages.Describe(watchdog));
+            var finding = Unfenceable(watchdog.Node, ProblemMessages.Describe(watchdog));
+            var start = HealthRules.Command("mainstay cluster start", watchdog.Node);
+            yield return watchdog.IsWithdrawn ? finding with { Command = start } : finding;
         }
 
         foreach (var (node, _) in _paths.Where(entry => hasMeans && !entry.Path.CanBeFenced))
