@@ -107,10 +107,12 @@ public sealed class Executor : IAsyncDisposable
         AskAsync((now, effects) => _queue.Cancel(now, resourceId, action, intervalMs, effects), CancelOutcome.Unknown);
 
     /// <summary>Forgets a resource: cancels its recurring and waiting actions, and drops the parameters remembered for its stop.</summary>
-    public Task ForgetAsync(string resourceId) => AskAsync(
+    /// <param name="resourceId">The resource.</param>
+    /// <param name="mayStillRun">Whether <see cref="GetStartedAsync"/> lists it until a probe or a stop has answered.</param>
+    public Task ForgetAsync(string resourceId, bool mayStillRun = false) => AskAsync(
         (now, effects) =>
         {
-            _queue.Forget(now, resourceId, effects);
+            _queue.Forget(now, resourceId, effects, mayStillRun);
             return true;
         },
         false);

@@ -79,11 +79,12 @@ internal sealed partial class ActionQueue(ParameterMemory memory, TimeSpan killG
     }
 
     /// <summary>Forgets a resource with its parameters and its queue, but see <see cref="OutlivesCleanup"/>.</summary>
-    public void Forget(Moment now, string resourceId, List<QueueEffect> effects)
+    public void Forget(Moment now, string resourceId, List<QueueEffect> effects, bool mayStillRun = false)
     {
         var lane = LaneOf(resourceId);
         var kept = lane.Waiting.FindAll(OutlivesCleanup);
-        if (kept.Count == 0) memory.Forget(resourceId);
+        if (kept.Count == 0 && mayStillRun) memory.AwaitProbe(resourceId);
+        else if (kept.Count == 0) memory.Forget(resourceId);
         foreach (var entry in lane.Waiting.Concat(RecurringOf(lane)).Except(kept).ToList()) CancelEntry(now, lane, entry, effects);
         Advance(now, resourceId, effects);
     }

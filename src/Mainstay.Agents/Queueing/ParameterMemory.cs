@@ -13,6 +13,9 @@ internal sealed class ParameterMemory
     /// <summary>The agent is stored like a meta variable, which does no harm if an earlier release reads the file.</summary>
     private const string AgentKey = MetaPrefix + "mainstay_agent";
 
+    /// <summary>Marks a resource that a cleanup has forgotten, but that may still run. Only the next manager needs its entry.</summary>
+    private const string UnprobedKey = MetaPrefix + "mainstay_unprobed";
+
     private readonly SortedDictionary<string, SortedDictionary<string, string>> _byResource = new(StringComparer.Ordinal);
 
     /// <summary>Counts changes, so that the shell knows when to save.</summary>
@@ -27,6 +30,7 @@ internal sealed class ParameterMemory
         foreach (var (id, remembered) in _byResource)
         {
             var parameters = new SortedDictionary<string, string>(remembered, StringComparer.Ordinal);
+            parameters.Remove(UnprobedKey);
             if (!parameters.Remove(AgentKey, out var name) || !AgentId.TryParse(name, out var agent)) continue;
             yield return new StartedResource(id, agent, parameters);
         }
@@ -40,16 +44,24 @@ internal sealed class ParameterMemory
     /// <summary>Updates the stored parameters from the result of a run.</summary>
     public void Observe(ResourceAction action, IReadOnlyDictionary<string, string> parameters, int exitCode, ExecutionStatus status)
     {
+        var hasFailed = status != ExecutionStatus.Done || exitCode != OcfExitCode.Success;
+        if (hasFailed && action.Name is "start" or "migrate_from" && !_byResource.ContainsKey(action.ResourceId))
+        {
+            // Parts of the service may run until its stop.
+            Remember(action.ResourceId, parameters, action.Agent);
+            AwaitProbe(action.ResourceId);
+        }
+
         if (status != ExecutionStatus.Done) return;
         switch (action.Name)
         {
             case "stop" when exitCode == OcfExitCode.Success:
                 Forget(action.ResourceId);
                 break;
-            case "start" or "reload" or "reload-agent" when exitCode == OcfExitCode.Success:
+            case "start" or "reload" or "reload-agent" or "migrate_from" when exitCode == OcfExitCode.Success:
                 Remember(action.ResourceId, parameters, action.Agent);
                 break;
-            case "monitor" when IsRunning(exitCode) && !_byResource.ContainsKey(action.ResourceId):
+            case "monitor" when IsRunning(exitCode) && FindProbed(action.ResourceId) is null:
                 // A monitor may carry attributes of its own operation, so it is used only if no start was seen.
                 Remember(action.ResourceId, parameters, action.Agent);
                 break;
@@ -69,7 +81,8 @@ internal sealed class ParameterMemory
     /// </summary>
     public void Presume(ResourceAction action)
     {
-        if (action.Name is "start" or "reload" or "reload-agent") Remember(action.ResourceId, action.Parameters, action.Agent);
+        if (action.Name is not ("start" or "reload" or "reload-agent" or "migrate_from")) return;
+        Remember(action.ResourceId, action.Parameters, action.Agent);
     }
 
     /// <summary>Drops a resource.</summary>
@@ -78,12 +91,18 @@ internal sealed class ParameterMemory
         if (_byResource.Remove(resourceId)) Revision++;
     }
 
+    /// <summary>Stops using the parameters of a resource, but still lists it until a probe or a stop has settled whether it runs.</summary>
+    public void AwaitProbe(string resourceId)
+    {
+        if (_byResource.GetValueOrDefault(resourceId)?.TryAdd(UnprobedKey, "true") == true) Revision++;
+    }
+
     /// <summary>
     /// The parameters for a run. A stop gets the stored parameters plus the request's meta variables.
     /// </summary>
     public IReadOnlyDictionary<string, string> For(ResourceAction action)
     {
-        if (action.Name != "stop" || !_byResource.TryGetValue(action.ResourceId, out var remembered)) return action.Parameters;
+        if (action.Name != "stop" || FindProbed(action.ResourceId) is not { } remembered) return action.Parameters;
         var merged = new SortedDictionary<string, string>(remembered, StringComparer.Ordinal);
         merged.Remove(AgentKey);
         foreach (var (name, value) in action.Parameters)
@@ -108,6 +127,9 @@ internal sealed class ParameterMemory
         _byResource[resourceId] = kept;
         Revision++;
     }
+
+    private SortedDictionary<string, string>? FindProbed(string resourceId) =>
+        _byResource.TryGetValue(resourceId, out var remembered) && !remembered.ContainsKey(UnprobedKey) ? remembered : null;
 
     private static bool IsInstanceParameter(string name) =>
         !name.StartsWith(MetaPrefix, StringComparison.Ordinal) && name != FeatureSet;
