@@ -50,6 +50,7 @@ public sealed partial class ManagerCore
     {
         var data = checkpoint.Pass(_state?.Data, nameof(_state));
         if (checkpoint.IsRestoring && data is not null) _state = ReplicatedState.TryRestore(data, _directory);
+        _state?.KeepUnsharedCopies(checkpoint);
         _executor.Keep(checkpoint.Of(nameof(_executor)));
         _remotes.Keep(checkpoint.Of(nameof(_remotes)));
         checkpoint.Keep(ref _storing);
@@ -66,7 +67,7 @@ public sealed partial class ManagerCore
         Mode = checkpoint.Pass(Mode);
         MessagesDropped = checkpoint.Pass(MessagesDropped);
         _codec.Keep(checkpoint.Of(nameof(_codec)));
-        _unprobed.Keep(checkpoint.Of(nameof(_unprobed)));
+        _ownCopies.Keep(checkpoint.Of(nameof(_ownCopies)));
         _remoteResets.Keep(checkpoint.Of(nameof(_remoteResets)));
         checkpoint.Keep(ref _now);
         checkpoint.Keep(ref _storeTicket);

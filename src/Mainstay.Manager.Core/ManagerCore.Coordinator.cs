@@ -110,7 +110,7 @@ public sealed partial class ManagerCore
             if (state.IsIdle) _failureAges.Rest(state);
             WriteDampened(state, outbox);
             AbandonWithheld(state, outbox);
-            _unprobed.Review(state, now, outbox);
+            ProbeDeleted(state, outbox);
             if (IsCoordinator) Coordinate(state, outbox);
         }
 
@@ -325,7 +325,7 @@ public sealed partial class ManagerCore
     }
 
     private PlanningFacts PlanningFactsNow(ClusterOptionValues options) =>
-        new(_now, options, _directory, RunsRemotes, _eventAges, _failureAges, _returned);
+        new(_now, options, _directory, RunsRemotes, _eventAges, _failureAges, _returned, _engine.Rivals);
 
     /// <summary>Applies <c>transition-delay</c>, so that all events within that time share one plan.</summary>
     private bool IsDelayed(ReplicatedState state, ClusterOptionValues options)
@@ -379,6 +379,7 @@ public sealed partial class ManagerCore
     private void CoordinatorTimeouts(ReplicatedState state, bool isDigestDue, CoreOutbox outbox)
     {
         if (isDigestDue) Send(new DigestCommand(state.Data.Position) { Time = _now.WallMs }, outbox);
+        if (isDigestDue) AssertCopiesListed(state, outbox);
         FencingTimeouts(state, outbox);
         foreach (var key in _deadlines.TakeExpired(_now.MonotonicMs))
         {

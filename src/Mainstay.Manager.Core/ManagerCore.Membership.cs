@@ -233,13 +233,14 @@ public sealed partial class ManagerCore
             Position = state?.Data.Position ?? 0,
             Digest = state?.ComputeDigest() ?? "",
             History = _executor.History,
-            Pending = [.. _executor.Pending.Where(action => !UnprobedResources.IsOwnProbe(action.TransitionKey))],
+            Pending = [.. _executor.Pending.Where(action => !OwnCopies.IsOwnProbe(action.TransitionKey))],
             Attributes = _ownAttributes,
             Promises = SharesPromises ? [.. _selfFencer.Promises.All] : null,
             Fenced = SharesPromises ? _selfFencer.Declarations.ForHello : null,
             IsBusy = SharesPromises && !_selfFencer.IsNodeAtRest,
             Connections = _remotes.ForHello(),
             FencingHistory = FencingHistories.ForHello(state?.Data),
+            Copies = Protocol >= HelloCommand.Release5Protocol ? OwnClaims : null,
             DeviceRuns = _deviceRuns.Count > 0 ? [.. _deviceRuns] : null,
         };
     }
@@ -363,6 +364,7 @@ public sealed partial class ManagerCore
             return;
         }
 
+        restored.AdoptUnsharedClaims(OwnClaims, VersionOf(_stored.Xml));
         Replace(restored);
         AwaitLostManagers(restored);
         var backlog = _exchange.FinishAsReceiver();
@@ -415,6 +417,7 @@ public sealed partial class ManagerCore
         ArmAllDeadlines();
         _timers.Set(CoreTimer.Digest, _now.MonotonicMs + DigestPeriodMs);
         ForgetLostConnections(outbox);
+        if (_state is { } state) _ownCopies.HandOver(state, outbox);
         FollowConfiguration(outbox);
     }
 

@@ -128,6 +128,13 @@ public sealed partial class ManagerCore
             return;
         }
 
+        if (request is { ConfirmsStopped: true } and not { IsRefresh: true, Node: not null })
+        {
+            var reason = Message.Of("confirm-needs-node", "Only a refresh that names the node can confirm that a resource is stopped.");
+            Refuse(request, AnswerCodes.Usage, reason, outbox);
+            return;
+        }
+
         // An older manager would erase such a record all the same, and the replicas would differ.
         var allCanKeep = _rollCall.AllSpeak(HelloCommand.SharedPromisesProtocol);
         Send(
@@ -140,6 +147,7 @@ public sealed partial class ManagerCore
                 request.IsRefresh,
                 IsHistoryOnly: false)
             {
+                ConfirmsStopped = request.ConfirmsStopped,
                 KeepsLeftRunning = request.Node is null && allCanKeep,
                 Time = _now.WallMs,
             },
@@ -148,7 +156,8 @@ public sealed partial class ManagerCore
 
     private static bool IsKnownResource(ReplicatedState state, string id) =>
         state.Configuration.Section("resources")?.Descendants().Any(element => element.Id() == id) == true
-        || state.Data.Nodes.Values.Any(node => node.History.ContainsKey(id));
+        || state.Data.Nodes.Values.Any(node => node.History.ContainsKey(id))
+        || state.Copies.OfPrimitive(id).Count > 0;
 
     private void Request(FenceNode request, ReplicatedState state, CoreOutbox outbox)
     {

@@ -270,6 +270,7 @@ public sealed partial class ManagerCore
         }
 
         NodeQuarantine.Decorate(document, state, _now.EpochSeconds);
+        CopyMarks.Decorate(document, state, doubted: []);
         return WatchdogView.Decorate(document, state, _selfFencer.Promises);
     }
 
@@ -277,10 +278,7 @@ public sealed partial class ManagerCore
     /// Returns the ring nodes that still exist. The state also keeps records of nodes that were removed from the ring's
     /// list and the configuration.
     /// </summary>
-    private IEnumerable<NodeRecord> RemainingNodes(ReplicatedState state) => state.Data.Nodes.Values
-        .Where(node => node.Remote is null)
-        .Where(node => node.IsMember || _directory.ContainsKey(node.Id)
-            || state.Configuration.Section("nodes")?.Elements("node").Any(entry => entry.Value("uname") == node.Name) == true);
+    private static IEnumerable<NodeRecord> RemainingNodes(ReplicatedState state) => state.RingNodes.Where(node => !state.IsRemoved(node));
 
     /// <summary>The nodes in the ring's list whose managers have not been seen since the cluster started.</summary>
     private IEnumerable<NodeView> UnseenNodes(ReplicatedState state) => _directory.Values

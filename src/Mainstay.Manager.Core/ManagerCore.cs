@@ -30,7 +30,6 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     private readonly ITransitionPlanner _planner;
     private readonly CommandCodec _codec = new();
     private readonly LocalExecutor _executor;
-    private readonly UnprobedResources _unprobed;
     private readonly RollCall _rollCall;
     private readonly StateExchange _exchange;
     private readonly DigestCheck _digests;
@@ -65,7 +64,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         _storing = _stored = stored ?? new StoredConfiguration(0, CibDocument.CreateEmpty().ToXml(CibPrintStyle.Compact));
         _planner = planner;
         _executor = new LocalExecutor(identity.NodeName, identity.NodeId);
-        _unprobed = new UnprobedResources(identity, _executor);
+        _ownCopies = new OwnCopies(identity);
         _rollCall = new RollCall(this);
         _exchange = new StateExchange(this, _rollCall);
         _digests = new DigestCheck(this, _rollCall);
@@ -189,10 +188,8 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     private void Finish(LocalExecutor executor, ActionOutcome outcome, CoreOutbox outbox)
     {
         ObserveResult(outcome, outbox);
-        if (executor == _executor && _unprobed.TryDiscardFailure(outcome, outbox)) return;
-        var ownAction = executor == _executor ? executor.Find(outcome.TransitionKey) : null;
+        if (OwnCopies.TryDiscardFailure(executor, outcome, outbox)) return;
         var result = executor.Finish(outcome, _now.WallMs);
-        if (result is not null && ownAction is not null) _unprobed.NoteResult(ownAction, result);
         if (result is null || Mode == ReplicaMode.Disconnected) return;
 
         // A cancellation causes no event, so the history shows it only if it has a message of its own.
@@ -207,7 +204,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     public void HandleAdopted(CoreTime now, AdoptedInput adopted, CoreOutbox outbox)
     {
         Advance(now);
-        _unprobed.Inherit(adopted.Running ?? [], _stored, now.Local);
+        if (adopted.Running is { Count: > 0 } running) InheritCopies(running);
         _selfFencer.Inherit(adopted.Running ?? []);
         foreach (var action in adopted.Actions)
         {
@@ -391,6 +388,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
             case HistoryErased erased:
                 OnHistoryErased(erased, outbox);
                 break;
+            case CopyReleased released:
+                OnCopyReleased(released, outbox);
+                break;
             case ShutdownPermitted permitted:
                 OnShutdownPermitted(permitted.NodeId, outbox);
                 break;
@@ -415,11 +415,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 outbox.Add(new AttributeAlert(ringId, written.Node, written.Name, written.Value));
                 break;
             case Noted noted:
-                outbox.Add(new Trace(noted.Kind, noted.Detail, noted.Node, noted.Subject)
-                {
-                    Level = noted.Level,
-                    IsRoutine = noted.IsRoutine,
-                });
+                outbox.Add(noted.ToTrace());
                 break;
             default:
                 CarryOutRemote(effect, outbox);
@@ -431,9 +427,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     {
         RegisterDevices(outbox);
         ConfigureAlerts(outbox);
-        if (_state is not { } state) return;
-        _unprobed.NoteConfiguration(state, _now, outbox);
-        _selfFencer.ReadOption(state);
+        if (_state is { } state) _selfFencer.ReadOption(state);
     }
 
     private void OnDispatched(InFlightAction action, CoreOutbox outbox)

@@ -127,7 +127,7 @@ internal sealed class ExecutorService(Executor executor, ClientList clients, Sel
 
         client.Reply(request, operation switch
         {
-            ExecutorOperations.Hello => Welcome(client, request),
+            ExecutorOperations.Hello => await WelcomeAsync(client, request),
             ExecutorOperations.Forward => Forward(client, request),
             ExecutorOperations.Info => Describe(resource),
             ExecutorOperations.Register => await RegisterAsync(resource, ExecutorMessages.ReadAgent(data)),
@@ -155,8 +155,10 @@ internal sealed class ExecutorService(Executor executor, ClientList clients, Sel
         return Reply(0);
     }
 
-    private XElement Welcome(MemberClient client, XElement request)
+    private async Task<XElement> WelcomeAsync(MemberClient client, XElement request)
     {
+        var started = await executor.GetStartedAsync();
+        var running = started.Count > 0 ? string.Join(' ', started.Select(resource => resource.Id)) : null;
         var isKnown = request.Text("lrmd_protocol_version") is [>= '1' and <= '9', ..];
         if (isKnown) client.Name = request.Text("lrmd_clientname");
         if (isKnown && request.Text("lrmd_is_ipc_provider") == "true") clients.AddProvider(client);
@@ -167,6 +169,7 @@ internal sealed class ExecutorService(Executor executor, ClientList clients, Sel
             new XAttribute("lrmd_protocol_version", "1.2"),
             new XAttribute("uptime", (long)Stopwatch.GetElapsedTime(_started).TotalSeconds),
             new XAttribute(ExecutorMessages.MainstayVersionName, RemoteDaemon.Version),
+            WireXml.Optional(ExecutorMessages.RunningName, running),
             WireXml.Optional("node_start_state", StartState));
     }
 
@@ -209,7 +212,7 @@ internal sealed class ExecutorService(Executor executor, ClientList clients, Sel
     private async Task<XElement> UnregisterAsync(string resource)
     {
         _agents.Remove(resource);
-        await executor.ForgetAsync(resource);
+        await executor.ForgetAsync(resource, mayStillRun: true);
         return Announce(ExecutorOperations.Unregister, resource);
     }
 

@@ -32,7 +32,7 @@ public sealed class CheckpointTests
         _planRetryMs _promise _promises _protocols _pulseAt _pulses _quorumSinceMs _registered _reportedMembership
         _reportedQuorum _remoteResets _remotes _requests _returned _ringPauseHeldUntilMs _ringPauseMs _ringQuorum _selfFencing
         _silentSinceHit _state _storageError _storeGoal _storeTicket _storing _timers _timings _undelivered _watchdog
-        _watchdogOption _race _withheld _urgent _hasUrgentChange _unprobed _deviceRuns _waitBoard
+        _watchdogOption _race _withheld _urgent _hasUrgentChange _ownCopies _copies _deviceRuns _waitBoard
         _end _hasUnprobedServices _hasWithdrawn _knowsPromises
         """;
 

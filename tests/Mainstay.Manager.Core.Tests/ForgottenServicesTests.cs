@@ -91,7 +91,7 @@ public sealed class ForgottenServicesTests
     }
 
     [Fact]
-    public void Only_a_refresh_that_names_an_absent_node_forgets_the_service_it_left_running()
+    public void Only_a_confirmation_forgets_the_service_that_an_absent_node_has_left_running()
     {
         var cluster = new SimCluster(3, OneService(isUnfencing: false).ToXml(3));
         var host = StartService(cluster);
@@ -106,8 +106,12 @@ public sealed class ForgottenServicesTests
         cluster.RunFor(30_000);
         Assert.Equal([host.Name], cluster.Where("web"));
 
-        host.PowerOff();
         Refresh(other, host.Name);
+        cluster.RunFor(30_000);
+        Assert.Equal([host.Name], cluster.Where("web"));
+
+        host.PowerOff();
+        other.Request(id => new CleanUp(id, "web", host.Name, Operation: null, IntervalMs: null, IsRefresh: true) { ConfirmsStopped = true });
         cluster.RunFor(30_000);
         Assert.Single(cluster.Where("web"));
     }

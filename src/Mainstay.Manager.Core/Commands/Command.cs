@@ -177,6 +177,9 @@ internal sealed record HelloCommand : Command
     /// <summary>Its fence devices that have not answered yet; null for none.</summary>
     public List<DeviceRun>? DeviceRuns { get; init; }
 
+    /// <summary>What may run on its node and on its remote nodes; null for nothing, and from earlier releases.</summary>
+    public CopyClaims? Copies { get; init; }
+
     /// <inheritdoc cref="ManagerIdentity.Boot"/>
     public string? Boot { get; init; }
 }
@@ -321,6 +324,10 @@ internal sealed record CleanupCommand(
     /// <summary>The cluster keeps its record of a resource that a node has left running when it shut down.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool KeepsLeftRunning { get; init; }
+
+    /// <inheritdoc cref="CleanUp.ConfirmsStopped"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool ConfirmsStopped { get; init; }
 }
 
 /// <summary>Erases fail counts of a resource (cluster action <c>clear_failcount</c>).</summary>

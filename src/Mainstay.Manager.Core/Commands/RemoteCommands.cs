@@ -29,7 +29,11 @@ internal sealed record ConnectionFacts(string? Container, RemoteDaemonFacts Daem
 /// A result of a connection resource that also changes the state of its node. Both are one command, so that no plan sees one
 /// without the other.
 /// </summary>
-internal sealed record ConnectionResultCommand(ResultCommand Result, ConnectionChange Change, ConnectionFacts? Facts) : Command;
+internal sealed record ConnectionResultCommand(ResultCommand Result, ConnectionChange Change, ConnectionFacts? Facts) : Command
+{
+    /// <inheritdoc cref="RemoteOpenedInput.Running"/>
+    public IReadOnlyList<string>? Running { get; init; }
+}
 
 /// <summary>A member has lost its connection to a remote node without having stopped it.</summary>
 internal sealed record ConnectionLostCommand(string Node, uint Owner) : Command;

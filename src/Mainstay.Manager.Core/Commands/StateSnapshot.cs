@@ -43,6 +43,9 @@ internal sealed class StateSnapshot
 
     public OrdinalMap<InFlightAction> InFlight { get; set; } = [];
 
+    /// <summary>The table of <see cref="PossibleCopies"/>; null unless <see cref="AllSpeakRelease5"/>.</summary>
+    public OrdinalMap<List<PossibleCopy>>? Copies { get; set; }
+
     public TransitionState Transition { get; set; } = new();
 
     /// <summary>The scheduler failed, and has made no plan since; null otherwise.</summary>

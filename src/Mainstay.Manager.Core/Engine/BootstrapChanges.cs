@@ -44,7 +44,7 @@ internal static class BootstrapChanges
         return changes;
     }
 
-    private static string VersionOf(string release) => release + "-mainstay";
+    public static string VersionOf(string release) => release + "-mainstay";
 
     private static CibChange? NodeChange(XElement nodes, uint id, string name)
     {

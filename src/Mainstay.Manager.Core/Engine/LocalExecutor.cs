@@ -40,10 +40,6 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     /// <summary>The action with a key, while it runs or recurs; otherwise null.</summary>
     public InFlightAction? Find(string transitionKey) => _known.GetValueOrDefault(transitionKey);
 
-    /// <summary>A recurring action of a resource; null if it has none.</summary>
-    public InFlightAction? FindRecurring(string resource) =>
-        _known.Values.FirstOrDefault(action => action.IntervalMs > 0 && action.ResourceId == resource);
-
     /// <summary>Makes all later call ids higher than those in a history that other members have written.</summary>
     public void ContinueAfter(OrdinalMap<ResourceHistory> histories)
     {
@@ -212,6 +208,9 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         return command;
     }
 
+    /// <summary>Records a success for which no agent has run.</summary>
+    public void Assume(ResultCommand result) => ReplicatedState.Record(_own, result, isFailed: false);
+
     /// <summary>Forgets an action, so that it leaves no result.</summary>
     public void Drop(string transitionKey)
     {
@@ -222,13 +221,13 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         _awaitingMetadata.Remove(transitionKey);
     }
 
-    /// <summary>Forgets a resource.</summary>
-    public void Forget(string resource, CoreOutbox outbox)
+    /// <summary>Forgets a resource. See <see cref="ForgetResource.MayStillRun"/>.</summary>
+    public void Forget(string resource, CoreOutbox outbox, bool mayStillRun = false)
     {
         _own.History.Remove(resource);
         _reloadActions.Remove(resource);
         DropAnswered(action => action.ResourceId == resource && action.IntervalMs > 0);
-        outbox.Add(new ForgetResource(resource));
+        outbox.Add(new ForgetResource(resource) { MayStillRun = mayStillRun });
     }
 
     /// <summary>Forgets the last failure of a resource.</summary>

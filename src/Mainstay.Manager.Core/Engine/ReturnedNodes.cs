@@ -59,7 +59,7 @@ internal sealed class ReturnedNodes
     public void Join(HelloCommand hello, long nowMs)
     {
         _unjoined.Remove(hello.NodeName);
-        if (_fenced.Remove(hello.NodeName) && hello is { History.Count: 0, Pending.Count: 0 })
+        if (_fenced.Remove(hello.NodeName) && hello is { History.Count: 0, Pending.Count: 0, Copies: null })
         {
             _waiting[hello.NodeId] = nowMs + TimeoutMs;
         }

@@ -32,7 +32,7 @@ internal sealed partial class TransitionEngine
         if (ConnectionOrders.FindNodeToKeepFailed(run, step, state) is { } failed) return Wait.ForArrival(failed);
         if (ConnectionOrders.FindLostMember(run, action, state) is { } lost) return Wait.ForFencing(lost);
         if (Connecting.FindLostMember(run, step, state) is { } dialling) return Wait.ForFencing(dialling);
-        if (firing.Unconfirmed.Forbid(step, nodeId)) return Wait.ForUnconfirmedCopy();
+        if (firing.Gate.FindRival(action, nodeId) is { } rival) return Wait.ForCopy(rival, action.Task, state);
         if (ConnectionOrders.AwaitsConnection(run, step, state)) return Wait.ForConnection(action.NodeName);
         if (run.UnseenGuests.Delay(step, nodeId, state)) return Wait.ForUnseenGuest();
         if (AwaitedProbes.Delay(run, step, nodeId, state)) return Wait.ForProbe(step.AwaitedProbe!);
@@ -40,6 +40,13 @@ internal sealed partial class TransitionEngine
 
         // A notification that is not sent again needs no room.
         return _notified.IsExhausted(step) ? null : firing.Policy.FindLimit(state, route, step);
+    }
+
+    /// <summary>Leaves a step to a later plan.</summary>
+    private void Skip(GraphRun run, Step step, ActionRoute route, Firing firing)
+    {
+        run.Skip(step);
+        if (firing.Gate.FindRival(step.Action, route.NodeId) is { } rival) Rivals.Add(rival, firing.State);
     }
 
     /// <summary>Why the current plan must leave the resource of a step alone; null if it is free.</summary>

@@ -43,6 +43,9 @@ internal sealed partial class TransitionEngine
     /// <summary>Every member keeps this record up to date, because it may become the coordinator.</summary>
     public ConnectingMembers Connecting { get; } = new();
 
+    /// <summary>The copies that have kept the last plan from a start or a promotion.</summary>
+    public RivalCopies Rivals { get; } = new();
+
     /// <summary>When a plan is due although nothing happens (monotonic milliseconds).</summary>
     public long NextPlanMs { get; private set; } = long.MaxValue;
 
@@ -86,7 +89,7 @@ internal sealed partial class TransitionEngine
     public bool NeedsPlan(ReplicatedState state, long nowMs)
     {
         NextPlanMs = long.MaxValue;
-        if (_mustPlan || Base < state.Data.LastTrigger) return true;
+        if (_mustPlan || Base < state.Data.LastTrigger || Rivals.NeedPlan(state)) return true;
         if (!HasIdleHeldFamily(state)) return false;
 
         // Families are released one by one. Planning takes longer in a larger cluster, so it waits to batch more of
@@ -108,6 +111,7 @@ internal sealed partial class TransitionEngine
     {
         _plannedAt = nowMs;
         _leftOver.Clear();
+        Rivals.BeginPlan(state);
         var isFollowUp = Base >= state.Data.LastTrigger && _mustPlan;
 
         // The new plan adopts a running fencing if it still needs it.
@@ -214,6 +218,7 @@ internal sealed partial class TransitionEngine
         RecheckBy = checkpoint.Pass(RecheckBy);
         checkpoint.Keep(_leftOver);
         checkpoint.Keep(Returning);
+        Rivals.Keep(checkpoint.Of(nameof(Rivals)));
         Connecting.Keep(checkpoint.Of(nameof(Connecting)));
     }
 
@@ -379,7 +384,7 @@ internal sealed partial class TransitionEngine
         if (step.Wait is { } wait)
         {
             // While anything is under way, a probe may still answer, or the connection may come about.
-            if (wait.NeedsRunningAction && !run.IsBusy) run.Skip(step);
+            if (wait.NeedsRunningAction && !run.IsBusy) Skip(run, step, route, firing);
             if (wait.Kind == WaitKind.ProbeLimit) run.Defer(step, route.NodeId);
             return false;
         }
@@ -391,6 +396,7 @@ internal sealed partial class TransitionEngine
         }
 
         firing.Policy.CountFired(firing.State, route, action);
+        firing.Gate.CountFired(action, route.NodeId);
         if (!DeliveredNotifications.IsAnnouncement(step) && step.Resource is { } resource)
         {
             // Any other action may change what the agents have prepared, so the next announcement is sent in any case.
@@ -449,7 +455,7 @@ internal sealed partial class TransitionEngine
 
         public long WallMs { get; } = wallMs;
 
-        public UnconfirmedCopies Unconfirmed { get; } = new(state);
+        public CopyGate Gate { get; } = new(state);
 
         public List<Command> Commands { get; } = [];
 

@@ -33,8 +33,11 @@ internal enum WaitKind
     /// <summary>A live migration to a node that is to be fenced has not ended.</summary>
     Arrival,
 
-    /// <summary>The resource may be active on a remote node that has not been probed (<see cref="UnconfirmedCopies"/>).</summary>
-    UnconfirmedCopy,
+    /// <summary>The resource may be active on as many nodes as it allows (<see cref="CopyGate"/>).</summary>
+    Copy,
+
+    /// <summary>The resource may be promoted on as many nodes as it allows.</summary>
+    PromotedCopy,
 
     /// <summary>The resource may be active in a guest whose machine has not been found (<see cref="UnseenGuests"/>).</summary>
     UnseenGuest,
@@ -95,7 +98,7 @@ internal readonly record struct Wait(WaitKind Kind)
     /// Whether only a running action of the same plan can end the wait. If none is left, the plan skips the action, and
     /// the next plan decides again.
     /// </summary>
-    public bool NeedsRunningAction => Kind is WaitKind.UnconfirmedCopy or WaitKind.Connection;
+    public bool NeedsRunningAction => Kind is WaitKind.Copy or WaitKind.PromotedCopy or WaitKind.Connection;
 
     /// <summary>Whether the action only stands in line, as most do when many resources start.</summary>
     public bool IsForLimit => Limit > 0;
@@ -122,7 +125,8 @@ internal readonly record struct Wait(WaitKind Kind)
 
     public static Wait ForArrival(string node) => new(WaitKind.Arrival) { Node = node };
 
-    public static Wait ForUnconfirmedCopy() => new(WaitKind.UnconfirmedCopy);
+    public static Wait ForCopy(PossibleCopy rival, string task, ReplicatedState state) =>
+        new(task == "promote" ? WaitKind.PromotedCopy : WaitKind.Copy) { Resource = rival.Resource, Node = state.NodeName(rival.NodeId) };
 
     public static Wait ForUnseenGuest() => new(WaitKind.UnseenGuest);
 

@@ -39,8 +39,8 @@ internal static class WaitText
                 "wait-unseen-nodes", "the cluster has just started, and the other nodes may join until dc-deadtime is over"),
             WaitKind.Fencing => Message.Of("wait-fencing", $"the fencing of {node:node} has not ended"),
             WaitKind.Arrival => Message.Of("wait-arrival", $"a live migration to {node:node} must end before that node is fenced"),
-            WaitKind.UnconfirmedCopy => Message.Of(
-                "wait-unconfirmed-copy", "the resource may still run on a remote node that has not been probed"),
+            WaitKind.Copy => Message.Of("wait-copy", $"{resource:resource} may still run on {node:node}"),
+            WaitKind.PromotedCopy => Message.Of("wait-promoted-copy", $"{resource:resource} may still be promoted on {node:node}"),
             WaitKind.UnseenGuest => Message.Of(
                 "wait-unseen-guest", "the resource may still run in a guest whose machine has not been found"),
             WaitKind.Probe => Message.Of(

@@ -117,7 +117,12 @@ public sealed record CancelAction(string ResourceId, string Name, int IntervalMs
 /// <summary>
 /// Forget a resource on this node. This cancels its recurring and queued actions and drops its stored parameters.
 /// </summary>
-public sealed record ForgetResource(string ResourceId) : CoreOutput;
+public sealed record ForgetResource(string ResourceId) : CoreOutput
+{
+    /// <summary>Whether the resource is still a possible copy, which the next manager must inherit until a probe has answered.</summary>
+    [JsonIgnore]
+    public bool MayStillRun { get; init; }
+}
 
 /// <summary>A fence device this node may use.</summary>
 public sealed record DeviceConfiguration(string Id, string Agent, IReadOnlyDictionary<string, string> Parameters);

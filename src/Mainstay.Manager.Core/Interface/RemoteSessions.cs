@@ -35,7 +35,11 @@ public enum RemoteSignal
 public abstract record RemoteInput(RemoteSession Session) : CoreInput;
 
 /// <summary>The daemon has accepted this member, and has passed the check of its watchdog.</summary>
-public sealed record RemoteOpenedInput(RemoteSession Session, RemoteDaemonFacts Daemon) : RemoteInput(Session);
+public sealed record RemoteOpenedInput(RemoteSession Session, RemoteDaemonFacts Daemon) : RemoteInput(Session)
+{
+    /// <summary>The resources that the daemon has left running; null for none, and if it is no daemon of Mainstay 0.5.0.</summary>
+    public IReadOnlyList<string>? Running { get; init; }
+}
 
 /// <summary>The connection has ended, or has not come about.</summary>
 /// <param name="Session">The connection.</param>

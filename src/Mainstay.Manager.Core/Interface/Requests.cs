@@ -52,7 +52,12 @@ public sealed record WriteAttributes(long Id) : Request(Id);
 
 /// <summary>Forget failures, or with <paramref name="IsRefresh"/> the whole history.</summary>
 public sealed record CleanUp(
-    long Id, string? Resource, string? Node, string? Operation, long? IntervalMs, bool IsRefresh) : Request(Id);
+    long Id, string? Resource, string? Node, string? Operation, long? IntervalMs, bool IsRefresh) : Request(Id)
+{
+    /// <summary>An administrator confirms that the resource does not run on the node. It needs a refresh that names the node.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool ConfirmsStopped { get; init; }
+}
 
 /// <summary>Fence a node.</summary>
 public sealed record FenceNode(

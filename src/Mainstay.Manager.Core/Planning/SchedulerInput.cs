@@ -10,6 +10,7 @@ namespace Mainstay.Manager.Core;
 /// <param name="Events">The ages of events, as this member has measured them.</param>
 /// <param name="Failures">The ages of failures, as this member has measured them.</param>
 /// <param name="Returned">The fenced nodes that have come back.</param>
+/// <param name="Rivals">The copies that have kept the last plan from a start or a promotion.</param>
 internal sealed record PlanningFacts(
     CoreTime Now,
     ClusterOptionValues Options,
@@ -17,7 +18,8 @@ internal sealed record PlanningFacts(
     bool RunsRemotes,
     EventAges Events,
     FailureAges Failures,
-    ReturnedNodes Returned);
+    ReturnedNodes Returned,
+    RivalCopies Rivals);
 
 /// <summary>The only place that prepares the scheduler's input. <see cref="GraphCorrections"/> corrects its output.</summary>
 internal static class SchedulerInput
@@ -50,6 +52,7 @@ internal static class SchedulerInput
         NodeQuarantine.Decorate(document, state, facts.Now.EpochSeconds);
         BegunMigrations.MarkConnectedRemotes(status, state);
         LeftNodes.KeepDown(status, state, facts.Events, facts.Now, facts.Options.Milliseconds("cluster-recheck-interval"));
+        CopyMarks.Decorate(document, state, facts.Rivals.Doubted);
         facts.Failures.Date(status, state, facts.Now);
 
         // This comes last, because it removes all that the status says about a node.

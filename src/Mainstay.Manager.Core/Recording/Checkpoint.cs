@@ -87,7 +87,7 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
 [JsonSerializable(typeof(StateSnapshot))]
 [JsonSerializable(typeof(StoredConfiguration))]
 [JsonSerializable(typeof(CibChanged))]
-[JsonSerializable(typeof(RunningResource))]
+[JsonSerializable(typeof(PossibleCopy))]
 [JsonSerializable(typeof(RingQuorum))]
 [JsonSerializable(typeof(WatchdogFacts))]
 [JsonSerializable(typeof(FeedWatchdog))]

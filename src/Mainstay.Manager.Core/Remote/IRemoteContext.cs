@@ -7,7 +7,8 @@ internal interface IRemoteContext : IReplicaContext
     void Finish(ActionOutcome outcome, CoreOutbox outbox);
 
     /// <summary>An action of a connection resource has succeeded, and has changed the state of its node.</summary>
-    void Finish(ActionOutcome outcome, ConnectionChange change, ConnectionFacts? facts, CoreOutbox outbox);
+    void Finish(
+        ActionOutcome outcome, ConnectionChange change, ConnectionFacts? facts, CoreOutbox outbox, IReadOnlyList<string>? running = null);
 
     /// <summary>Runs an action of this member that no plan has asked for.</summary>
     void RunUnplanned(InFlightAction action, CoreOutbox outbox);

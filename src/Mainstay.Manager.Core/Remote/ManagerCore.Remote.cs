@@ -30,12 +30,13 @@ public sealed partial class ManagerCore : IRemoteContext
         Finish(_executor, outcome, outbox);
     }
 
-    void IRemoteContext.Finish(ActionOutcome outcome, ConnectionChange change, ConnectionFacts? facts, CoreOutbox outbox)
+    void IRemoteContext.Finish(
+        ActionOutcome outcome, ConnectionChange change, ConnectionFacts? facts, CoreOutbox outbox, IReadOnlyList<string>? running)
     {
         ObserveResult(outcome, outbox);
         if (_executor.Finish(outcome, _now.WallMs) is not { } result || Mode == ReplicaMode.Disconnected) return;
         var time = facts is null ? _now.WallMs : ConnectionTimeMs(result.ResourceId);
-        Send(new ConnectionResultCommand(result, change, facts) { Time = time }, outbox);
+        Send(new ConnectionResultCommand(result, change, facts) { Time = time, Running = running }, outbox);
     }
 
     void IRemoteContext.Finish(LocalExecutor executor, ActionOutcome outcome, CoreOutbox outbox) => Finish(executor, outcome, outbox);
@@ -108,11 +109,12 @@ public sealed partial class ManagerCore : IRemoteContext
 
     private void OnHistoryErased(HistoryErased erased, CoreOutbox outbox)
     {
+        var copy = _state?.Copies.Find(erased.Resource, erased.NodeId);
+        if (copy is not null) _ownCopies.ForgetProbe(_state!, copy);
         if (erased.NodeId == _identity.NodeId)
         {
             _selfFencer.BeforeCleanup(erased.Resource);
-            _unprobed.BeforeCleanup(erased.Resource);
-            _executor.Forget(erased.Resource, outbox);
+            _executor.Forget(erased.Resource, outbox, mayStillRun: copy is not null);
             _remotes.CancelMonitors(erased.Resource, intervalMs: null, outbox);
         }
         else if (_state?.Data.Nodes.GetValueOrDefault(erased.NodeId) is { Remote: not null } node)

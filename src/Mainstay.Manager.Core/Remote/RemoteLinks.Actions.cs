@@ -46,11 +46,13 @@ internal sealed partial class RemoteLinks
     {
         var held = _links.Values
             .Where(IsHeld)
-            .Select(link => new HeldConnection(
-                link.Session.Node, link.Facts!, [.. _executors[link.Session.Node].Pending], AttributesOf(link)))
+            .Select(link => new HeldConnection(link.Session.Node, link.Facts!, PlannedActionsOf(link), AttributesOf(link)))
             .ToList();
         return held.Count > 0 ? held : null;
     }
+
+    private List<InFlightAction> PlannedActionsOf(RemoteLink link) =>
+        [.. _executors[link.Session.Node].Pending.Where(action => !OwnCopies.IsOwnProbe(action.TransitionKey))];
 
     /// <summary>
     /// Whether this member serves a node. A member that has connected for a takeover may be lost before it reports

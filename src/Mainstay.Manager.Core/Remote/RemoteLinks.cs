@@ -124,7 +124,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         switch (input)
         {
             case RemoteOpenedInput opened when link.Phase == LinkPhase.Connecting:
-                TakeOpened(link, opened.Daemon, outbox);
+                TakeOpened(link, opened, outbox);
                 break;
             case RemoteClosedInput closed when link.Phase == LinkPhase.Connecting:
                 TakeFailedAttempt(link, closed, outbox);
@@ -242,12 +242,12 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         context.Finish(Outcome(link.Start.TransitionKey, result), outbox);
     }
 
-    private void TakeOpened(RemoteLink link, RemoteDaemonFacts daemon, CoreOutbox outbox)
+    private void TakeOpened(RemoteLink link, RemoteOpenedInput opened, CoreOutbox outbox)
     {
         var node = link.Session.Node;
         var isTakeover = link.Start.Name == "migrate_from";
         link.Phase = LinkPhase.Open;
-        link.Facts = new ConnectionFacts(link.Container, daemon, link.SelfResetMs);
+        link.Facts = new ConnectionFacts(link.Container, opened.Daemon, link.SelfResetMs);
         link.NodeId = context.State!.RemoteIdOf(node);
         Schedule(link);
 
@@ -259,7 +259,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         }
 
         var change = isTakeover ? ConnectionChange.TakenOver : ConnectionChange.Opened;
-        context.Finish(Outcome(link.Start.TransitionKey, RemoteResults.Success), change, link.Facts, outbox);
+        context.Finish(Outcome(link.Start.TransitionKey, RemoteResults.Success), change, link.Facts, outbox, opened.Running);
     }
 
     private void Stop(RunAction stop, RemoteLink? link, CoreOutbox outbox)

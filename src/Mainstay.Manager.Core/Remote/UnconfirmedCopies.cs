@@ -1,13 +1,8 @@
 namespace Mainstay.Manager.Core;
 
-/// <summary>
-/// Resources that ran on a remote node when their history was set aside, and that no probe has reported on since. A plan takes them
-/// for stopped. It normally probes them before any start, but not if it cannot start the node's connection, as in a maintenance.
-/// </summary>
-internal sealed class UnconfirmedCopies(ReplicatedState state)
+/// <summary>How plans see the resources that ran on a remote node when their history was set aside, until a probe has answered.</summary>
+internal static class UnconfirmedCopies
 {
-    private ILookup<string, NodeRecord>? _nodes;
-
     /// <summary>
     /// Whether a guest is connected, but a cleanup has erased the history of its connection. Actions that were under way can give it
     /// active resources again. A plan must not see those before the connection is probed, or it would restart the guest as failed.
@@ -54,38 +49,5 @@ internal sealed class UnconfirmedCopies(ReplicatedState state)
         if (history is null) return false;
         var newest = history.Entries.Values.MaxBy(record => record.CallId);
         return newest?.ExitCode == RemoteResults.FailedPromoted || ReloadResults.IsPromoted(resource, history);
-    }
-
-    /// <summary>Whether a step would start or promote a resource that may be active on another node.</summary>
-    public bool Forbid(Step step, uint nodeId)
-    {
-        if (step is not { Action.Task: "start" or "promote", Resource: { } resource }) return false;
-        _nodes ??= state.RemoteNodes
-            .SelectMany(UnknownToPlans, (node, id) => (Node: node, Resource: id))
-            .ToLookup(copy => copy.Resource, copy => copy.Node, StringComparer.Ordinal);
-        if (!_nodes[resource].Any(node => node.Id != nodeId && !IsMachineDown(node.Remote!))) return false;
-
-        // The instances of an anonymous clone share one id, and may well run side by side.
-        var isShared = step.Action.Attribute("CRM_meta_clone") is not null && InstanceName.Base(resource) == resource;
-        return step.Action.Task == "promote" || !isShared;
-    }
-
-    private IEnumerable<string> UnknownToPlans(NodeRecord node)
-    {
-        var setAside = node.Remote!.Unconfirmed.Keys;
-        if (!AwaitsConnectionProbe(state, node)) return setAside;
-        var active = node.History.Where(pair => !LocalRest.IsStopped(pair.Value)).Select(pair => pair.Key);
-        var pending = state.Data.InFlight.Values.Where(action => action.NodeId == node.Id && LocalRest.Begins(action.Task));
-        return setAside.Concat(active).Concat(pending.Select(action => action.ResourceId));
-    }
-
-    /// <summary>Whether a guest's machine is known to run on no node. A member that has no history of it has not been probed yet.</summary>
-    private bool IsMachineDown(RemoteRecord remote)
-    {
-        if (remote is not { Owner: 0, Facts.Container: { } machine }) return false;
-        if (state.Data.InFlight.Values.Any(action => action.ResourceId == machine && action.Task == "monitor")) return false;
-        return state.Data.Nodes.Values.All(node => node.History.TryGetValue(machine, out var history)
-            ? LocalRest.IsStopped(history)
-            : node.Id != remote.LastOwner || node is { IsMember: false, IsExpectedDown: true });
     }
 }

@@ -119,12 +119,11 @@ internal sealed class OrderlyEnd(
     }
 
     /// <summary>Whether a stop of the node would leave a service running, as far as that can be known beforehand.</summary>
-    private bool HasUnmanaged(ReplicatedState state, NodeRecord node)
+    private static bool HasUnmanaged(ReplicatedState state, NodeRecord node)
     {
         var active = node.History.Where(entry => LocalRest.RunsServices([entry.Value])).ToList();
         if (active.Count == 0) return false;
         if (node.HasTransientMaintenance || active.Exists(entry => LocalRest.HasFailedToStop(entry.Value))) return true;
-        var resources = new ManagedResources(state.Configuration, node.Name, replica.Now.Local);
-        return active.Exists(entry => resources.IsLeftAlone(entry.Key));
+        return active.Exists(entry => state.Managed.IsLeftAlone(entry.Key, node.Name));
     }
 }

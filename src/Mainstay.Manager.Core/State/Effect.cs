@@ -37,6 +37,9 @@ internal sealed record ActionDropped(string TransitionKey) : Effect;
 /// <summary>A history was erased: the node's executor forgets the resource.</summary>
 internal sealed record HistoryErased(uint NodeId, string Resource) : Effect;
 
+/// <summary>The table has given up a copy without a stop: an administrator has confirmed its end, or it is meant to run on.</summary>
+internal sealed record CopyReleased(PossibleCopy Copy, bool IsConfirmed) : Effect;
+
 /// <summary>The failure of a connection has expired. A member must not bring it back with its own history when it joins again.</summary>
 internal sealed record ConnectionFailureCleared(uint NodeId, string Connection) : Effect;
 
@@ -80,6 +83,8 @@ internal sealed record Noted(TraceTopic Kind, Message Detail, string? Node = nul
 
     /// <summary>See <see cref="Trace.IsRoutine"/>.</summary>
     public bool IsRoutine { get; init; }
+
+    public Trace ToTrace() => new(Kind, Detail, Node, Subject) { Level = Level, IsRoutine = IsRoutine };
 }
 
 /// <summary>The member that has just taken a connection over is lost, and the former owner has not stopped its end yet.</summary>

@@ -58,6 +58,9 @@ internal sealed partial class ReplicatedState
             foreach (var node in Data.Nodes.Values)
             {
                 if (command.Node is not null && !string.Equals(node.Name, command.Node, StringComparison.OrdinalIgnoreCase)) continue;
+
+                // A possible copy may have no history, so a confirmation needs the right to change all of the node's status.
+                if (command.ConfirmsStopped) StateOf(status, node)?.Remove();
                 foreach (var (resource, history) in node.History)
                 {
                     if (names?.Contains(resource) == false && !names.Contains(InstanceName.Base(resource))) continue;

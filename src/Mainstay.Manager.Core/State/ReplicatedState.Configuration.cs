@@ -77,6 +77,7 @@ internal sealed partial class ReplicatedState
         {
             StatusReader.Read(status, Data, command.KeepsHiddenResults == true);
             ForgetMigrated();
+            AdoptRecordedCopies(Data.Nodes.Values);
             StatusChanged();
             Trigger();
         }
@@ -200,8 +201,11 @@ internal sealed partial class ReplicatedState
             durability.Prepared = null;
             var document = DocumentOf(prepared);
             if (Data.FencingTroubles.Count > 0 && FencingSetup.HasChanged(_configuration, document, followsReferences)) TryFencingAgain();
+            var before = Managed;
             _configuration = document;
             _resourceElements = null;
+            EndCopiesWithoutFencing();
+            FollowDeletions(before, effects);
             ForgetRemovedRemotes(RemoteNodes);
             Data.Configuration = prepared.Configuration;
             Data.NumUpdates = _configuration.Version.NumUpdates;

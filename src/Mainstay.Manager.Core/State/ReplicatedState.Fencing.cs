@@ -359,6 +359,7 @@ internal sealed partial class ReplicatedState
         node.IsManagerLost = false;
         ForgetAttributes(node);
         node.History.Clear();
+        EndCopiesOn(node);
         DoubtMigrationsFrom(node);
         node.OpenMigrations = null;
         DropInFlight(node.Id, effects);

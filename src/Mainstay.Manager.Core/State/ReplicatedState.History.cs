@@ -28,6 +28,8 @@ internal sealed partial class ReplicatedState
             var started = action with { Since = command.Seconds };
             if (action.RouterId is not null) started = started with { NodeId = RemoteFor(action.RemoteName).Id };
             Data.InFlight[action.TransitionKey] = started;
+            AssertOnlyCopy(started, effects);
+            NoteCopyOrder(started);
 
             // The migrate_to of a connection moves nothing to the target, so it needs no tracking.
             if (action is { Task: "migrate_to", IsConnection: false }) OpenMigration(started);
@@ -65,6 +67,7 @@ internal sealed partial class ReplicatedState
         FollowMigrations(node, command);
         if (!isFailed && action is { Task: "migrate_to", IsConnection: false }) DoubtFencingOfTarget(action, effects);
         Confirm(node, command);
+        NoteCopyResult(node, command, action);
         StatusChanged();
 
         // With on-fail=ignore, the failure of a planned action is not counted. A later run of a monitor always counts.
@@ -286,6 +289,7 @@ internal sealed partial class ReplicatedState
             if (!IsMeant(node, command.Node)) continue;
 
             if (command is { IsRefresh: true, Node: not null }) ForgetUnconfirmed(node, names);
+            if (command.ConfirmsStopped) ConfirmStopped(node, names, effects);
 
             // A node that is shutting down is not probed again. Without its history, it would leave with its resources
             // running.
@@ -313,6 +317,7 @@ internal sealed partial class ReplicatedState
             }
         }
 
+        if (!command.IsHistoryOnly) ReleaseLeftAlone(effects);
         if (!command.IsHistoryOnly && LimitedUser(command, _configuration) is null) TryFencingAgain();
         StatusChanged();
 

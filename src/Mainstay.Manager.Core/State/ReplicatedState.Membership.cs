@@ -68,6 +68,7 @@ internal sealed partial class ReplicatedState
 
         if (hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol)) ForgetSupersededNodes();
         SettleOutsiderAttributes(hellos);
+        MergeCopies(hellos, newcomers, effects);
         foreach (var command in round.Since) Repeat(command, newcomers, effects);
         newcomers.ForEach(DoubtMigrationsTo);
         if (newcomers.Count > 0 && hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol))
@@ -106,6 +107,7 @@ internal sealed partial class ReplicatedState
     {
         foreach (var node in RingNodes.Where(IsSuperseded).ToList())
         {
+            EndCopiesOn(node);
             Data.Nodes.Remove(node.Id);
             _ringNodes = null;
             ForgetMigrated();
@@ -209,6 +211,7 @@ internal sealed partial class ReplicatedState
         }
 
         UpdateRingMembership(command);
+        EndCopiesWithoutFencing();
         DateOwnerLosses(command.Seconds);
         if (isChanged || !wasCurrent)
         {

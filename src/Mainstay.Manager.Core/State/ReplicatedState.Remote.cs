@@ -117,6 +117,7 @@ internal sealed partial class ReplicatedState
         if (facts.Daemon.StartsInStandby is { } isStandby) node.Attributes[StartState.Attribute] = StartState.Value(isStandby);
         Connect(node, result.NodeId, facts);
         ComeUp(node, effects);
+        AdoptRemoteCopies(node, command.Running ?? [], effects);
     }
 
     /// <summary>
@@ -371,6 +372,7 @@ internal sealed partial class ReplicatedState
         remote.Unanswered.Clear();
         if (remote.Facts?.Container is null) remote.FencedAt = seconds;
         node.History.Clear();
+        EndCopiesOn(node);
         foreach (var action in Data.InFlight.Values.Where(action => action.NodeId == node.Id).ToList()) Abandon(action, effects);
         Disconnect(node);
         node.OpenMigrations = null;
@@ -402,6 +404,7 @@ internal sealed partial class ReplicatedState
     {
         foreach (var node in candidates.Where(IsRemovable).ToList())
         {
+            EndCopiesOn(node);
             Data.Nodes.Remove(node.Id);
             RemotesByName.Remove(node.Name);
         }

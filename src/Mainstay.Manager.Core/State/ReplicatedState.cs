@@ -34,6 +34,7 @@ internal sealed partial class ReplicatedState
         Directory = directory;
         Data = data;
         _configuration = configuration;
+        RestoreCopies();
     }
 
     public StateSnapshot Data { get; }
@@ -130,6 +131,12 @@ internal sealed partial class ReplicatedState
         : $"node {id}";
 
     public bool IsMember(uint id) => Data.Nodes.TryGetValue(id, out var node) && node.IsMember;
+
+    /// <summary>Whether an absent ring node is neither in the ring's list nor in the configuration any more.</summary>
+    public bool IsRemoved(NodeRecord node) =>
+        !node.IsMember
+        && !Directory.ContainsKey(node.Id)
+        && _configuration.Section("nodes")?.Elements("node").Any(entry => entry.Value("uname") == node.Name) != true;
 
     /// <summary>Applies the next command of the agreed order.</summary>
     public void Apply(uint sender, Command command, List<Effect> effects)

@@ -36,7 +36,7 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
 
     public void Cancel(CoreCancel cancel) => _ = executor.CancelAsync(cancel.ResourceId, cancel.Name, cancel.IntervalMs);
 
-    public void Forget(ForgetResource forget) => _ = executor.ForgetAsync(forget.ResourceId);
+    public void Forget(ForgetResource forget) => _ = executor.ForgetAsync(forget.ResourceId, forget.MayStillRun);
 
     /// <summary>Brings results to the loop until the executor is disposed.</summary>
     public async Task PumpResultsAsync(CancellationToken stopping)

@@ -61,8 +61,8 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
         try
         {
             var socket = await DialAsync(order.Server, services.Settings.ResolvePort(order.Port), closed).ConfigureAwait(false);
-            var daemon = await GreetAsync(socket, ending.Token).ConfigureAwait(false);
-            services.Loop.Post(new RemoteOpenedInput(Session, daemon));
+            var opened = await GreetAsync(socket, ending.Token).ConfigureAwait(false);
+            services.Loop.Post(opened);
             await ServeAsync(closed).ConfigureAwait(false);
             services.Loop.Post(new RemoteClosedInput(Session, "the daemon has closed the connection", IsRefusal: false));
         }
@@ -119,7 +119,7 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
         return Send(document, NextNumber());
     }
 
-    private async Task<RemoteDaemonFacts> GreetAsync(Socket socket, CancellationToken ended)
+    private async Task<RemoteOpenedInput> GreetAsync(Socket socket, CancellationToken ended)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(ended);
         limit.CancelAfter(s_greetingLimit);
@@ -135,7 +135,8 @@ internal sealed class DaemonConnection(OpenRemote order, RemoteServices services
             _proxy = new ToolProxy(new ProxyContext(Session.Node, order.WatchdogMs is null, tools, services), Forward, ended);
             _actions = new RemoteActions(Session, services, NextNumber, Send);
             if (order.WatchdogMs is { } watchdogMs) await CheckWatchdogAsync(watchdogMs, limit.Token).ConfigureAwait(false);
-            return Describe(welcome);
+            var running = welcome.Text(ExecutorMessages.RunningName)?.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+            return new RemoteOpenedInput(Session, Describe(welcome)) { Running = running };
         }
         catch (OperationCanceledException late) when (!ended.IsCancellationRequested)
         {

@@ -19,6 +19,9 @@ public static class ExecutorMessages
     /// <summary>The attribute in which <c>mainstay-remote</c> gives its version when a client registers.</summary>
     public const string MainstayVersionName = "mainstay_version";
 
+    /// <summary>The attribute of the greeting's reply in which Mainstay's daemon lists what it has left running, with spaces.</summary>
+    public const string RunningName = "mainstay_running";
+
     /// <summary>The attribute with the milliseconds of an extended promise.</summary>
     public const string ResetTimeName = "mainstay_reset_ms";
 

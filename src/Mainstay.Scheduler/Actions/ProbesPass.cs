@@ -36,8 +36,29 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
                 continue;
             }
 
-            if (node.Unclean || !node.ProbesAllowed) continue;
-            foreach (var resource in candidates[node.Index] ?? state.ResourceList) Probe(resource, node);
+            if (node.Unclean) continue;
+            if (node.ProbesAllowed)
+            {
+                foreach (var resource in candidates[node.Index] ?? state.ResourceList) Probe(resource, node);
+            }
+
+            if (node.HasDueProbes) ProbePossibleCopies(node);
+        }
+    }
+
+    /// <summary>
+    /// Adds the probes that the manager needs although the settings leave them out, or although the history has an answer. Of an
+    /// anonymous clone, the instance that belongs to the node is probed.
+    /// </summary>
+    private void ProbePossibleCopies(ClusterNode node)
+    {
+        var primitives = state.Primitives()
+            .Where(resource => !resource.IsRemoved)
+            .OrderBy(resource => resource.Active.Contains(node) ? 0 : resource.AssignedNode == node ? 1 : 2);
+        foreach (var resource in primitives.ToList())
+        {
+            if (!node.TakeDueProbe(resource)) continue;
+            if (!node.IsGuest || MayProbeGuest(resource, node)) CreateProbe(resource, node);
         }
     }
 
@@ -108,6 +129,7 @@ internal sealed class ProbesPass(ClusterState state, ActionStore actions, OrderS
 
         var discovery = table.Contains(node) ? table.Discovery(node) : node.BaseDiscovery;
         if (discovery == DiscoveryMode.Never) return false;
+        _ = node.TakeDueProbe(resource);
         if (node.IsGuest && !MayProbeGuest(resource, node)) return false;
         CreateProbe(resource, node);
         return true;

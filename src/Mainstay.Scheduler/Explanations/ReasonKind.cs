@@ -144,6 +144,9 @@ public enum ReasonKind
     /// <summary>A failure forbids any further action (<c>on-fail=block</c>, or a stop that failed and cannot be fenced).</summary>
     Blocked,
 
+    /// <summary>The resource may be active on a node that cannot be probed (<see cref="AwaitedCopy"/>).</summary>
+    PossibleCopy,
+
     /// <summary>Fencing is enabled, but there is no fence device.</summary>
     NoFenceDevice,
 

@@ -121,6 +121,11 @@ internal sealed partial class ReasonRecorder
                 : new Reason(ReasonKind.Blocked) { Resource = resource, Node = node };
         }
 
+        if (state.AwaitedCopyList.Find(copy => copy.Resource == resource) is { } awaited)
+        {
+            return new Reason(ReasonKind.PossibleCopy) { Resource = resource, Node = awaited.Node };
+        }
+
         if (state.Options.MaintenanceMode)
         {
             return new Reason(ReasonKind.Maintenance)

@@ -68,6 +68,9 @@ public sealed class GraphAction
     /// <summary>The resource of a resource operation, else null.</summary>
     public GraphResource? Resource { get; init; }
 
+    /// <summary>Whether the resource starts only after a lost node that may run it has been fenced (<c>requires</c>).</summary>
+    public bool NeedsFencing { get; init; }
+
     /// <summary>Parameters (plain names) and meta-attributes (<c>CRM_meta_*</c>), sorted bytewise by name.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Attributes
     {

@@ -36,6 +36,7 @@ internal sealed class GraphActionFactory(ClusterState state, ConfigReader config
             ShutdownLock = LockTime(action),
             Mode = action.Task == TaskKind.LrmDelete ? "cib" : null,
             Resource = action.IsPseudo || action.Resource is null ? null : Describe(action.Resource),
+            NeedsFencing = action.Resource?.Settings.NeedsFencing == true,
             Source = this,
             Planned = action,
             Downed = Downed(action),

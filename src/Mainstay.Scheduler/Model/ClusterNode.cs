@@ -13,6 +13,7 @@ public sealed class ClusterNode
 
     private bool? _hasFailures;
     private Dictionary<string, SortedHistory>? _historiesById;
+    private HashSet<string>? _dueProbes;
 
     internal ClusterNode(int index, string id, string name, NodeKind kind)
     {
@@ -134,6 +135,14 @@ public sealed class ClusterNode
     internal bool HasFailures => _hasFailures ??= FindFailures();
 
     internal Amounts Utilization { get; }
+
+    /// <summary>Whether a possible copy on this node awaits its probe (<see cref="CopyMark"/>).</summary>
+    internal bool HasDueProbes => _dueProbes is not null;
+
+    internal void AddDueProbe(string historyId) => (_dueProbes ??= new HashSet<string>(StringComparer.Ordinal)).Add(historyId);
+
+    /// <summary>Whether a primitive must be probed here, whatever the settings and the history say. This is true only once.</summary>
+    internal bool TakeDueProbe(ClusterResource resource) => _dueProbes?.Remove(resource.IsUnique ? resource.Id : resource.BaseName) == true;
 
     /// <summary>Digests calculated for this node's history, by resource and operation (spec/scheduler-history.md section 20.5).</summary>
     internal DigestCache Digests { get; } = new();

@@ -23,6 +23,9 @@ public sealed partial class ClusterState
     /// <summary>Failed operations in the order in which history showed them, once per operation key and node.</summary>
     public IReadOnlyList<FailedOperation> FailedOperations => FailedList;
 
+    /// <summary>The possible copies that keep their resources from starting or being promoted.</summary>
+    public IReadOnlyList<AwaitedCopy> AwaitedCopies => AwaitedCopyList;
+
     /// <summary>Tickets by name.</summary>
     public IReadOnlyDictionary<string, Ticket> Tickets => TicketTable;
 
@@ -43,6 +46,8 @@ public sealed partial class ClusterState
 
     /// <summary>When the scheduler has to run again at the latest (seconds since 1970), if it knows.</summary>
     public long? RecheckBy { get; private set; }
+
+    internal List<AwaitedCopy> AwaitedCopyList { get; } = [];
 
     /// <summary>Finds a resource by its id.</summary>
     /// <param name="id">Exact id; instances have their number.</param>

@@ -24,6 +24,7 @@ internal sealed class StatusPass(ClusterState state, ConfigReader config, Action
         _history.UnpackDroppedProbes();
         _history.StopFailedContainers();
         FinishRemoteNodes();
+        ReadCopies(nodeStates);
         ReadHealth();
         ReadRefusals();
         CountInstances();
@@ -144,6 +145,15 @@ internal sealed class StatusPass(ClusterState state, ConfigReader config, Action
         {
             if (node.ShuttingDown && node.Connection is { } connection) connection.NextRole = Role.Stopped;
             if (!node.HistoryUnpacked) NodeStates.DetermineRemote(node);
+        }
+    }
+
+    private void ReadCopies(List<XElement> nodeStates)
+    {
+        foreach (var element in nodeStates)
+        {
+            if (element.Element(CopyMark.ListElement) is null || Find(element) is not { } node) continue;
+            foreach (var mark in CopyMark.ReadAll(element)) _history.UnpackCopy(node, mark);
         }
     }
 

@@ -203,26 +203,20 @@ internal static class Excuses
         "An acknowledged request that changed nothing is undone by a node that returns with a newer configuration.",
         new KnownFaultRow("unchanged-request-undone"));
 
-    public static Excuse DeletedOnRemote { get; } = Define(
-        "deleted-on-remote", "cluster", "DEL-1",
-        "A deleted resource runs on, on a remote host or a guest.",
-        new KnownFaultRow("deleted-runs-on"));
-
     public static Excuse DeletedInMaintenance { get; } = Define(
         "deleted-in-maintenance", "cluster", "DEL-1",
-        "A deleted resource runs on after an episode with a maintenance.",
-        new StatedReason(
-            "The cluster must not stop a service in maintenance. Too wide: the maintenance may have ended before the deletion."));
+        "A resource runs on that was deleted during a maintenance, or was found deleted during one.",
+        new KnownFaultRow("deleted-left-alone"));
 
     public static Excuse DeletedAfterFailure { get; } = Define(
         "deleted-after-failure", "cluster", "DEL-1",
-        "A deleted resource runs on where its probe has failed, or where a cleanup has erased its failed action.",
-        new KnownFaultRow("deleted-runs-on"));
+        "A deleted resource runs on where the probe for it has failed.",
+        new KnownFaultRow("deleted-left-alone"));
 
     public static Excuse DeletedUnseen { get; } = Define(
         "deleted-unseen", "cluster", "DEL-1",
-        "A deleted resource runs on, on a member that had no history of it and has skipped a version or lost its configuration.",
-        new KnownFaultRow("deleted-runs-on"));
+        "A deleted resource runs on, and no manager that knew of that copy has seen the change that deleted it.",
+        new KnownFaultRow("deleted-left-alone"));
 
     public static Excuse LongerRecovery { get; } = Define(
         "longer-recovery", "cluster", "LIVE-1",

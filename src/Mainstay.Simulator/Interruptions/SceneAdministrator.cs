@@ -59,7 +59,6 @@ internal sealed class SceneAdministrator(SceneCluster stage)
     {
         if (FindMember() is not { } via) return;
         _cluster.Note($"{(isRefresh ? "REFRESH" : "CLEAN UP")} {host ?? "all"} through {via.Name}");
-        _cluster.Notify(static checker => checker.CleanupOrdered());
         via.Ask(id => new CleanUp(id, Resource: null, host, Operation: null, IntervalMs: null, isRefresh), static _ => { });
         stage.Ring.Flush(via);
     }

@@ -108,6 +108,12 @@ internal enum ManagerMutation
     /// <summary>Two nodes acknowledge changes while each tries to fence the other.</summary>
     FencingRaceNotAwaited,
 
+    /// <summary>An order to start or promote makes no possible copy.</summary>
+    CopiesNotEntered,
+
+    /// <summary>A possible copy is forgotten together with its history, as in 0.4.0.</summary>
+    CopiesEndWithHistory,
+
     /// <summary>A new manager does not know which resources the last one has left running.</summary>
     RunningResourcesNotInherited,
 

@@ -75,6 +75,7 @@ public sealed class ManagerSimulation
         _failovers = _cluster.Add(new FailoverCounter());
         _history = _cluster.Add(new HistoryDigest());
         _cluster.Add(new MigrationChecker());
+        _cluster.Add(new CoverageChecker());
         _cluster.Add(new HealthyNodeChecker { CountsExcuses = scenario.Combined is null });
         if (scenario.SelfFencing is { } setup)
         {
@@ -370,7 +371,6 @@ public sealed class ManagerSimulation
             _cluster.LetPass(Excuses.RecoveryWithCleanup, "failures are cleaned up before the cluster has recovered");
         }
 
-        _cluster.Notify(static checker => checker.CleanupOrdered());
         node.Ask(id => new CleanUp(id, Resource: null, Node: null, Operation: null, IntervalMs: null, IsRefresh: false), _ => { });
         return true;
     }

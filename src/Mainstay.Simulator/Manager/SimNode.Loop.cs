@@ -99,6 +99,7 @@ internal sealed partial class SimNode
     private void Handle(CoreInput input)
     {
         if (_cluster.Mutation == ManagerMutation.PendingForgotten && input is SettleInput) Core.State?.Data.InFlight.Clear();
+        CopyMutations.Forget(_cluster.Mutation, Core.State);
         if (input is MessageInput { Decoded: ResultCommand { IsLost: true } lost })
         {
             _cluster.Notify(checker => checker.GivenUp(this, lost.Record.TransitionKey));
@@ -113,6 +114,7 @@ internal sealed partial class SimNode
         restore?.Invoke();
         if (Core.State?.Data.Configuration != configuration) _cluster.Notify(checker => checker.Reconfigured(this, version, change));
         RemoteMutations.Forget(_cluster.Mutation, Core.State);
+        CopyMutations.Forget(_cluster.Mutation, Core.State);
         _flight?.Add(Time, input, _outbox.After(before));
         if (input is not DisconnectedInput) return;
         _unhandledLosses--;
@@ -196,7 +198,7 @@ internal sealed partial class SimNode
             case NoteCommitted: break;
             case RunAction action: Agents.Submit(action); break;
             case CancelAction cancel: Agents.Cancel(cancel.ResourceId, cancel.Name, cancel.IntervalMs); break;
-            case ForgetResource forget: Agents.Forget(forget.ResourceId); break;
+            case ForgetResource forget: Agents.Forget(forget.ResourceId, forget.MayStillRun); break;
             case RemoteOutput remote: _remotes.CarryOut(remote); break;
             case RegisterDevices register: Devices = register.Devices; break;
             case FindDevices find: _cluster.Devices.Find(this, find); break;
@@ -210,6 +212,7 @@ internal sealed partial class SimNode
                 break;
             case Respond respond: Answer(respond); break;
             case Trace trace:
+                if (trace.Detail.Code == SafetyRules.BrokenCode) _cluster.Violate(trace.Subject!, $"{Name} asserts: {trace.Text}");
                 _cluster.Note($"{Name} {trace.Kind}: {trace.Text}{(trace.Level == TraceLevel.Information ? "" : $" [{trace.Level}]")}");
                 break;
             case EndProcess end: End(end); break;

@@ -228,7 +228,6 @@ internal sealed class SimOperator
     {
         _cluster.Note($"{(isRefresh ? "REFRESH" : "CLEAN UP")} through {by.Name}");
         _cluster.Disturb();
-        _cluster.Notify(static checker => checker.CleanupOrdered());
         by.Ask(id => new CleanUp(id, Resource: null, Node: null, Operation: null, IntervalMs: null, isRefresh), _ => _cluster.Disturb());
     }
 

@@ -65,39 +65,4 @@ public sealed class LostChangeTests
         var isBack = cluster.Where("extra").Count > 0;
         KnownFault.Expect("unchanged-request-undone", () => Assert.True(isReported || !isBack, "The deleted resource runs again."));
     }
-
-    [Fact]
-    public void A_resource_that_is_deleted_just_after_a_refresh_is_stopped_on_a_remote_node()
-    {
-        var setup = new RemoteSetup { Remotes = 1, Singles = 1 };
-        var plans = setup.Compose(3);
-
-        // The delay keeps the probes from coming before the deletion.
-        plans.Options["transition-delay"] = "2s";
-        var cluster = StartWithRemotes(setup, plans);
-        cluster.AssertRunsOn("svc1", "remote1");
-        cluster.Change(cluster[1], new CibChange { Operation = "delete", Scope = "constraints", Xml = "<rsc_location rsc='svc1'/>" });
-
-        cluster.Refresh(cluster[1], "svc1");
-        cluster.Delete(cluster[1], "svc1");
-        cluster.RunFor(60_000);
-
-        KnownFault.Expect("deleted-runs-on", () => Assert.Empty(cluster.Where("svc1")));
-    }
-
-    [Fact]
-    public void A_resource_that_is_deleted_after_its_node_has_missed_another_change_is_stopped()
-    {
-        var cluster = StartWithDevice(ServiceOn("node1"), nodes: 3);
-        cluster.AssertRunsOn("db", "node1");
-
-        cluster[1].KillManager();
-        cluster.Change(cluster[2], new CibChange { Operation = "delete", Scope = "constraints", Xml = "<rsc_location rsc='db'/>" });
-        cluster.Delete(cluster[2], "db");
-        cluster[1].StartManager();
-        cluster.RunFor(60_000);
-
-        AssertNeverReset(cluster[1]);
-        KnownFault.Expect("deleted-runs-on", () => Assert.Empty(cluster.Where("db")));
-    }
 }

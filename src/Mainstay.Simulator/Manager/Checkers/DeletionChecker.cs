@@ -4,46 +4,43 @@ using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Manager.Checkers;
 
-/// <summary>DEL-1: a deleted resource does not run on a member once the cluster has recovered.</summary>
+/// <summary>DEL-1: a deleted resource does not run once the cluster has recovered.</summary>
 internal sealed class DeletionChecker : ManagerChecker
 {
-    /// <summary>The members that cannot know whether a stop is wanted, or whether it is safe.</summary>
+    /// <summary>The hosts on which the cluster cannot know whether a stop is wanted, or whether it is safe.</summary>
     private readonly Dictionary<SimHost, Excuse> _excused = [];
 
-    /// <summary>The members on which an action of the resource has failed. A cleanup makes the cluster forget it there.</summary>
-    private readonly HashSet<SimHost> _failed = [];
-
+    private bool _isInMaintenance;
+    private bool _isConfigured;
     private bool _mayRunOn;
-    private bool _isCleanedUp;
-
-    public override void CleanupOrdered() => _isCleanedUp = true;
-
-    public override void MaintenanceOrdered() => _mayRunOn = true;
 
     public override void Ended(AgentRun run)
     {
-        if (run.Action.ResourceId != Settings.ExtraId) return;
-        if (run.ExitCode == 0 || run is { Action.Name: "monitor", ExitCode: 7 }) return;
-        _failed.Add(run.Node);
-
         // A member leaves the resource alone if its own probe fails.
-        if (run.Action.Name == "monitor") _excused.TryAdd(run.Node, Excuses.DeletedAfterFailure);
+        var isOwnProbe = run.Action.ResourceId == Settings.ExtraId && OwnCopies.IsOwnProbe(run.Action.TransitionKey);
+        if (isOwnProbe && run.ExitCode is not (0 or 7)) _excused.TryAdd(run.Node, Excuses.DeletedAfterFailure);
     }
 
     public override void Reconfigured(SimNode node, CibVersion? version, ChangeMark? change)
     {
-        if (node.Core.State is not { } state || !node.Agents.IsActive(Settings.ExtraId)) return;
-        if (state.Configuration.Root.Descendants("primitive").Any(primitive => primitive.Id() == Settings.ExtraId)) return;
-        if (state.Data.Nodes.GetValueOrDefault(node.Id)?.History.ContainsKey(Settings.ExtraId) == true) return;
-        if (version is null && node.Disk is { HasLostRevisions: false } disk)
+        if (node.Core.State is not { } state) return;
+        var isConfigured = state.Configuration.Root.Descendants("primitive").Any(primitive => primitive.Id() == Settings.ExtraId);
+        var isInMaintenance = state.TimelessOptions.Boolean("maintenance-mode");
+        if (!isConfigured) _mayRunOn |= isInMaintenance || (_isConfigured && _isInMaintenance);
+        (_isConfigured, _isInMaintenance) = (isConfigured, isInMaintenance);
+        if (isConfigured) return;
+
+        // A state that comes from a disk has no table, and remote nodes do not store the configuration.
+        if (version is null)
         {
-            version = CibDocument.ParsePrinted(disk.Xml).Document?.Version;
-            change = disk.Ancestry?.Newest;
+            var unlisted = Cluster.Remotes.Where(host => RunsUnlisted(host, state));
+            foreach (var host in unlisted) _excused.TryAdd(host, Excuses.DeletedUnseen);
         }
 
-        var isNext = (state.Version.Epoch - version?.Epoch) is 0 or 1;
-        var isForked = change is not null && state.Data.Durability.Ancestry?.Excludes(change) == true;
-        if (!isNext || isForked) _excused.TryAdd(node, Excuses.DeletedUnseen);
+        if (node.Agents.IsActive(Settings.ExtraId) && HasMissedVersion(node, state, version, change) && RunsUnlisted(node, state))
+        {
+            _excused.TryAdd(node, Excuses.DeletedUnseen);
+        }
     }
 
     public override void Recovered()
@@ -51,7 +48,8 @@ internal sealed class DeletionChecker : ManagerChecker
         foreach (var host in Cluster.Hosts.Where(host => host.Agents.IsActive(Settings.ExtraId)))
         {
             var harm = $"{Settings.ExtraId} is deleted, but runs on {host.Name}";
-            if (ExcuseOf(host) is { } excuse) LetPass(excuse, harm);
+            var excuse = _mayRunOn ? Excuses.DeletedInMaintenance : _excused.GetValueOrDefault(host);
+            if (excuse is not null) LetPass(excuse, harm);
             else Report("DEL-1", harm);
 
             // The administrator ends a service that the cluster has left alone. A remote daemon may still monitor it.
@@ -60,16 +58,22 @@ internal sealed class DeletionChecker : ManagerChecker
         }
 
         _mayRunOn = false;
-        _isCleanedUp = false;
         _excused.Clear();
-        _failed.Clear();
     }
 
-    private Excuse? ExcuseOf(SimHost host)
+    private static bool RunsUnlisted(SimHost host, ReplicatedState state) =>
+        host.Agents.IsActive(Settings.ExtraId)
+        && (state.FindNode(host.Name) is not { } record || state.Copies.Find(Settings.ExtraId, record.Id)?.Fate != CopyFate.Deleted);
+
+    private static bool HasMissedVersion(SimNode node, ReplicatedState state, CibVersion? version, ChangeMark? change)
     {
-        if (_mayRunOn) return Excuses.DeletedInMaintenance;
-        if (host is not SimNode) return Excuses.DeletedOnRemote;
-        if (_excused.TryGetValue(host, out var excuse)) return excuse;
-        return _isCleanedUp && _failed.Contains(host) ? Excuses.DeletedAfterFailure : null;
+        if (version is null && node.Disk is { HasLostRevisions: false } disk)
+        {
+            version = CibDocument.ParsePrinted(disk.Xml).Document?.Version;
+            change = disk.Ancestry?.Newest;
+        }
+
+        var isNext = (state.Version.Epoch - version?.Epoch) is 0 or 1;
+        return !isNext || (change is not null && state.Data.Durability.Ancestry?.Excludes(change) == true);
     }
 }

@@ -116,11 +116,6 @@ internal abstract class ManagerChecker
     {
     }
 
-    /// <summary>An administrator has asked for a cleanup or a refresh of all resources.</summary>
-    public virtual void CleanupOrdered()
-    {
-    }
-
     /// <summary>An administrator has asked to put the cluster into maintenance.</summary>
     public virtual void MaintenanceOrdered()
     {

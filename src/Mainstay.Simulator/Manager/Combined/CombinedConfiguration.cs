@@ -31,6 +31,7 @@ internal sealed class CombinedConfiguration
         var cib = XElement.Parse(plans.ToXml(scenario.Nodes));
         _configuration = cib.Element("configuration")!;
         AddStickiness();
+        if (setup.Has(CombinedFeature.Unprobed)) HideFromProbes(plans);
         if (setup.Has(CombinedFeature.FencingLevels)) AddLevels();
         if (setup.Has(CombinedFeature.Templates)) UseTemplates();
         Edits = [.. Settings.WithoutInterruption(), .. AddParameters()];
@@ -68,6 +69,22 @@ internal sealed class CombinedConfiguration
             plans.Homes[id] = host;
             if (_setup.Bundle is not null) plans.Locate(BundleSetup.Id, host, "-INFINITY", "never");
         }
+    }
+
+    private void HideFromProbes(ServicePlans plans)
+    {
+        var tops = plans.Services.Where(service => service.Kind != ServiceKind.Hopeless).Select(service => service.Top).Distinct();
+        var own = _configuration.Element("resources")!.Elements().Where(top => !top.Is("bundle") && !IsMachine(top));
+        foreach (var id in tops.Intersect(own.Select(top => top.Id()!)))
+        {
+            _configuration.Element("constraints")!.Add(XElement.Parse($"""
+                <rsc_location id="{id}-unprobed" rsc="{id}" resource-discovery="never">
+                  <rule id="{id}-unprobed-rule" score="0"><expression id="{id}-anywhere" attribute="#uname" operation="defined"/></rule>
+                </rsc_location>
+                """));
+        }
+
+        static bool IsMachine(XElement top) => top.Descendants("nvpair").Any(pair => pair.Value("name") == "remote-node");
     }
 
     private void AddFencing(ManagerScenario scenario, ServicePlans plans)

@@ -47,4 +47,7 @@ internal enum CombinedFeature
 
     /// <summary>A running resource is deleted, also just after its history was lost.</summary>
     Deletions,
+
+    /// <summary>Some services have <c>resource-discovery=never</c> on all hosts, so no plan probes them of its own accord.</summary>
+    Unprobed,
 }

@@ -31,6 +31,7 @@ internal sealed record CombinedSetup
         var mayBeTwoNode = nodes is 0 or 2 && !features.Contains(CombinedFeature.QuorumDevice);
         if (later.Below(3) == 0 && mayBeTwoNode) features.Add(CombinedFeature.TwoNode);
         if (later.Below(4) == 0) features.Add(CombinedFeature.Deletions);
+        if (later.Below(4) == 0) features.Add(CombinedFeature.Unprobed);
         return Draw(random, nodes, length, features);
     }
 
@@ -106,6 +107,7 @@ internal sealed record CombinedSetup
         CombinedFeature.StoppedManagers => [ManagerFault.Shutdown, ManagerFault.ManagersStop],
         CombinedFeature.TwoNode => [ManagerFault.ChangesInSplit, ManagerFault.PowerLoss],
         CombinedFeature.Deletions => [ManagerFault.Deletion, ManagerFault.DeletionAtRestart],
+        CombinedFeature.Unprobed => [ManagerFault.ManagerKill, ManagerFault.ManagersRestart],
         _ => [ManagerFault.RemotePowerLoss],
     };
 

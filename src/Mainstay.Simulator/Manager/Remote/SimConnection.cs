@@ -116,7 +116,7 @@ internal sealed class SimConnection(SimCluster cluster, SimNode member, SimRemot
             Request(() => host.Agents.Cancel(resource, action.Name, action.IntervalMs));
         }
 
-        if (actions.TrueForAll(action => action.IntervalMs > 0)) Request(() => host.Agents.Forget(resource));
+        if (actions.TrueForAll(action => action.IntervalMs > 0)) Request(() => host.Agents.Forget(resource, mayStillRun: true));
     }
 
     private void Dial(int watchdogMs, long limit)
@@ -144,7 +144,8 @@ internal sealed class SimConnection(SimCluster cluster, SimNode member, SimRemot
 
         _isEstablished = true;
         cluster.Note($"CONNECTED {host.Name} to {member.Name}");
-        Answer(() => Tell(new RemoteOpenedInput(session, facts)));
+        var running = host.Agents.Started.ConvertAll(resource => resource.Id);
+        Answer(() => Tell(new RemoteOpenedInput(session, facts) { Running = running.Count > 0 ? running : null }));
     }
 
     private void End(string reason, bool isRefusal = false)

@@ -4,13 +4,13 @@ using Mainstay.Simulator.Manager;
 namespace Mainstay.Manager.Core.Tests;
 
 /// <summary>A running resource is deleted while the cluster has no history of it.</summary>
-public sealed class UnprobedResourcesTests
+public sealed class DeletedCopiesTests
 {
     private readonly SimCluster _cluster;
     private readonly SimNode _host;
     private readonly SimNode _other;
 
-    public UnprobedResourcesTests()
+    public DeletedCopiesTests()
     {
         // The delay keeps the planned probes and stops from coming first.
         _cluster = new SimCluster(3, Configurations.Standard(3, Pair("transition-delay", "2s")));

@@ -1,0 +1,89 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// Which resources a configuration has, and whether the cluster may stop them. A setting that takes a resource out of the
+/// cluster's hands counts whatever its rule says, because leaving a service alone is the safe side.
+/// </summary>
+internal sealed class ManagedResources
+{
+    /// <summary>If more new resources than this look like a deleted one, the change is no renaming.</summary>
+    private const int NewNamesMax = 8;
+
+    private readonly Dictionary<string, EffectiveResource> _primitives = new(StringComparer.Ordinal);
+    private readonly List<XElement> _bundles;
+    private HashSet<string?>? _nodesInMaintenance;
+    private ClusterOptionValues? _options;
+
+    public ManagedResources(CibDocument configuration)
+    {
+        Configuration = configuration;
+        var resources = configuration.Section("resources");
+        foreach (var primitive in EffectiveResource.Primitives(resources)) _primitives[primitive.Id] = primitive;
+        _bundles = [.. resources?.Elements("bundle") ?? []];
+    }
+
+    public CibDocument Configuration { get; }
+
+    /// <summary>All members must come to the same result, so rules about the time see a fixed date.</summary>
+    private ClusterOptionValues Options => _options ??= ClusterOptions.Read(Configuration, new CibDateTime(0));
+
+    private HashSet<string?> NodesInMaintenance => _nodesInMaintenance ??= (Configuration.Section("nodes")?.Elements("node") ?? [])
+        .Where(Unmanages)
+        .Select(node => node.Value("uname"))
+        .ToHashSet(StringComparer.OrdinalIgnoreCase);
+
+    public bool Contains(string resource) => FindPrimitive(resource) is not null || BundlesOf(resource).Any();
+
+    /// <summary>Whether this configuration lets the cluster stop the resource on a node once it is deleted.</summary>
+    public bool MayStop(string resource, string node) => Options.Boolean("stop-removed-resources") && !IsLeftAlone(resource, node);
+
+    /// <summary>Whether a setting keeps the cluster from stopping the resource on a node.</summary>
+    public bool IsLeftAlone(string resource, string node)
+    {
+        if (Options.Boolean("maintenance-mode") || NodesInMaintenance.Contains(node)) return true;
+        if (Unmanages(Configuration.Section("rsc_defaults"))) return true;
+        if (FindPrimitive(resource) is not { } primitive) return BundlesOf(resource).Any(Unmanages);
+        return primitive.Possible(EffectiveResource.MetaSet).Any(setting => Unmanages(setting.Name, setting.Value));
+    }
+
+    /// <summary>
+    /// Returns a function that gives the new names of a deleted resource, or null for none. These are the resources that
+    /// the later configuration adds with the same agent and parameters.
+    /// </summary>
+    public Func<string, List<string>?> NewNamesIn(ManagedResources later)
+    {
+        var added = later._primitives.Values
+            .Where(primitive => !_primitives.ContainsKey(primitive.Id))
+            .ToLookup(Definition, primitive => primitive.Id, StringComparer.Ordinal);
+        return resource =>
+        {
+            if (added.Count == 0 || FindPrimitive(resource) is not { } deleted) return null;
+            var names = added[Definition(deleted)].Take(NewNamesMax + 1).Order(StringComparer.Ordinal).ToList();
+            return names.Count is > 0 and <= NewNamesMax ? names : null;
+        };
+    }
+
+    private static string Definition(EffectiveResource primitive)
+    {
+        var parameters = primitive.Possible(EffectiveResource.ParameterSet)
+            .Select(setting => $"{setting.Name}={setting.Value}")
+            .Order(StringComparer.Ordinal);
+        return $"{primitive.Class}:{primitive.Provider}:{primitive.Type}\0{string.Join('\0', parameters)}";
+    }
+
+    private static bool Unmanages(XElement? parent) =>
+        parent?.Descendants("nvpair").Any(pair => Unmanages(pair.Value("name"), pair.Value("value"))) == true;
+
+    private static bool Unmanages(string? name, string? value) =>
+        (name, CibBoolean.Parse(value)) is ("is-managed", false) or ("maintenance", true);
+
+    private EffectiveResource? FindPrimitive(string resource) =>
+        _primitives.GetValueOrDefault(resource) ?? _primitives.GetValueOrDefault(InstanceName.Base(resource));
+
+    /// <summary>The containers and addresses of a bundle have no elements. Their ids begin with that of the bundle.</summary>
+    private IEnumerable<XElement> BundlesOf(string resource) =>
+        _bundles.Where(bundle => resource.StartsWith($"{bundle.Id()}-", StringComparison.Ordinal));
+}

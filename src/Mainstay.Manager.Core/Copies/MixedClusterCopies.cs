@@ -1,0 +1,69 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+
+namespace Mainstay.Manager.Core;
+
+/// <summary>
+/// An upgrade restarts the manager, and a coordinator of 0.4.0 has no table of possible copies. It would start a second copy of
+/// a service that it never probes on this node. The new manager therefore joins with a history that shows the service as found.
+/// The service's monitor then checks that. This class can go when clusters no longer mix with 0.4.0.
+/// </summary>
+internal static class MixedClusterCopies
+{
+    /// <summary>Returns the results of the probes that this manager assumes.</summary>
+    /// <param name="copies">What the last manager has left running.</param>
+    /// <param name="configuration">The configuration on this node's disk.</param>
+    /// <param name="release">The release of this manager.</param>
+    /// <param name="identity">This manager.</param>
+    /// <param name="seconds">The time, in seconds since 1970.</param>
+    public static IEnumerable<ResultCommand> AssumedProbes(
+        IEnumerable<PossibleCopy> copies, CibDocument configuration, string release, ManagerIdentity identity, long seconds)
+    {
+        var options = configuration.Section("crm_config")?.Descendants("nvpair") ?? [];
+        var coordinator = options.FirstOrDefault(pair => pair.Value("name") == "dc-version")?.Value("value");
+        if (coordinator is null || coordinator == BootstrapChanges.VersionOf(release)) return [];
+        var unprobed = UnprobedOn(identity.NodeName, configuration);
+        return copies.Where(copy => unprobed.Contains(copy.Resource)).Select(copy => Found(copy, identity, seconds));
+    }
+
+    /// <summary>
+    /// The primitives that may run on a node without being probed there. Rules are not evaluated, because a false match only
+    /// leaves the check to the monitor. Clones are left out, because the role of an instance is not known.
+    /// </summary>
+    private static HashSet<string> UnprobedOn(string node, CibDocument configuration)
+    {
+        var named = (configuration.Section("constraints")?.Elements("rsc_location") ?? [])
+            .Where(location => string.Equals(location.Value("resource-discovery"), "never", StringComparison.OrdinalIgnoreCase))
+            .Where(location => (location.Value("node") ?? node).Equals(node, StringComparison.OrdinalIgnoreCase) && !IsBan(location))
+            .SelectMany(location => location.Descendants("resource_ref").Select(member => member.Id()).Append(location.Value("rsc")))
+            .ToHashSet(StringComparer.Ordinal);
+        var tops = configuration.Section("resources")?.Elements().Where(top => top.Is("primitive") || top.Is("group")) ?? [];
+        return tops
+            .SelectMany(top => top.DescendantsAndSelf("primitive"))
+            .Where(primitive => named.Contains(primitive.Id()) || named.Contains(primitive.Parent?.Id() ?? ""))
+            .Select(primitive => primitive.Id() ?? "")
+            .ToHashSet(StringComparer.Ordinal);
+    }
+
+    private static bool IsBan(XElement location) =>
+        location.DescendantsAndSelf().Any(part => string.Equals(part.Value("score"), "-INFINITY", StringComparison.OrdinalIgnoreCase));
+
+    private static ResultCommand Found(PossibleCopy copy, ManagerIdentity identity, long seconds) => new()
+    {
+        NodeId = identity.NodeId,
+        ResourceId = copy.Resource,
+        Class = copy.Class,
+        Provider = copy.Provider,
+        Type = copy.Type,
+        Record = new OperationRecord
+        {
+            Key = $"{copy.Resource}_monitor_0",
+            Operation = "monitor",
+            TransitionKey = new TransitionKey(Action: 0, Transition: 0, ExpectedResult: 0, identity.Incarnation).ToString(),
+            CallId = 0,
+            Node = identity.NodeName,
+            LastChange = seconds,
+            Digest = OperationDigest.All(copy.Parameters ?? [], 0),
+        },
+    };
+}

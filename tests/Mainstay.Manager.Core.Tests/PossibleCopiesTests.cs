@@ -1,0 +1,232 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+using Mainstay.Scheduler;
+using Mainstay.Simulator.Manager;
+using Mainstay.Simulator.Manager.Checkers;
+using static Mainstay.Manager.Core.Tests.KnownFaults.Scenes;
+
+namespace Mainstay.Manager.Core.Tests;
+
+/// <summary>The cluster remembers where a service may run, whatever happens to the histories.</summary>
+public sealed class PossibleCopiesTests
+{
+    [Theory]
+    [InlineData("refresh")]
+    [InlineData("cleanup")]
+    [InlineData("restart of the manager")]
+    public void A_service_on_a_node_that_is_never_probed_is_not_forgotten(string cause)
+    {
+        var cluster = StartWithDevice(NeverProbedOnNode2(), nodes: 3);
+        StickAndPreferNode1(cluster);
+        if (cause == "cleanup") cluster[2].Agents.FailMonitor("db");
+        cluster.RunFor(30_000);
+        cluster.AssertRunsOn("db", "node2");
+
+        if (cause == "refresh") cluster.Refresh(cluster[1], "db");
+        if (cause == "cleanup") cluster.CleanUp(cluster[1], "db");
+        if (cause == "restart of the manager") cluster.RestartManager(cluster[2]);
+        cluster.WatchCopies("db", 60_000);
+
+        cluster.AssertRunsOn("db", "node2");
+        Assert.Empty(cluster.Violations);
+    }
+
+    [Fact]
+    public void Without_fencing_the_service_of_a_node_that_is_still_on_the_ring_is_not_started_again()
+    {
+        var plans = ServiceOn("node1");
+        plans.Options["stonith-enabled"] = "false";
+        var cluster = Start(new SimCluster(3, plans.ToXml(3)));
+        cluster.AssertRunsOn("db", "node1");
+
+        cluster[1].KillManager();
+        var copies = cluster.WatchCopies("db", 60_000);
+
+        AssertAtMostOne(copies);
+    }
+
+    /// <summary>The simulated agents find a service by its resource's name, so each name is one copy of the same service.</summary>
+    [Fact]
+    public void A_service_that_is_renamed_on_a_node_in_maintenance_is_not_started_again()
+    {
+        var plans = new ServicePlans();
+        plans.AddSingle("db");
+        var cluster = StartWithDevice(plans, nodes: 3);
+        var host = cluster.Nodes.Single(node => node.Agents.IsActive("db"));
+        var maintenance = $"<instance_attributes id='switches'>{Pair("maintenance", "true")}</instance_attributes>";
+        cluster.Modify(host, "nodes", $"<node id='{host.Id}'>{maintenance}</node>");
+        cluster.RunFor(5000);
+        cluster.AssertRunsOn("db", host.Name);
+
+        var resources = host.Core.GetCib().Root.Descendants("resources").Single().ToString();
+        var renamed = resources.Replace("id=\"db\"", "id=\"shop\"", StringComparison.Ordinal);
+        cluster.Change(host, new CibChange { Operation = "replace", Scope = "resources", Xml = renamed });
+        cluster.RunFor(60_000);
+
+        AssertAtMostOne([.. cluster.Where("db"), .. cluster.Where("shop")]);
+    }
+
+    [Fact]
+    public void A_resource_that_is_deleted_just_after_a_refresh_is_stopped_on_a_remote_node()
+    {
+        var setup = new RemoteSetup { Remotes = 1, Singles = 1 };
+        var plans = setup.Compose(3);
+
+        // The delay keeps the probes from coming before the deletion.
+        plans.Options["transition-delay"] = "2s";
+        var cluster = StartWithRemotes(setup, plans);
+        cluster.AssertRunsOn("svc1", "remote1");
+        cluster.Change(cluster[1], new CibChange { Operation = "delete", Scope = "constraints", Xml = "<rsc_location rsc='svc1'/>" });
+
+        cluster.Refresh(cluster[1], "svc1");
+        cluster.Delete(cluster[1], "svc1");
+        cluster.RunFor(60_000);
+
+        Assert.Empty(cluster.Where("svc1"));
+    }
+
+    [Fact]
+    public void A_resource_that_is_deleted_after_its_node_has_missed_another_change_is_stopped()
+    {
+        var cluster = StartWithDevice(ServiceOn("node1"), nodes: 3);
+        cluster.AssertRunsOn("db", "node1");
+
+        cluster[1].KillManager();
+        cluster.Change(cluster[2], new CibChange { Operation = "delete", Scope = "constraints", Xml = "<rsc_location rsc='db'/>" });
+        cluster.Delete(cluster[2], "db");
+        cluster[1].StartManager();
+        cluster.RunFor(60_000);
+
+        AssertNeverReset(cluster[1]);
+        Assert.Empty(cluster.Where("db"));
+    }
+
+    [Theory]
+    [InlineData(nameof(ManagerMutation.None), "")]
+    [InlineData(nameof(ManagerMutation.CopiesEndWithHistory), "RES-1")]
+    [InlineData(nameof(ManagerMutation.CopiesNotEntered), "COPY-1")]
+    public void A_manager_that_forgets_copies_is_caught(string mutant, string rule)
+    {
+        var plans = NeverProbedOnNode2();
+        plans.AddDevice(3, isUnfencing: false);
+        var cluster = new SimCluster(3, plans.ToXml(3)) { Mutation = Enum.Parse<ManagerMutation>(mutant) };
+        cluster.Add(new CoverageChecker());
+        Start(cluster);
+        StickAndPreferNode1(cluster);
+
+        cluster.Refresh(cluster[1], "db");
+        cluster.RunFor(30_000);
+
+        if (rule.Length == 0) Assert.Empty(cluster.Violations);
+        else Assert.Contains(cluster.Violations, violation => violation.StartsWith(rule, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void All_managers_restart_and_the_node_brings_its_copy_from_disk()
+    {
+        var cluster = StartWithDevice(NeverProbedOnNode2(), nodes: 3);
+        StickAndPreferNode1(cluster);
+
+        cluster.Nodes.ForEach(node => node.KillManager());
+        cluster.Nodes.ForEach(node => node.StartManager());
+        cluster.WatchCopies("db", 60_000);
+
+        cluster.AssertRunsOn("db", "node2");
+        Assert.DoesNotContain("stop db", cluster[2].Agents.History);
+    }
+
+    [Fact]
+    public void All_managers_restart_and_the_remote_daemon_names_its_copy()
+    {
+        var setup = new RemoteSetup { Remotes = 1, Singles = 1 };
+        var cluster = StartWithRemotes(setup, setup.Compose(3));
+        cluster.AssertRunsOn("svc1", "remote1");
+        cluster.SetDefault(cluster[1], "rsc_defaults", "resource-stickiness", "1000");
+        cluster.Change(cluster[1], new CibChange { Operation = "delete", Scope = "constraints", Xml = "<rsc_location rsc='svc1'/>" });
+        cluster.Modify(cluster[1], "constraints", "<rsc_location id='n' rsc='svc1' node='remote1' score='0' resource-discovery='never'/>");
+
+        cluster.Nodes.ForEach(node => node.KillManager());
+        cluster.Nodes.ForEach(node => node.StartManager());
+        cluster.WatchCopies("svc1", 60_000);
+
+        cluster.AssertRunsOn("svc1", "remote1");
+    }
+
+    [Fact]
+    public void A_stale_entry_costs_one_probe_and_no_outage()
+    {
+        var cluster = StartWithDevice(NeverProbedOnNode2(), nodes: 3);
+        StickAndPreferNode1(cluster);
+
+        cluster[2].KillManager();
+        cluster[2].Agents.Crash("db");
+        cluster[2].StartManager();
+        cluster.RunFor(10_000);
+
+        cluster.AssertRunsOn("db", "node1");
+        Assert.Equal([1u], cluster[1].Core.State!.Copies.OfPrimitive("db").Select(copy => copy.NodeId));
+    }
+
+    [Fact]
+    public void The_tools_see_the_copy_that_blocks_a_start_until_it_is_confirmed()
+    {
+        var plans = ServiceOn("node1");
+        plans.Options["stonith-enabled"] = "false";
+        var cluster = Start(new SimCluster(3, plans.ToXml(3)));
+        cluster[1].KillManager();
+        cluster.RunFor(30_000);
+        var awaited = Assert.Single(AwaitedCopies(cluster[2]));
+        Assert.Equal(("db", "node1"), (awaited.Resource.Id, awaited.Node.Name));
+
+        cluster[1].Agents.Crash("db");
+        Assert.IsType<Refused>(Confirm(cluster, node: null));
+        Assert.IsType<CleanedUp>(Confirm(cluster, "node1"));
+        cluster.RunFor(5000);
+
+        Assert.Empty(AwaitedCopies(cluster[2]));
+        Assert.Single(cluster.Where("db"));
+    }
+
+    [Theory]
+    [InlineData("0.4.0", "10", true)]
+    [InlineData("0.4.0", "-INFINITY", false)]
+    [InlineData("0.5.0", "10", false)]
+    public void An_upgraded_manager_shows_an_older_coordinator_the_service_that_it_would_not_probe(string other, string score, bool isShown)
+    {
+        var plans = new ServicePlans();
+        plans.AddSingle("db");
+        plans.AddSingle("web");
+        plans.Locate("db", "node2", score, discovery: "never");
+        var xml = plans.ToXml(3).Replace(BootstrapChanges.Version, BootstrapChanges.VersionOf(other), StringComparison.Ordinal);
+        var configuration = CibDocument.FromRoot(XElement.Parse(xml));
+        PossibleCopy[] running = [new("db", 2), new("web", 2)];
+
+        var identity = new ManagerIdentity(2, "node2", "run", "cluster");
+        var probes = MixedClusterCopies.AssumedProbes(running, configuration, "0.5.0", identity, seconds: 1);
+
+        Assert.Equal(isShown ? ["db"] : [], probes.Select(probe => probe.ResourceId));
+    }
+
+    private static ServicePlans NeverProbedOnNode2()
+    {
+        var plans = new ServicePlans();
+        plans.AddSingle("db");
+        plans.Locate("db", "node2", "10", discovery: "never");
+        return plans;
+    }
+
+    /// <summary>A plan that takes the service for stopped now starts it on node1.</summary>
+    private static void StickAndPreferNode1(SimCluster cluster)
+    {
+        cluster.SetDefault(cluster[1], "rsc_defaults", "resource-stickiness", "100");
+        cluster.Prefer(cluster[1], "db", "node1", score: 50);
+        cluster.RunFor(5000);
+        cluster.AssertRunsOn("db", "node2");
+    }
+
+    private static RequestAnswer Confirm(SimCluster cluster, string? node) =>
+        cluster.Ask(cluster[2], id => new CleanUp(id, "db", node, null, null, IsRefresh: true) { ConfirmsStopped = true });
+
+    private static IReadOnlyList<AwaitedCopy> AwaitedCopies(SimNode node) =>
+        Planner.ReadState(CibUpgrade.UpgradeInPlace(node.Core.GetCib()).Document, new PlannerOptions { Now = 0 }).AwaitedCopies;
+}
