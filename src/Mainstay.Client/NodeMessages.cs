@@ -98,6 +98,9 @@ public sealed record CleanupRequest
     /// <summary>With <see cref="Operation"/>: only of this interval in milliseconds.</summary>
     public long? IntervalMs { get; init; }
 
+    /// <summary>Confirms that the resources do not run on <see cref="Node"/>, so that they may start elsewhere (refresh only).</summary>
+    public bool ConfirmsStopped { get; init; }
+
     /// <summary>Program that asks.</summary>
     public string Client { get; init; } = "mainstay";
 }

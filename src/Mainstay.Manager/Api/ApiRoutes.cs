@@ -277,7 +277,10 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
         var request = await ReadAsync(context, ApiJson.Default.CleanupRequest).ConfigureAwait(false);
         var cleaned = await AskAsync<CleanedUp>(
             context,
-            id => new CleanUp(id, request.Resource, request.Node, request.Operation, request.IntervalMs, isRefresh)).ConfigureAwait(false);
+            id => new CleanUp(id, request.Resource, request.Node, request.Operation, request.IntervalMs, isRefresh)
+            {
+                ConfirmsStopped = request.ConfirmsStopped,
+            }).ConfigureAwait(false);
         var result = new CleanupResult([.. cleaned.Items.Select(item => new CleanedResource(item.Resource, item.Node))]);
         await WriteAsync(context, result, ApiJson.Default.CleanupResult).ConfigureAwait(false);
     }

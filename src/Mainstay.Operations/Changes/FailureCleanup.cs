@@ -19,6 +19,7 @@ internal static class FailureCleanup
         {
             var node = state.Text("uname") ?? "";
             if (scope.Node?.Equals(node, StringComparison.OrdinalIgnoreCase) == false) continue;
+            if (scope.ConfirmsStopped) CopyWaits.Confirm(state, isMeant);
             var cleared = RemoveFailCounts(state, count => isMeant(count.Resource) && SelectsCount(scope, count));
             var calls = failures.Where(failure => failure.Node.Name == node)
                 .Select(failure => (failure.Key, $"{failure.CallId}"))

@@ -22,6 +22,8 @@ public sealed partial class ReasonText
             "why-multiple-active",
             $"{reason.Resource:resource} is active on more than one node (multiple-active={reason.Value ?? "stop_start":policy})"),
         ReasonKind.Unmanaged => Message.Of("why-unmanaged", $"{reason.Resource:resource} is not managed"),
+        ReasonKind.PossibleCopy =>
+            Message.Of("why-possible-copy", $"{reason.Resource:resource} may still run on {reason.Node:node}"),
         ReasonKind.Removed =>
             Message.Of("why-removed", $"{reason.Resource:resource} is no longer in the configuration"),
         ReasonKind.Blocked when reason.Operation is null =>

@@ -1,5 +1,6 @@
 using Mainstay.Client;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Resources;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Explain;
@@ -9,15 +10,18 @@ internal static class WaitAnswers
 {
     private const int SentencesMax = 5;
 
-    /// <summary>Adds the present waits to an answer, if it is about the running cluster.</summary>
+    /// <summary>Adds the present waits to an answer. Only a running cluster has actions that wait.</summary>
     public static Answer AddTo(Answer answer, OperationContext context, PlannedCluster cluster) =>
-        CibSource.Of(context) is CibLiveSource ? AddTo(answer, cluster, Read(context)) : answer;
+        AddTo(answer, cluster, CibSource.Of(context) is CibLiveSource ? Read(context) : []);
 
     /// <summary>Adds the waits of the actions that the answer is about, and of those that the plan orders before them.</summary>
     public static Answer AddTo(Answer answer, PlannedCluster cluster, IReadOnlyList<WaitingAction> waits)
     {
-        if (waits.Count == 0) return answer;
         var resources = ResourcesOf(answer, cluster);
+        var copies = CopyWaits.Find(cluster.State)
+            .Where(copy => answer.Subject == "node" ? copy.Node.Name == answer.Name : resources.Contains(CopyWaits.ResourceOf(copy)));
+        answer.WhyDetail.InsertRange(0, copies.Take(SentencesMax).SelectMany(DescribeWithAdvice));
+        if (waits.Count == 0) return answer;
         var asked = cluster.Plan.Graph.Synapses.Where(synapse => synapse.Actions.Any(IsAsked));
         var awaited = WithInputs(asked, cluster.Plan.Graph).Select(action => (Name(action.Resource?.Id), action.NodeName)).ToHashSet();
         var shown = waits.Where(IsOwn).Concat(waits.Where(wait => awaited.Contains((Name(wait.Resource), wait.Node))));
@@ -29,6 +33,8 @@ internal static class WaitAnswers
 
         bool IsOwn(WaitingAction wait) => answer.Subject == "node" ? wait.Node == answer.Name : resources.Contains(Name(wait.Resource));
     }
+
+    private static Message[] DescribeWithAdvice(AwaitedCopy copy) => [CopyWaits.Describe(copy), CopyWaits.Advise(copy)];
 
     /// <summary>The coordinator's plan may have given the instances of a clone other numbers.</summary>
     private static string Name(string? resource) => ResourceStatus.BaseId(resource ?? "");

@@ -17,4 +17,7 @@ public sealed record CleanupScope
 
     /// <summary>Whether the whole history is forgotten instead of the failures, so that the cluster probes.</summary>
     public bool IsRefresh { get; init; }
+
+    /// <summary>Whether the administrator confirms that the resources do not run on the node. This needs a refresh and a node.</summary>
+    public bool ConfirmsStopped { get; init; }
 }

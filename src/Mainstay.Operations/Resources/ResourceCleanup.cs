@@ -38,11 +38,21 @@ public static class ResourceCleanup
         var request = new CleanupRequest { Resource = scope.Resource, Node = scope.Node, Client = context.InvokedName };
         if (scope.IsRefresh)
         {
-            return LocalManager.Ask(context, (client, token) => client.RefreshAsync(request, token)).Items;
+            var refresh = request with { ConfirmsStopped = scope.ConfirmsStopped };
+            return LocalManager.Ask(context, (client, token) => client.RefreshAsync(refresh, token)).Items;
         }
 
         var failures = request with { Operation = scope.Operation, IntervalMs = scope.IntervalMs };
         return LocalManager.Ask(context, (client, token) => client.CleanupAsync(failures, token)).Items;
+    }
+
+    /// <summary>Warns of the possible copies on a node that a refresh of that node has not settled.</summary>
+    public static IEnumerable<Report> WarnOfCopies(OperationContext context, CleanupScope scope)
+    {
+        if (scope is not { IsRefresh: true, Node: { } node }) return [];
+        return CopyWaits.Find(ResourceSelection.OpenOptional(context, id: null).State)
+            .Where(copy => copy.Node.Name.Equals(node, StringComparison.OrdinalIgnoreCase))
+            .Select(copy => Report.Warning("copy-remains", $"{CopyWaits.Describe(copy):wait} {CopyWaits.Advise(copy):advice}"));
     }
 
     private static List<(string? Resource, string? Node)> ListSkipped(ResourceSelection selection)

@@ -13,6 +13,7 @@ internal sealed class CleanupRoutes(ClusterCalls cluster)
 
     public async Task<CleanupResult> CleanAsync(CleanupRequest request, bool isRefresh, CancellationToken token)
     {
+        if (request.ConfirmsStopped) throw ToolErrors.NeedsMember();
         var cib = await cluster.QueryAsync(section: null, CibCallOptions.None, token);
         var wanted = request.Resource is null ? null : PrimitivesOf(cib, request.Resource);
         var cleaned = new List<CleanedResource>();

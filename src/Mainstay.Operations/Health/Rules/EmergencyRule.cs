@@ -9,7 +9,7 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
     /// <summary>Each of these can cause those after it.</summary>
     private static readonly string[] s_causes =
     [
-        "no-quorum", "planning-fails", "no-fence-device", "fencing-fails", "node-unclean", "resource-blocked",
+        "no-quorum", "planning-fails", "no-fence-device", "fencing-fails", "node-unclean", "resource-blocked", CopyRules.Code,
         DatabaseRules.Waits, DatabaseRules.Blocked, "service-down", "service-unpromoted",
     ];
 
@@ -42,6 +42,7 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
             "node-unclean" => (root.Summary, [ByCommand(root), .. WaysAroundFencing(root.Node!)]),
             "no-fence-device" => (root.Summary, [AddDevice(), .. UncleanNodes().SelectMany(WaysAroundFencing)]),
             "resource-blocked" or "service-down" or "service-unpromoted" => (DescribeOutage(root), WaysToRun(root)),
+            CopyRules.Code => (root.Summary, CopyRules.WaysOut(cluster, root)),
             DatabaseRules.Waits => (root.Summary, [ByCommand(root), AcceptLoss(root)]),
             _ => (root.Summary, [ByCommand(root)]),
         };
@@ -137,6 +138,7 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
         var outages = _outages.ToLookup(outage => HasOwnCause(root, outage), outage => outage.Resource!);
         var services = outages[false].ToList();
         var others = outages[true].ToList();
+        if (root.Code == CopyRules.Code && !services.Contains(root.Resource!)) services.Add(root.Resource!);
         if (services.Count > 0)
         {
             var waiting = Message.Of(

@@ -37,6 +37,7 @@ public static class HealthRules
             .. FenceRaceRule.Find(cluster, fencing.Nodes),
             .. failover.Find(),
             .. SharedStorageRules.Find(cluster, hosts),
+            .. CopyRules.Find(cluster),
             .. new ServiceRules(cluster).Find(),
             .. DatabaseRules.Find(cluster),
             .. RingRules.Find(cluster, hosts),
@@ -154,6 +155,7 @@ public static class HealthRules
         [
             .. ClusterRules.Find(cluster),
             .. NodeRules.Find(cluster),
+            .. CopyRules.Find(cluster),
             .. new ServiceRules(cluster).Find(),
             NotInspected(cluster, hasSurvey: false),
         ]);

@@ -135,8 +135,13 @@ internal sealed class ServiceRules(ClusterFacts cluster)
     {
         // Maintenance of the cluster or of a node is a finding of its own.
         if (cluster.State.Options.MaintenanceMode) return null;
+
+        // So is a possible copy, for which the scheduler leaves a resource alone.
+        var awaited = cluster.State.AwaitedCopies.Select(copy => copy.Resource).ToHashSet();
         var primitive = wanted.Find(primitive =>
-            primitive is { IsManaged: false, IsBlocked: false } && !primitive.ActiveNodes.Any(node => node.Maintenance));
+            primitive is { IsManaged: false, IsBlocked: false }
+            && !awaited.Contains(primitive)
+            && !primitive.ActiveNodes.Any(node => node.Maintenance));
         if (primitive is null) return null;
 
         var summary = Message.Of(

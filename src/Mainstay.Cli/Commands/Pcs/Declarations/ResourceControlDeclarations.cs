@@ -277,9 +277,15 @@ internal static class ResourceControlDeclarations
         Crm = new("resource refresh"),
         Description = """
             Forgets the whole history of one resource, or of all, whether or not it has failed. The cluster then asks
-            the agents what runs. Use it after you started or stopped a service by hand.
+            the agents what runs. Use it after you started or stopped a service by hand. A service that may still run on an
+            absent node starts nowhere else, until that node is back or you confirm that the service has stopped.
             """,
-        Options = [OnlyNamed, Wait],
+        Options =
+        [
+            OnlyNamed,
+            Wait,
+            Flag("confirm-stopped", "Confirm that the resources do not run on NODE. If they do, they can then run twice."),
+        ],
         Examples = [new("resource refresh web")],
     };
 

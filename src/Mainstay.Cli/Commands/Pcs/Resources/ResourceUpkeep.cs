@@ -155,6 +155,12 @@ internal static class ResourceUpkeep
                 "failure-interval-ignored", "'interval' has no effect without 'operation', such as operation=monitor"));
         }
 
+        var confirmsStopped = isRefresh && session.Options.Has("confirm-stopped");
+        if (confirmsStopped && filter.Node is null)
+        {
+            throw CommandFailure.Of("confirm-without-node", "--confirm-stopped needs the node that you have checked: add node=NODE");
+        }
+
         var id = filter.Resource;
         if (id is not null)
         {
@@ -169,6 +175,7 @@ internal static class ResourceUpkeep
             Operation = filter.Operation,
             IntervalMs = filter.IntervalMs,
             IsRefresh = isRefresh,
+            ConfirmsStopped = confirmsStopped,
         };
         return new CleanupStep(scope, session.Options["wait"] is { } limit ? LimitWords.Wait(limit) : null);
     }
@@ -189,6 +196,7 @@ internal static class ResourceUpkeep
                 : Report.Info("nothing-to-clean-up", $"There was nothing to clean up for {id:id}"));
         }
 
+        foreach (var warning in ResourceCleanup.WarnOfCopies(session.Context, request.Scope)) session.Emit(warning);
         if (request.Wait is { } wait) ClusterWait.UntilIdle(session, wait);
         return 0;
     }
