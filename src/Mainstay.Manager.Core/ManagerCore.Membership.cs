@@ -239,6 +239,7 @@ public sealed partial class ManagerCore
             Fenced = SharesPromises ? _selfFencer.Declarations.ForHello : null,
             IsBusy = SharesPromises && !_selfFencer.IsNodeAtRest,
             Connections = _remotes.ForHello(),
+            Migrations = _state?.MigrationsForHello,
             FencingHistory = FencingHistories.ForHello(state?.Data),
             Copies = Protocol >= HelloCommand.Release5Protocol ? OwnClaims : null,
             DeviceRuns = _deviceRuns.Count > 0 ? [.. _deviceRuns] : null,

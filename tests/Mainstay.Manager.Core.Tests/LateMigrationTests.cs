@@ -1,4 +1,5 @@
 using Mainstay.Simulator.Manager;
+using static Mainstay.Manager.Core.Tests.KnownFaults.Scenes;
 
 namespace Mainstay.Manager.Core.Tests;
 
@@ -7,8 +8,9 @@ public sealed class LateMigrationTests
 {
     [Theory]
     [InlineData("node2", HelloCommand.RemoteProtocol)]
+    [InlineData("remote1", HelloCommand.OutsiderProtocol)]
     [InlineData("remote1", HelloCommand.CurrentProtocol)]
-    public void The_service_runs_once_where_the_target_cannot_be_fenced_again(string target, int sourceProtocol)
+    public void The_service_runs_once_if_the_target_is_remote_or_a_member_is_older(string target, int sourceProtocol)
     {
         var setup = new RemoteSetup { Remotes = 1, Singles = 0 };
         var plans = setup.Compose(3);
@@ -34,5 +36,107 @@ public sealed class LateMigrationTests
 
         Assert.True(cluster.Where("vm").Count == 1, cluster.Tail());
         Assert.True(cluster.Violations.Count == 0, cluster.Tail());
+    }
+
+    [Theory]
+    [InlineData("succeeds", "joins")]
+    [InlineData("succeeds", "is confirmed")]
+    [InlineData("loses its manager", "joins")]
+    [InlineData("loses its manager", "is confirmed")]
+    public void A_service_that_has_reached_a_target_after_its_reset_is_not_started_again(string sourceFate, string targetFate)
+    {
+        var cluster = BeginSlowMigration(hasDevice: false);
+        var target = cluster[2];
+        BootWithoutCluster(cluster, target);
+        if (sourceFate == "loses its manager") cluster.RestartManager(cluster[3]);
+
+        AssertAtMostOne(cluster.WatchCopies("vm", 300_000));
+        cluster.AssertRunsOn("vm", target.Name);
+
+        cluster.Prefer(cluster[1], "vm", "node1", score: 1000);
+        if (targetFate == "joins")
+        {
+            target.StartRing();
+            target.StartManager();
+        }
+        else
+        {
+            target.PowerOff();
+            Assert.IsType<FencingEnded>(cluster.Ask(cluster[1], id => new ConfirmFenced(id, target.Name, Force: true, "test")));
+        }
+
+        cluster.RunFor(60_000);
+        cluster.AssertRunsOn("vm", "node1");
+        Assert.Empty(cluster.Violations);
+    }
+
+    [Fact]
+    public void A_device_fences_the_target_again_if_the_result_of_the_source_is_lost()
+    {
+        var cluster = BeginSlowMigration(hasDevice: true);
+        BootWithoutCluster(cluster, cluster[2]);
+        cluster.RestartManager(cluster[3]);
+
+        AssertAtMostOne(cluster.WatchCopies("vm", 300_000));
+        cluster.AssertRunsOn("vm", "node3");
+        Assert.Equal(2, cluster[1].Core.GetFencingHistory().Count);
+        Assert.Empty(cluster.Violations);
+    }
+
+    [Theory]
+    [InlineData("fails", false)]
+    [InlineData("fails", true)]
+    [InlineData("times out", false)]
+    [InlineData("times out", true)]
+    public void A_target_that_dies_for_good_is_fenced_once_and_holds_nothing_up(string agentFate, bool hasDevice)
+    {
+        var cluster = BeginSlowMigration(hasDevice, durationMs: agentFate == "fails" ? 200_000 : 700_000);
+        cluster[2].RestartsAfterFencing = false;
+        cluster[2].PowerOff();
+        cluster.RunFor(400_000);
+
+        cluster.AssertRunsOn("vm", "node3");
+        Assert.Single(cluster[1].Core.GetFencingHistory());
+        Assert.Empty(cluster[1].Core.State!.Migrations);
+        Assert.Empty(cluster.Violations);
+    }
+
+    [Fact]
+    public void A_target_does_not_shut_down_before_the_service_has_arrived()
+    {
+        var cluster = BeginSlowMigration(hasDevice: true);
+        cluster[2].Request(id => new ShutDown(id));
+
+        AssertAtMostOne(cluster.WatchCopies("vm", 300_000));
+        cluster.AssertRunsOn("vm", "node3");
+        Assert.Equal(0, cluster[2].ExitCode);
+        AssertNeverReset(cluster[2]);
+    }
+
+    /// <summary>The service begins to migrate from node3 to node2.</summary>
+    private static SimCluster BeginSlowMigration(bool hasDevice, int durationMs = 200_000)
+    {
+        var plans = new ServicePlans();
+        plans.AddMigratable("vm", 3);
+        var cluster = hasDevice ? StartWithDevice(plans, nodes: 3) : StartWithWatchdogs(plans, nodes: 3);
+        var source = cluster[3];
+        cluster.Devices.ManagerStartMs = 600_000;
+        cluster.SetDefault(source, "op_defaults", "timeout", "300s");
+        cluster.AssertRunsOn("vm", source.Name);
+        source.Agents.DurationMs = durationMs;
+        cluster.Prefer(source, "vm", "node2", score: 1000);
+        cluster.RunUntil(() => source.Agents.IsBusy, "the migration has begun");
+        source.Agents.DurationMs = 20;
+        return cluster;
+    }
+
+    /// <summary>The host fails and boots without the cluster, but its hypervisor takes the machine.</summary>
+    private static void BootWithoutCluster(SimCluster cluster, SimNode target)
+    {
+        target.PowerOff();
+        cluster.RunFor(40_000);
+        target.PowerOn(managerStartMs: 600_000);
+        target.StopRing();
+        cluster.AssertRunsOn("vm", "node3");
     }
 }

@@ -171,6 +171,9 @@ internal sealed record HelloCommand : Command
     /// <summary>Its open connections to remote nodes; null for none.</summary>
     public List<HeldConnection>? Connections { get; init; }
 
+    /// <summary>The migrations whose sources may still deliver, according to its last state; null for none.</summary>
+    public List<InFlightAction>? Migrations { get; init; }
+
     /// <summary>The newest entries of its fencing history; null for none.</summary>
     public List<FencingEntry>? FencingHistory { get; init; }
 

@@ -92,7 +92,7 @@ internal sealed class FiringPolicy
         if (state.FindNode(shutdown.NodeName ?? "") is not { } node) return null;
         var running = state.Data.InFlight.Values
             .FirstOrDefault(action => (action.RouterId ?? action.NodeId) == node.Id && action.IntervalMs == 0);
-        return running is null ? null : Wait.ForAction(running, state);
+        return running is null ? BegunMigrations.FindShutdownWait(node, state) : Wait.ForAction(running, state);
     }
 
     /// <summary>The number of further probes that a node may be given now.</summary>

@@ -195,7 +195,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
         command = ResultOrder.After(command, history);
         command = WithOldDigests(command);
         var isFailed = ReplicatedState.IsFailed(command.Record);
-        UnrecordedArrivals.ForgetDeparture(_own, command);
+        ReplicatedState.ForgetDeparture(_own, command);
         ReplicatedState.Record(_own, command, isFailed);
         if (isFailed && action.IntervalMs > 0)
         {

@@ -82,10 +82,8 @@ internal sealed class ReturnedNodes
 
         // A slow agent may have put its service on the target of an open migration after the fencing, so the plan must probe
         // that node before it starts the service anywhere.
-        foreach (var (_, migration) in state.Data.Nodes.Values.SelectMany(source => source.OpenMigrations ?? []))
-        {
-            if (state.TargetOf(migration) is { } target) _waiting.Remove(target.Id);
-        }
+        var targets = state.RingNodes.Where(node => state.MayHaveMigratedTo(node.Name)).Concat(state.TargetsOfOpenMigrations());
+        foreach (var target in targets.OfType<NodeRecord>()) _waiting.Remove(target.Id);
     }
 
     /// <summary>Marks the nodes that are left out of plans as down in the scheduler's input.</summary>

@@ -48,6 +48,9 @@ internal enum WaitKind
     /// <summary>The target of a half-done migration has not been probed.</summary>
     MigrationProbe,
 
+    /// <summary>A migration may have put the resource on a node that nothing can reset (<see cref="MigrationTarget.OutOfReach"/>).</summary>
+    MigrationTarget,
+
     /// <summary>A remote node has no connection.</summary>
     Connection,
 
@@ -98,7 +101,7 @@ internal readonly record struct Wait(WaitKind Kind)
     /// Whether only a running action of the same plan can end the wait. If none is left, the plan skips the action, and
     /// the next plan decides again.
     /// </summary>
-    public bool NeedsRunningAction => Kind is WaitKind.Copy or WaitKind.PromotedCopy or WaitKind.Connection;
+    public bool NeedsRunningAction => Kind is WaitKind.Copy or WaitKind.PromotedCopy or WaitKind.Connection or WaitKind.MigrationTarget;
 
     /// <summary>Whether the action only stands in line, as most do when many resources start.</summary>
     public bool IsForLimit => Limit > 0;
@@ -133,6 +136,8 @@ internal readonly record struct Wait(WaitKind Kind)
     public static Wait ForProbe(Step probe) => new(WaitKind.Probe) { Resource = probe.Resource, Node = probe.Action.NodeName };
 
     public static Wait ForMigrationProbe() => new(WaitKind.MigrationProbe);
+
+    public static Wait ForMigrationTarget(string node) => new(WaitKind.MigrationTarget) { Node = node };
 
     public static Wait ForConnection(string? node) => new(WaitKind.Connection) { Node = node };
 

@@ -46,6 +46,10 @@ internal static class WaitText
             WaitKind.Probe => Message.Of(
                 "wait-probe", $"the probe of {resource:resource} on {node:node} may show that the action is not needed"),
             WaitKind.MigrationProbe => Message.Of("wait-migration-probe", "the target of a live migration has not been probed"),
+            WaitKind.MigrationTarget => Message.Of(
+                "wait-migration-target",
+                $"a live migration may have put it on {node:node} after the reset of that node. Start the cluster there, "
+                + $"or switch the node off and run 'mainstay stonith confirm {node:node}'"),
             WaitKind.Connection => Message.Of("wait-connection", $"the cluster has no connection to {node:node}"),
             WaitKind.ConnectionChange => Message.Of(
                 "wait-connection-change", $"the connection to {node:node} is being started, moved or stopped"),

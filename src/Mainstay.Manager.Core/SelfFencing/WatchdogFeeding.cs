@@ -44,9 +44,14 @@ internal sealed class WatchdogFeeding(
     /// <summary>Once the cluster has probed this node, the executor knows everything that runs here.</summary>
     public void NoticeProbes(ReplicatedState state)
     {
-        if (!(_isUnsure || _hasUnprobedServices) || !HasBeenProbed(state)) return;
-        _isUnsure = false;
-        _hasUnprobedServices = false;
+        if ((_isUnsure || _hasUnprobedServices) && HasBeenProbed(state))
+        {
+            _isUnsure = false;
+            _hasUnprobedServices = false;
+        }
+
+        // A live migration puts its service here before this node runs any action.
+        if (state.MayHaveMigratedTo(replica.Identity.NodeName)) _isUnsure = true;
     }
 
     /// <summary>Sends the next feed order to the shell, or releases a watchdog that is not needed.</summary>

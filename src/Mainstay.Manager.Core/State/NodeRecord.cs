@@ -54,6 +54,7 @@ internal sealed class NodeRecord
 
     /// <summary>
     /// The live migrations from this node that the target's history does not show yet, by resource id; null for none.
+    /// Only the rules of 0.4.0 use this, instead of <see cref="StateSnapshot.Migrations"/>.
     /// </summary>
     public OrdinalMap<InFlightAction>? OpenMigrations { get; set; }
 

@@ -209,6 +209,7 @@ internal sealed partial class ReplicatedState
 
         // The node may have rebooted and rejoined before the device reported success. Its new history then stays valid.
         if (!IsCurrent(operation.Target, operation.Incarnation)) return;
+        if (operation.Action != "on") FollowFencingInMigrations(operation.Target, operation.Id, command.Device);
         if (operation.Action != "on") MarkFenced(operation.Target, command.Seconds, effects);
         else if (FindNode(operation.Target) is { IsMember: true } node) Admit(node, operation, command, effects);
         if (operation.HasLateArrival == true && FindNode(operation.Target) is { } target) FenceAgain(target, effects);
@@ -312,6 +313,7 @@ internal sealed partial class ReplicatedState
 
         Data.FencingTroubles.Remove(FencingBackOff.Key(name, "off"));
         Trigger();
+        FollowFencingInMigrations(name, id: null, device: null);
         MarkFenced(name, command.Seconds, effects);
         var finished = new FenceFinished(entry, target?.Incarnation ?? "") { IsConfirmation = true };
         Remember(finished, FencingEventText.Confirmed(entry), effects);

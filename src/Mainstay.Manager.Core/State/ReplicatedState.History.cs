@@ -30,9 +30,7 @@ internal sealed partial class ReplicatedState
             Data.InFlight[action.TransitionKey] = started;
             AssertOnlyCopy(started, effects);
             NoteCopyOrder(started);
-
-            // The migrate_to of a connection moves nothing to the target, so it needs no tracking.
-            if (action is { Task: "migrate_to", IsConnection: false }) OpenMigration(started);
+            FollowDispatchInMigrations(started, effects);
             if (action.OpensConnection) ExpectNewPromise(action, command.FollowsReferences == true);
             effects.Add(new ActionDispatched(started));
             StatusChanged();
@@ -62,10 +60,7 @@ internal sealed partial class ReplicatedState
 
         var isFailed = IsFailed(record);
         if (action is null && IsSameResult(node, command)) return;
-        NoteMigration(command.ResourceId, record);
-        Record(node, _names.Share(command, InOrderWithMigrations(node, command)), isFailed);
-        FollowMigrations(node, command);
-        if (!isFailed && action is { Task: "migrate_to", IsConnection: false }) DoubtFencingOfTarget(action, effects);
+        RecordWithMigrations(node, command, action, effects);
         Confirm(node, command);
         NoteCopyResult(node, command, action);
         StatusChanged();
@@ -118,6 +113,9 @@ internal sealed partial class ReplicatedState
     {
         if (command is not { IsCancelled: false, Record: { IntervalMs: > 0, ExitCode: not 7 } record }) return false;
         if (IsFailed(record)) return false;
+
+        // No probe follows while a migration stands in for the history, so every plan would start the monitor again.
+        if (isAwaited && IsEndOfMigration(node, command.ResourceId)) return false;
         if (!node.History.TryGetValue(command.ResourceId, out var history)) return true;
 
         // The cleanup may have overtaken a failure of the same monitor too, which has then begun a new history.

@@ -31,6 +31,7 @@ internal sealed partial class ReplicatedState
             });
         }
 
+        ReviewMigrations();
         StatusChanged();
         Trigger();
     }
@@ -49,6 +50,7 @@ internal sealed partial class ReplicatedState
         Data.Position++;
         Data.MembershipCount++;
         Data.Lineage = round.Nonce;
+        var spokeRelease5 = Data.AllSpeakRelease5;
         Data.AllSpeakRelease5 = hellos.TrueForAll(hello => hello.Protocol >= HelloCommand.Release5Protocol);
         Data.Quorum.IsCurrent = false;
         Data.Durability.IsActive = false;
@@ -69,7 +71,9 @@ internal sealed partial class ReplicatedState
         if (hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol)) ForgetSupersededNodes();
         SettleOutsiderAttributes(hellos);
         MergeCopies(hellos, newcomers, effects);
+        MergeMigrations(hellos, newcomers, spokeRelease5, effects);
         foreach (var command in round.Since) Repeat(command, newcomers, effects);
+        ReviewMigrations();
         newcomers.ForEach(DoubtMigrationsTo);
         if (newcomers.Count > 0 && hellos.All(hello => hello.Protocol >= HelloCommand.Release4Protocol))
         {

@@ -3,283 +3,238 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <content>
-/// Live migrations. They are the one action that changes what runs on another node, and the scheduler pieces them together from two
-/// histories, of which either may be erased at any time.
+/// Keeps the record of each unfinished <see cref="Migration"/>. Only results, fencings and exchanges change it. While a member of
+/// 0.4.0 takes part there are no records, and <c>ReplicatedState.Release4Migrations.cs</c> applies instead.
 /// </content>
 internal sealed partial class ReplicatedState
 {
-    // A cache derived from the histories; null until it is needed. A stale name only costs time.
-    private HashSet<string>? _migrated;
+    private const int TimedOut = 2;
+    private const int Killed = 4;
+
+    /// <summary>The unfinished migrations, oldest first.</summary>
+    public IReadOnlyList<Migration> Migrations => Data.Migrations ?? (IReadOnlyList<Migration>)[];
 
     /// <summary>
-    /// The resources whose histories may hold a migration. Results of other resources need no check of other nodes.
+    /// Whether a migration may have put a service on a node, or still may. A stop, an empty probe or a fencing of that node then
+    /// proves nothing by itself. The answer turns false with the result or the fencing that does.
     /// </summary>
-    private HashSet<string> Migrated => _migrated ??= Data.Nodes.Values
-        .SelectMany(node => node.History)
-        .Where(pair => pair.Value.Entries.Values.Any(NamesMigration))
-        .Select(pair => pair.Key)
-        .Concat(Data.Nodes.Values.SelectMany(node => node.OpenMigrations?.Keys ?? Enumerable.Empty<string>()))
-        .ToHashSet(StringComparer.Ordinal);
+    public bool MayHaveMigratedTo(NodeRecord node, string resource) =>
+        Data.Migrations?.Exists(migration => migration.IsTargetInDoubt && migration.Resource == resource && migration.Target == node.Name)
+        == true;
 
-    private static bool NamesMigration(OperationRecord record) => record.MigrateSource is not null || record.MigrateTarget is not null;
+    /// <summary>The same for any service.</summary>
+    public bool MayHaveMigratedTo(string node) =>
+        Data.Migrations?.Exists(migration => migration.IsTargetInDoubt && migration.Target == node) == true;
 
-    private void NoteMigration(string resource, OperationRecord record)
-    {
-        if (NamesMigration(record)) Migrated.Add(resource);
-    }
+    /// <summary>Whether the result of <c>migrate_to</c> is awaited.</summary>
+    public bool IsAwaited(Migration migration) => Data.InFlight.ContainsKey(migration.Order.TransitionKey);
 
-    /// <summary>Clears the cache after histories were replaced as a whole.</summary>
-    private void ForgetMigrated() => _migrated = null;
+    /// <summary>Whether a plan can go on with the second half of a migration.</summary>
+    public bool CanResume(Migration migration) =>
+        migration.Phase == MigrationPhase.Sent && FindNode(migration.Target) is { IsMember: true, IsFenced: false };
 
-    private void OpenMigration(InFlightAction migration)
-    {
-        (Data.Nodes[migration.NodeId].OpenMigrations ??= [])[migration.ResourceId] = migration;
-        Migrated.Add(migration.ResourceId);
-        if (AllKnowNewRules) RecordAbsenceFromTarget(migration);
-    }
+    /// <summary>Whether the next plan must stop the service on the target, or fence that node.</summary>
+    public bool MustClearTarget(Migration migration) =>
+        migration is { IsTargetInDoubt: true, TargetState: MigrationTarget.MayHold }
+        && !IsAwaited(migration)
+        && !CanResume(migration)
+        && !(migration.IsHearsay && FindNode(migration.Target) is { IsMember: true });
 
-    /// <summary>
-    /// With <c>resource-discovery=never</c>, a target is not probed and counts as empty. The scheduler ignores a target without a
-    /// history, so a new plan would start the service beside the migrated copy. This record says what the plan has assumed.
-    /// </summary>
-    private void RecordAbsenceFromTarget(InFlightAction migration)
-    {
-        const int NotRunning = 7;
-        var resource = migration.ResourceId;
-        if (TargetOf(migration) is not { IsMember: true } target || target.History.ContainsKey(resource)) return;
-        if (!TransitionKey.TryParse(migration.TransitionKey, out var key)) return;
-        var history = new ResourceHistory { Class = migration.Class, Provider = migration.Provider, Type = migration.Type };
-        target.History[resource] = history;
-        Put(history, $"{resource}_last_0", new OperationRecord
-        {
-            Key = $"{resource}_monitor_0",
-            Operation = "monitor",
-            TransitionKey = (key with { ExpectedResult = NotRunning }).ToString(),
-            CallId = 0,
-            ExitCode = NotRunning,
-            Node = target.Name,
-            LastChange = migration.Since,
-            Digest = OperationDigest.All(migration.Attributes, 0),
-        });
-    }
+    /// <summary>Whether plans must see a node that is on the ring without its manager, because a service may have reached it.</summary>
+    public bool MayReceiveUnnoticed(NodeRecord target) =>
+        Migrations.Any(migration => migration.Target == target.Name && MustClearTarget(migration)) || HasOrphanedMigrationTo(target);
 
-    private static void CloseMigration(NodeRecord source, string resource)
-    {
-        source.OpenMigrations?.Remove(resource);
-        if (source.OpenMigrations is { Count: 0 }) source.OpenMigrations = null;
-    }
-
-    public NodeRecord? TargetOf(InFlightAction migration) => FindNode(migration.Attribute("CRM_meta_migrate_target") ?? "");
+    /// <summary>The newest result that has changed or probed a resource.</summary>
+    public static OperationRecord? LastActionOf(ResourceHistory? history) =>
+        history?.Entries.Values.Where(IsOneOffOnResource).MaxBy(record => record.CallId);
 
     public static OperationRecord? EntryOf(NodeRecord? node, string resource, string name) =>
         node?.History.GetValueOrDefault(resource)?.Entries.GetValueOrDefault($"{resource}_{name}_0");
 
     private static bool IsOneOffOnResource(OperationRecord record) => record is { IntervalMs: 0, Operation: not "notify" };
 
-    /// <summary>
-    /// Gives a result a later time than the earlier results at the other end of its migration. The scheduler orders
-    /// results across nodes by times that have whole seconds and come from different clocks.
-    /// </summary>
-    private OperationRecord InOrderWithMigrations(NodeRecord node, ResultCommand command)
-    {
-        static bool Involves(OperationRecord entry, NodeRecord end) => entry.MigrateSource == end.Name || entry.MigrateTarget == end.Name;
+    private bool IsEndOfMigration(NodeRecord node, string resource) => Migrations.Any(migration =>
+        migration.Resource == resource
+        && (migration.Source == node.Name || (migration.Target == node.Name && migration.Phase != MigrationPhase.Arrived)));
 
-        var record = command.Record;
-        if (!IsOneOffOnResource(record) || !Migrated.Contains(command.ResourceId)) return record;
-        foreach (var other in Data.Nodes.Values)
+    private void FollowDispatchInMigrations(InFlightAction action, List<Effect> effects)
+    {
+        if (!Data.AllSpeakRelease5)
         {
-            if (other == node || !other.History.TryGetValue(command.ResourceId, out var history)) continue;
-            foreach (var entry in history.Entries.Values)
-            {
-                if (entry.LastChange < record.LastChange || !(Involves(entry, node) || Involves(record, other))) continue;
-                record = record with { LastChange = entry.LastChange + 1 };
-            }
+            if (action is { Task: "migrate_to", IsConnection: false }) OpenMigration(action);
+            return;
         }
 
-        return record;
+        if (action.Task == "migrate_to") BeginMigration(action);
+        if (action.Task == "migrate_from") CheckSecondHalf(action, effects);
     }
 
-    /// <summary>Updates the migrations from and to a node after one of its results was recorded.</summary>
-    private void FollowMigrations(NodeRecord node, ResultCommand command)
+    private Migration BeginMigration(InFlightAction order)
     {
-        var resource = command.ResourceId;
-        if (!IsOneOffOnResource(command.Record) || !Migrated.Contains(resource)) return;
-        var mayEndMigration = command.Record.Operation == "monitor";
-        foreach (var source in Data.Nodes.Values)
+        var migration = new Migration
         {
-            if (mayEndMigration) ForgetFinishedMigration(source, node, resource);
-            if (source.OpenMigrations?.GetValueOrDefault(resource) is not { } migration) continue;
-            if (IsSettled(source, migration, node, command.Record))
-            {
-                CloseMigration(source, resource);
-            }
-            else if (source == node && IsOrphaned(source, migration))
-            {
-                // A node runs one action of a resource at a time, so the migration's agent has ended with an unknown
-                // result.
-                RecordFailedArrival(source, migration);
-                CloseMigration(source, resource);
-            }
-        }
+            Order = order,
+            Source = Data.Nodes.GetValueOrDefault(order.NodeId)?.Name ?? order.Attribute("CRM_meta_migrate_source") ?? "",
+            Target = TargetOf(order)?.Name ?? order.Attribute("CRM_meta_migrate_target") ?? "",
+        };
+
+        // The history of a node can show its part in only one migration of a resource.
+        Data.Migrations ??= [];
+        Data.Migrations.RemoveAll(older => older.Resource == migration.Resource
+            && (older.Source == migration.Source || older.Source == migration.Target || older.Target == migration.Source));
+        Data.Migrations.Add(migration);
+        return migration;
     }
 
-    /// <summary>Whether, with this result, the target's history shows the outcome of a migration.</summary>
-    private bool IsSettled(NodeRecord source, InFlightAction migration, NodeRecord node, OperationRecord result)
+    public NodeRecord? TargetOf(InFlightAction order) => FindNode(order.Attribute("CRM_meta_migrate_target") ?? "");
+
+    /// <summary>MIG-2: the second half of a service's migration follows a first half that is on record.</summary>
+    private void CheckSecondHalf(InFlightAction arrival, List<Effect> effects)
     {
-        var target = TargetOf(migration);
-        var arrival = EntryOf(target, migration.ResourceId, "migrate_from");
-        if (arrival?.MigrateSource == source.Name && arrival.TransitionKey != migration.TransitionKey) return true;
-        if (result.Operation == "start" && IsOrphaned(source, migration)) return true;
-
-        // An agent can outlive its manager. While the source is on the ring, the service may still arrive after a stop.
-        return node == target && (HasEnded(source, migration) || (result.Operation == "stop" && source.RingSince == 0));
-    }
-
-    private static bool HasEnded(NodeRecord source, InFlightAction migration) =>
-        EntryOf(source, migration.ResourceId, "migrate_to")?.TransitionKey == migration.TransitionKey;
-
-    /// <summary>Whether a service may reach a node without a result that would get it fenced again.</summary>
-    public bool MayReceiveUnnoticed(NodeRecord target) => Data.Nodes.Values.Any(source =>
-        source.OpenMigrations?.Values.Any(migration =>
-            TargetOf(migration) == target && (!AllKnowNewRules || IsOrphaned(source, migration))) == true);
-
-    /// <summary>
-    /// Whether the fencing of a node must wait for a migration to it, because no second fencing would follow a late
-    /// arrival (<see cref="DoubtFencingOfTarget"/>). The fencing of an owner cannot wait if its healthy remote nodes
-    /// would reset themselves meanwhile.
-    /// </summary>
-    public bool MustAwaitMigrationTo(NodeRecord target) =>
-        !CanFenceAgain(target)
-        && Data.InFlight.Values.Any(action =>
-            action is { Task: "migrate_to", IsConnection: false } && TargetOf(action) == target)
-        && !RemoteNodes.Any(node =>
-            node.Remote is { IsUp: true, Facts.SelfResetMs: > 0 } remote && remote.LastOwner == target.Id);
-
-    private bool CanFenceAgain(NodeRecord target) => AllKnowNewRules && target.Remote is null;
-
-    /// <summary>Whether the migration's result is neither recorded nor awaited.</summary>
-    private bool IsOrphaned(NodeRecord source, InFlightAction migration) =>
-        !Data.InFlight.ContainsKey(migration.TransitionKey) && !HasEnded(source, migration);
-
-    /// <summary>
-    /// Removes the source's record of a finished migration when the target is probed, because the target has lost its
-    /// own record. The source's record alone looks like an aborted migration, and a healthy service would be restarted.
-    /// </summary>
-    private static void ForgetFinishedMigration(NodeRecord source, NodeRecord probed, string resource)
-    {
-        if (EntryOf(source, resource, "migrate_to") is not { } migration || migration.MigrateTarget != probed.Name) return;
-        if (EntryOf(source, resource, "last") is { Operation: "stop" or "start" } last && last.CallId > migration.CallId)
-        {
-            source.History[resource].Entries.Remove(migration.Id);
-        }
-    }
-
-    /// <summary>
-    /// Does the same after nodes have joined with their own histories. The source may bring its record back, or the target may
-    /// have been probed in another partition.
-    /// </summary>
-    private void ForgetUnmatchedMigrations()
-    {
-        foreach (var source in Data.Nodes.Values)
-        {
-            foreach (var resource in source.History.Keys.Where(Migrated.Contains))
-            {
-                if (EntryOf(source, resource, "migrate_to")?.MigrateTarget is not { } name || FindNode(name) is not { } target) continue;
-                var runsThere = target.History.TryGetValue(resource, out var history) && !LocalRest.IsStopped(history);
-                var hasArrival = EntryOf(target, resource, "migrate_from")?.MigrateSource == source.Name;
-                if (runsThere && !hasArrival) ForgetFinishedMigration(source, target, resource);
-            }
-        }
-    }
-
-    /// <summary>
-    /// Fencing does not wait for a migration, so a slow agent can deliver its service to a target that has booted
-    /// again. Only a fencing that begins after the migration's success proves that the service is down.
-    /// </summary>
-    private void DoubtFencingOfTarget(InFlightAction migration, List<Effect> effects)
-    {
-        if (TargetOf(migration) is not { IsMember: false } target || !CanFenceAgain(target)) return;
-        foreach (var operation in Data.Fencing.Values)
-        {
-            if (operation.Target != target.Name || operation.Action == "on") continue;
-            if (operation.Attempts.Count > 0) operation.HasLateArrival = true;
-        }
-
-        // A fencing erases the history. A node that has left in order keeps it, and may run unmanaged services.
-        if (target is { IsExpectedDown: true, History.Count: 0 }) FenceAgain(target, effects);
-    }
-
-    private void FenceAgain(NodeRecord target, List<Effect> effects)
-    {
-        target.IsExpectedDown = false;
-        Trigger();
+        var target = NodeName(arrival.NodeId);
+        if (arrival.IsConnection || Migrations.Any(known => known.Resource == arrival.ResourceId && known.Target == target)) return;
         var text = Message.Of(
-            "event-late-migration",
-            $"Node {target.Name:node} must be fenced again: a live migration may have reached it after its reset");
-        effects.Add(new Noted(TraceTopic.Fencing, text, target.Name) { Level = TraceLevel.Warning });
+            "event-migration-unrecorded",
+            $"The migration of {arrival.ResourceId:resource} to {target:node} goes on although the cluster has no record of it. "
+            + $"This is a fault of Mainstay; please report it");
+        effects.Add(new Noted(TraceTopic.Resource, text, target, arrival.ResourceId) { Level = TraceLevel.Error });
     }
 
-    /// <summary>
-    /// Closes a successful migration before a refresh erases both histories. It would look orphaned afterwards, and the
-    /// service would be restarted although the target's probe finds it running.
-    /// </summary>
-    private void LeaveMigrationToProbes(NodeRecord source, string resource)
+    /// <summary>Records a result in its node's history, and in the migrations that it concerns.</summary>
+    /// <param name="node">The node.</param>
+    /// <param name="command">The result.</param>
+    /// <param name="action">The action that was awaited; null for any other result.</param>
+    /// <param name="effects">Receives the effects.</param>
+    private void RecordWithMigrations(NodeRecord node, ResultCommand command, InFlightAction? action, List<Effect> effects)
     {
-        if (!AllKnowNewRules || source.OpenMigrations?.GetValueOrDefault(resource) is not { } migration) return;
-        if (!HasEnded(source, migration) || IsFailed(EntryOf(source, resource, "migrate_to")!)) return;
-        if (TargetOf(migration) is { IsMember: true, IsShuttingDown: false, Remote: null }) CloseMigration(source, resource);
-    }
-
-    private void DoubtMigrationsFrom(NodeRecord source)
-    {
-        if (source.OpenMigrations is null) return;
-        foreach (var migration in source.OpenMigrations.Values) RecordFailedArrival(source, migration);
-    }
-
-    /// <summary>
-    /// Marks orphaned migrations to a node as failed. This is needed if the node joins with its own history, which
-    /// shows no arrival, or is about to leave.
-    /// </summary>
-    private void DoubtMigrationsTo(NodeRecord target)
-    {
-        foreach (var source in Data.Nodes.Values)
+        if (!Data.AllSpeakRelease5)
         {
-            if (source.OpenMigrations is null) continue;
-            foreach (var migration in source.OpenMigrations.Values)
-            {
-                if (TargetOf(migration) == target && IsOrphaned(source, migration)) RecordFailedArrival(source, migration);
-            }
+            RecordAsRelease4(node, command, action, effects);
+            return;
+        }
+
+        DropWrittenDeparture(node, command);
+        Record(node, _names.Share(command, command.Record), IsFailed(command.Record));
+        if (Data.Migrations is not { } migrations) return;
+        foreach (var migration in migrations.FindAll(migration => migration.Resource == command.ResourceId))
+        {
+            if (node.Name == migration.Source) FollowSource(migration, command, isAwaited: action is not null);
+            if (node.Name == migration.Target) FollowTarget(migration, command, isAwaited: action is not null);
+
+            // The service has been recovered, as far as the cluster's means of fencing allow.
+            if (command.Record.Operation == "start" && !migration.IsShared && !IsAwaited(migration)) migrations.Remove(migration);
         }
     }
 
-    /// <summary>
-    /// Records a failed migrate_from on the target, because the service may have arrived in part or in full. The
-    /// scheduler then stops it there before the next start.
-    /// </summary>
-    private void RecordFailedArrival(NodeRecord source, InFlightAction migration)
+    /// <summary>A tool can write the status back with a derived entry. Its call id must not make it newer than a real result.</summary>
+    private static void DropWrittenDeparture(NodeRecord node, ResultCommand command)
     {
-        var resource = migration.ResourceId;
-        if (TargetOf(migration) is not { IsMember: true } target || !target.History.TryGetValue(resource, out var history)) return;
-        var willTell = Data.InFlight.Values.Any(action =>
-            action.NodeId == target.Id && action.ResourceId == resource && action.Task == "migrate_from");
-        if (willTell || EntryOf(target, resource, "migrate_from")?.MigrateSource == source.Name) return;
-
-        var key = $"{resource}_migrate_from_0";
-        Migrated.Add(resource);
-        Put(history, key, new OperationRecord
+        if (!IsOneOffOnResource(command.Record) || !node.History.TryGetValue(command.ResourceId, out var history)) return;
+        for (var index = history.Entries.Count - 1; index >= 0; index--)
         {
-            Key = key,
-            Operation = "migrate_from",
-            TransitionKey = migration.TransitionKey,
-            CallId = history.Entries.Values.Select(entry => entry.CallId).DefaultIfEmpty(0).Max() + 1,
-            ExitCode = 1,
-            ExitReason = $"{source.Name} was lost during the migration",
-            Node = target.Name,
-            LastChange = migration.Since,
-            MigrateSource = source.Name,
-            MigrateTarget = target.Name,
-            Digest = OperationDigest.All(migration.Attributes, 0),
-        });
-        Trigger();
+            var entry = history.Entries.GetValueAtIndex(index);
+            if (entry.Operation == "migrate_to" && entry.CallId >= command.Record.CallId) history.Entries.RemoveAt(index);
+        }
     }
+
+    private void FollowSource(Migration migration, ResultCommand command, bool isAwaited)
+    {
+        var result = command.Record;
+        if (result.TransitionKey == migration.Order.TransitionKey)
+        {
+            TakeDeparture(migration, result, isSuccess: !IsFailed(result) || IsIgnored(command));
+            migration.IsSourceProbeDue = migration.MayDeliver && !command.IsLost && result.Status is TimedOut or Killed;
+            return;
+        }
+
+        if (IsAwaited(migration)) return;
+        if (!IsOneOffOnResource(result))
+        {
+            // A monitor that was started again makes the owner of a connection give up the hand-over.
+            if (isAwaited && result.IntervalMs > 0 && migration is { IsConnection: true, Phase: MigrationPhase.Sent }) migration.Break();
+            return;
+        }
+
+        if (migration.MayDeliver)
+        {
+            // A node runs one action of a resource at a time, so any answer shows that the migration's agent has ended.
+            if (result.Status != 0) return;
+            if (result is { Operation: "monitor", ExitCode: 0 }) migration.BreakUndelivered();
+            else migration.Break();
+            Trigger();
+        }
+
+        if (result.Operation is "stop" or "start") migration.SettleSource();
+    }
+
+    private void TakeDeparture(Migration migration, OperationRecord result, bool isSuccess)
+    {
+        if (migration.Phase != MigrationPhase.Sending) return;
+        migration.Departure = result;
+        if (isSuccess) migration.Deliver();
+        else if (result.Status == 0) migration.BreakUndelivered();
+
+        // The running plan may know neither that the target must be fenced again, nor that it must not leave yet.
+        if (!CanResume(migration) || FindNode(migration.Target) is { IsShuttingDown: true }) Trigger();
+    }
+
+    private void FollowTarget(Migration migration, ResultCommand command, bool isAwaited)
+    {
+        var result = command.Record;
+        if (migration.Phase == MigrationPhase.Arrived) return;
+        if (IsArrivalOf(migration, result))
+        {
+            TakeArrival(migration, result, isSuccess: !IsFailed(result) || IsIgnored(command));
+            return;
+        }
+
+        if (migration.IsHearsay && result.TransitionKey == ProbeKey(migration, NotRunningCode)) migration.SettleTarget();
+        if (result.Operation is not ("stop" or "start")) return;
+        if (migration.MayDeliver)
+        {
+            var isStopped = result.Operation == "stop" && !IsFailed(result);
+            if (isStopped && migration.TargetState == MigrationTarget.MayHold) migration.TargetState = MigrationTarget.StoppedEarly;
+            return;
+        }
+
+        migration.Break();
+        if (isAwaited && !migration.EarlyAttempts.Contains(result.TransitionKey)) migration.SettleTarget();
+        else Trigger();
+    }
+
+    private static bool IsArrivalOf(Migration migration, OperationRecord result) =>
+        result.Operation == "migrate_from" && string.Equals(result.MigrateSource, migration.Source, StringComparison.OrdinalIgnoreCase);
+
+    private static void TakeArrival(Migration migration, OperationRecord result, bool isSuccess)
+    {
+        migration.Arrival = result;
+        migration.Break();
+        migration.TargetState = MigrationTarget.MayHold;
+        migration.EarlyAttempts.Clear();
+        if (isSuccess && migration.Departure is not null) migration.Phase = MigrationPhase.Arrived;
+        else if (isSuccess) migration.SettleTarget();
+    }
+
+    /// <summary>Follows the successful fencing of a node.</summary>
+    /// <param name="node">The node.</param>
+    /// <param name="id">The fencing operation; null if an administrator has confirmed that the node is down.</param>
+    /// <param name="device">The device.</param>
+    private void FollowFencingInMigrations(string node, string? id, string? device)
+    {
+        foreach (var migration in Migrations)
+        {
+            var isSource = string.Equals(migration.Source, node, StringComparison.OrdinalIgnoreCase);
+            var isTarget = string.Equals(migration.Target, node, StringComparison.OrdinalIgnoreCase);
+            if (isSource) migration.SettleSource();
+            if (isTarget && id is null) migration.SettleTarget();
+            if (isTarget && id is not null) migration.FenceTarget(id, IsSelfReset(device));
+            if (isSource || isTarget) Trigger();
+        }
+    }
+
+    /// <summary>Whether a device relies on a program on the fenced host, which does not run until the cluster is started there.</summary>
+    private bool IsSelfReset(string? device) =>
+        device == SelfFencing.Device
+        || EffectiveResource.Primitives(_configuration.Section("resources"))
+            .Any(primitive => primitive.Id == InstanceName.Base(device ?? "") && primitive.Type is "fence_sbd" or "external/sbd");
 }

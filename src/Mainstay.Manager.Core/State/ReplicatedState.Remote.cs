@@ -120,20 +120,6 @@ internal sealed partial class ReplicatedState
         AdoptRemoteCopies(node, command.Running ?? [], effects);
     }
 
-    /// <summary>
-    /// A start or a stop erases the member's record of a takeover. The other half of that migration would then look like a failure
-    /// of the connection, and the node would be fenced.
-    /// </summary>
-    private void ForgetHandOversTo(uint member, string connection)
-    {
-        var id = $"{connection}_migrate_to_0";
-        foreach (var source in RingNodes)
-        {
-            var entries = source.History.GetValueOrDefault(connection)?.Entries;
-            if (entries?.GetValueOrDefault(id)?.MigrateTarget == NodeName(member)) entries.Remove(id);
-        }
-    }
-
     /// <summary>Whether the same daemon has run all the time since the owner was lost, so that its attributes still hold.</summary>
     private static bool HasOutlivedOwner(RemoteRecord remote, RemoteDaemonFacts daemon, long now) =>
         remote.OwnerLostAt is { } lostAt && daemon.UptimeSeconds + UptimeToleranceSeconds >= now - lostAt;
@@ -382,7 +368,9 @@ internal sealed partial class ReplicatedState
 
     private void ApplyGuestFenced(GuestFencedCommand command, List<Effect> effects)
     {
-        if (FindRemote(command.Node) is { } node && node.Remote!.UpAt <= command.Base) MarkRemoteFenced(node, command.Seconds, effects);
+        if (FindRemote(command.Node) is not { } node || node.Remote!.UpAt > command.Base) return;
+        FollowFencingInMigrations(node.Name, $"guest {command.Base}", device: null);
+        MarkRemoteFenced(node, command.Seconds, effects);
     }
 
     private void ApplyRemoteMaintenance(RemoteMaintenanceCommand command)

@@ -176,6 +176,7 @@ internal sealed partial class ReplicatedState
             default: break; // Exchange and digest commands are the members' own business, not the state's.
         }
 
+        PursueMigrations(command.Seconds, effects);
         effects.AddRange(_written);
         _written.Clear();
     }

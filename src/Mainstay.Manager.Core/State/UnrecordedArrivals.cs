@@ -5,7 +5,7 @@ namespace Mainstay.Manager.Core;
 
 /// <summary>
 /// A live migration puts a service on its target before any action runs there, so the target's history still says "stopped". The
-/// record of the migration can be lost with the source's manager or with a state that is given up. After nodes have joined, the
+/// record of the migration is not stored on disk, and is lost with the last manager that knew of it. After nodes have joined, the
 /// members are therefore probed again for each migratable resource that seems to run on none of them.
 /// </summary>
 internal static class UnrecordedArrivals
@@ -29,27 +29,15 @@ internal static class UnrecordedArrivals
             var resource = members.Key;
             if (!members.All(node => LocalRest.IsStopped(node.History[resource]))) continue;
 
-            // The scheduler needs both histories to recover a migration that is on record.
-            var ends = state.Data.Nodes.Values.SelectMany(source => UnfinishedEnds(state, source, resource)).ToList();
-            foreach (var node in members.Except(ends))
-            {
-                if (CanForget(node, node.History[resource])) node.History.Remove(resource);
-            }
+            var ends = state.Data.Nodes.Values.SelectMany(source => state.UnfinishedEnds(source, resource)).ToList();
+            foreach (var node in members.Except(ends)) ForgetIfStopped(node, resource, node.History[resource]);
         }
     }
 
-    /// <summary>
-    /// The executor keeps its history when the state's is erased. The new probe replaces the stop that ended a migration from this
-    /// node, which would make that migration look unfinished at the next join.
-    /// </summary>
-    public static void ForgetDeparture(NodeRecord own, ResultCommand result)
+    /// <summary>Erases one history that says "stopped", if a probe will replace it.</summary>
+    public static void ForgetIfStopped(NodeRecord node, string resource, ResourceHistory history)
     {
-        if (result.Record is not { Operation: "monitor", IntervalMs: 0 }) return;
-        if (ReplicatedState.EntryOf(own, result.ResourceId, "migrate_to") is not { } departure) return;
-        if (ReplicatedState.EntryOf(own, result.ResourceId, "last") is { Operation: "stop" } stop && stop.CallId > departure.CallId)
-        {
-            own.History[result.ResourceId].Entries.Remove(departure.Id);
-        }
+        if (node.IsMember && LocalRest.IsStopped(history) && CanForget(node, history)) node.History.Remove(resource);
     }
 
     /// <summary>A node that shuts down is not probed, and failures and shutdown locks must go on deciding the placement.</summary>
@@ -60,17 +48,6 @@ internal static class UnrecordedArrivals
 
     private static bool IsFailure(OperationRecord entry) =>
         ReplicatedState.IsFailed(entry) && entry is not { Operation: "monitor", IntervalMs: 0, Status: 0, ExitCode: 0 or 7 };
-
-    private static IEnumerable<NodeRecord> UnfinishedEnds(ReplicatedState state, NodeRecord source, string resource)
-    {
-        var open = source.OpenMigrations?.GetValueOrDefault(resource);
-        var departure = ReplicatedState.EntryOf(source, resource, "migrate_to");
-        var name = open?.Attribute("CRM_meta_migrate_target") ?? departure?.MigrateTarget;
-        if (name is null || state.FindNode(name) is not { IsMember: true } target) return [];
-        if (!target.History.TryGetValue(resource, out var history)) return [];
-        var isUnfinished = open is not null || history.Entries.Values.All(entry => entry.LastChange < departure?.LastChange);
-        return isUnfinished ? [source, target] : [];
-    }
 
     /// <summary>
     /// Finds the resources that may migrate. Rules and precedence are ignored, because a false match only costs a

@@ -11,6 +11,7 @@ namespace Mainstay.Manager.Core;
 /// <param name="forScheduler">See <see cref="StatusView.Compose"/>.</param>
 internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
 {
+    private readonly MigrationHistories _migrations = new(state, forScheduler);
     private ILookup<uint, InFlightAction>? _pending;
     private HashSet<string>? _migrated;
     private HashSet<string?>? _uncloned;
@@ -42,13 +43,20 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
         foreach (var (id, history) in node.History)
         {
             if (!IsShown(id, history)) continue;
-            var records = history.IsConnection ? ConnectionHistory.Shown(state, node, id, history) : history.Entries.Values;
-            shown.Add(Resource(AttributesOf(id, history), records, pending[id], node));
+            shown.Add(Resource(AttributesOf(id, history), Finished(node, id, history), pending[id], node));
         }
 
         var finishedCount = shown.Count;
+        var migrating = MigratingWithoutHistory(node);
+        foreach (var (id, order) in migrating)
+        {
+            var records = _migrations.Derive(node, id);
+            if (records.Count > 0 || pending.Contains(id)) shown.Add(Resource(AttributesOf(order), records, pending[id], node));
+        }
+
         foreach (var actions in pending)
         {
+            if (migrating.ContainsKey(actions.Key)) continue;
             if (node.History.TryGetValue(actions.Key, out var history) && IsShown(actions.Key, history)) continue;
             shown.Add(Resource(new ResourceAttributes(actions.First()), [], actions, node));
         }
@@ -62,6 +70,29 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
     /// to move them there. The connection's family is held until the action has ended, so nothing is done twice.
     /// </summary>
     private static bool IsPendingShown(InFlightAction action) => action is { Task: not ("notify" or "cancel"), IsConnection: false };
+
+    private IList<OperationRecord> Finished(NodeRecord node, string id, ResourceHistory history)
+    {
+        if (state.Data.AllSpeakRelease5 && (HasMigration(history) || IsMigrating(id))) return _migrations.Derive(node, id);
+        return history.IsConnection ? ConnectionHistory.Shown(state, node, id, history) : history.Entries.Values;
+    }
+
+    private bool IsMigrating(string id) => state.Migrations.Count > 0 && state.Migrations.Any(migration => migration.Resource == id);
+
+    /// <summary>The first halves of the migrations from or to a node that has no history of their resources, by resource.</summary>
+    private SmallMap<InFlightAction> MigratingWithoutHistory(NodeRecord node)
+    {
+        var orders = new SmallMap<InFlightAction>(capacity: 0);
+        foreach (var migration in _migrations.At(node))
+        {
+            if (IsWanted(migration.Resource) && !node.History.ContainsKey(migration.Resource)) orders[migration.Resource] = migration.Order;
+        }
+
+        return orders;
+    }
+
+    private ResourceAttributes AttributesOf(InFlightAction order) =>
+        AttributesOf(order.ResourceId, new ResourceHistory { Class = order.Class, Provider = order.Provider, Type = order.Type });
 
     private ResourceAttributes AttributesOf(string id, ResourceHistory history)
     {
@@ -122,6 +153,7 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
             .Where(pair => HasMigration(pair.Value))
             .Select(pair => pair.Key)
             .Concat(state.Data.InFlight.Values.Where(action => IsMigration(action.Task)).Select(action => action.ResourceId))
+            .Concat(state.Migrations.Select(migration => migration.Resource))
             .ToHashSet(StringComparer.Ordinal);
         return _migrated.Contains(id);
     }

@@ -42,36 +42,6 @@ public sealed class RemoteFaultTests
     }
 
     [Theory]
-    [InlineData("remote1", "vm", null)]
-    [InlineData("guest1", "vm", null)]
-    [InlineData("node2", null, "node3")]
-    public void A_refresh_between_the_halves_of_a_migration_does_not_restart_the_service(string targetName, string? resource, string? node)
-    {
-        var setup = new RemoteSetup { Remotes = 1, Guests = 1, Singles = 0 };
-        var plans = setup.Compose(3);
-        plans.AddMigratable("vm", 3);
-        var cluster = StartWithRemotes(setup, plans);
-        var (source, target) = (cluster[3], cluster.FindHost(targetName)!);
-        cluster.AssertRunsOn("vm", source.Name);
-
-        // The source's probe answers after the target's.
-        source.Agents.DurationMs = 2000;
-        cluster.Prefer(source, "vm", targetName, score: 1000);
-        cluster.RunUntil(() => target.Agents.IsActive("vm"), "the service has arrived");
-        Assert.Contains("migrate_to vm", source.Agents.History);
-
-        // A busy coordinator widens the gap before it orders migrate_from.
-        Assert.Equal("node1", source.Core.GetStatus().Coordinator);
-        cluster[1].HangManager(200);
-        cluster.RunFor(50);
-        cluster.Refresh(source, resource, node);
-        cluster.RunFor(30_000);
-
-        cluster.AssertRunsOn("vm", targetName);
-        KnownFault.Expect("refresh-during-migration", () => Assert.DoesNotContain("stop vm", target.Agents.History));
-    }
-
-    [Theory]
     [InlineData("shuts down")]
     [InlineData("is in standby")]
     public void A_remote_node_is_not_fenced_while_the_manager_that_could_take_it_over_may_still_return(string thirdMember)

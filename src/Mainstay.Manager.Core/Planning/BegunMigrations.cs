@@ -1,0 +1,107 @@
+using System.Xml.Linq;
+using Mainstay.Cib;
+using Mainstay.Scheduler;
+
+namespace Mainstay.Manager.Core;
+
+/// <summary>What plans need to know of unfinished migrations besides the <see cref="MigrationHistories"/>.</summary>
+internal static class BegunMigrations
+{
+    /// <summary>
+    /// Gives each target the least score that breaks a tie. The scheduler would otherwise take the node with the fewest resources.
+    /// If that count changed during the migration, it would restart the service to get it to another target.
+    /// </summary>
+    public static void PreferTargets(XElement? constraints, ReplicatedState state)
+    {
+        var sent = state.Migrations.Where(state.CanResume).Select(migration => migration.Order);
+        foreach (var migration in sent.Concat(state.HalfDoneOpenMigrations()))
+        {
+            // A constraint cannot name the instance of a clone, and a connection keeps its target without one.
+            if (migration.IsConnection || migration.Attribute("CRM_meta_clone") is not null) continue;
+            if (migration.Attribute("CRM_meta_migrate_target") is not { } target) continue;
+            constraints?.Add(new XElement(
+                "rsc_location",
+                new XAttribute("id", $"mainstay-migration-{migration.ResourceId}-{target}"),
+                new XAttribute("rsc", migration.ResourceId),
+                new XAttribute("node", target),
+                new XAttribute("score", "1")));
+        }
+    }
+
+    /// <summary>
+    /// Tells the scheduler which remote nodes are connected. Like Pacemaker's, it otherwise takes a remote target for lost. It would
+    /// restart the service after a successful <c>migrate_to</c>, and would not stop it on the target after a failed one.
+    /// </summary>
+    public static void MarkConnectedRemotes(XElement? status, ReplicatedState state)
+    {
+        var connected = state.RemoteNodes
+            .Where(node => node.Remote is { IsUp: true, Owner: not 0 })
+            .Select(node => node.CibId)
+            .ToHashSet(StringComparer.Ordinal);
+        if (connected.Count == 0) return;
+        foreach (var node in status?.Elements("node_state") ?? [])
+        {
+            if (connected.Contains(node.Id() ?? "")) node.SetAttributeValue(ClusterNode.ConnectedAttribute, "true");
+        }
+    }
+
+    /// <summary>Why an action on a migrating resource must wait; null if it need not.</summary>
+    public static Wait? FindWait(GraphRun run, Step step, uint nodeId, ReplicatedState state)
+    {
+        if (!state.Data.AllSpeakRelease5) return state.AwaitsTargetsProbe(run, step, nodeId) ? Wait.ForMigrationProbe() : null;
+        if (state.Migrations.Count == 0 || step.IsProbe) return null;
+        foreach (var migration in state.Migrations.Where(migration => migration.Resource == step.Resource))
+        {
+            if (FindWait(migration, run, step, state) is { } wait) return wait;
+        }
+
+        return null;
+    }
+
+    /// <summary>Why a node may not shut down yet. A service that arrived after its manager had left could not be stopped.</summary>
+    public static Wait? FindShutdownWait(NodeRecord node, ReplicatedState state)
+    {
+        var incoming = state.Migrations.FirstOrDefault(migration =>
+            migration.MayDeliver && migration.Target == node.Name && state.IsAwaited(migration));
+        return incoming is null ? null : Wait.ForAction(incoming.Order, state);
+    }
+
+    private static Wait? FindWait(Migration migration, GraphRun run, Step step, ReplicatedState state)
+    {
+        var task = step.Action.Task;
+        if (task == "start" && migration is { TargetState: MigrationTarget.OutOfReach, IsShared: false })
+        {
+            return Wait.ForMigrationTarget(migration.Target);
+        }
+
+        // Without quorum, others count on the stops.
+        if (!state.Data.Quorum.IsQuorate) return null;
+
+        // A stop on the target would have to be repeated once the source can no longer deliver.
+        if (task == "stop" && migration.MayDeliver && run.IsFencing(migration.Source)) return Wait.ForFencing(migration.Source);
+        return FindLook(migration, run, state);
+    }
+
+    /// <summary>
+    /// A plan takes a node for down while its connection or its machine is unknown, and would give the migration up. The results
+    /// of these steps lead to a plan that goes on with it.
+    /// </summary>
+    private static Wait? FindLook(Migration migration, GraphRun run, ReplicatedState state)
+    {
+        List<string?> concerned = [migration.Resource];
+        foreach (var end in (NodeRecord?[])[state.FindRemote(migration.Source), state.FindRemote(migration.Target)])
+        {
+            if (end?.Remote is not { } remote) continue;
+            if (remote is { IsUp: true, Owner: 0 } && run.Beginnings(end.Name).Any(IsUnderWay)) return Wait.ForConnectionChange(end.Name);
+            concerned.Add(end.Name);
+            concerned.Add(remote.Facts?.Container);
+        }
+
+        if (!run.HasOpenProbes) return null;
+        var probe = run.Steps.FirstOrDefault(step =>
+            step.IsProbe && IsUnderWay(step) && concerned.Contains(step.Resource) && state.FindNode(step.Action.NodeName)?.IsMember == true);
+        return probe is null ? null : Wait.ForProbe(probe);
+    }
+
+    private static bool IsUnderWay(Step step) => step is { IsOpen: true, IsSkipped: false };
+}
