@@ -63,6 +63,25 @@ public sealed class MigrationRecordTests
         AssertMigrated(cluster, source, target);
     }
 
+    [Theory]
+    [InlineData("remote1 node2")]
+    [InlineData("guest1 node2")]
+    public void The_loss_of_the_source_during_its_stop_does_not_restart_the_service(string route)
+    {
+        var (cluster, source, target) = Begin(route);
+        cluster.RunUntil(() => target.Agents.History.Contains("migrate_from vm"), "the service has arrived");
+        cluster.RunFor(500);
+
+        if (source is SimRemoteHost { Machine: { } machine, Carrier: { } carrier }) carrier.Agents.Crash(machine);
+        else source.PowerOff();
+        cluster.RunFor(180_000);
+
+        cluster.AssertRunsOn("vm", target.Name);
+        Assert.False(target.Agents.History.Contains("stop vm"), cluster.Tail());
+        Assert.Empty(cluster[2].Core.State!.Migrations);
+        Assert.Empty(cluster.Violations);
+    }
+
     [Fact]
     public void Tools_still_see_the_ends_of_a_finished_migration()
     {

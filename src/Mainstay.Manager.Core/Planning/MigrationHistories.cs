@@ -23,7 +23,7 @@ internal sealed class MigrationHistories(ReplicatedState state, bool forSchedule
     {
         var own = node.History.GetValueOrDefault(resource);
         var entries = Alone(node, resource, own);
-        if (IsUnseenGuest(node)) return entries;
+        if (IsUnseenGuest(node)) return HasLeft(node, resource) && entries.Exists(IsCutOffStop) ? [] : entries;
         foreach (var migration in At(node).Where(migration => migration.Resource == resource))
         {
             entries = migration.Source == node.Name ? OnSource(migration, node, own, entries) : OnTarget(migration, node, entries);
@@ -31,6 +31,12 @@ internal sealed class MigrationHistories(ReplicatedState state, bool forSchedule
 
         return entries;
     }
+
+    /// <summary>
+    /// Whether a stop has failed only because its node was lost. After an arrival, the scheduler would take that failure for a second
+    /// copy, and restart the service on the target. The stop is still due instead, and the fencing of the source implies it.
+    /// </summary>
+    public static bool IsCutOffStop(OperationRecord result) => result is { Operation: "stop", Status: RemoteResults.NoConnection };
 
     private static bool EndsWithDeparture(ResourceHistory? history) =>
         ReplicatedState.LastActionOf(history) is { Operation: "migrate_to" } last && !ReplicatedState.IsFailed(last);
@@ -124,7 +130,7 @@ internal sealed class MigrationHistories(ReplicatedState state, bool forSchedule
         }
 
         var entries = own is { IsConnection: true } ? ConnectionHistory.Shown(state, source, migration.Resource, own) : own?.Entries.Values;
-        return WithNewest((entries ?? []).Select(Unnamed), departure);
+        return WithNewest((entries ?? []).Where(entry => !hasArrived || !IsCutOffStop(entry)).Select(Unnamed), departure);
     }
 
     private List<OperationRecord> OnTarget(Migration migration, NodeRecord target, List<OperationRecord> alone)
@@ -158,6 +164,9 @@ internal sealed class MigrationHistories(ReplicatedState state, bool forSchedule
             Digest = migration.Departure!.Digest,
         };
     }
+
+    private bool HasLeft(NodeRecord node, string resource) => At(node).Any(migration =>
+        migration.Phase == MigrationPhase.Arrived && migration.Resource == resource && migration.Source == node.Name);
 
     private bool IsKnownOn(NodeRecord? node, string resource) =>
         node?.History.GetValueOrDefault(resource) is { } history

@@ -16,7 +16,7 @@ internal static class RemoteResults
     private const int Done = 0;
     private const int TimedOut = 2;
     private const int Error = 4;
-    private const int NoConnection = 8;
+    public const int NoConnection = 8;
 
     public static RemoteResult Success { get; } = new(0, Done);
 

@@ -164,6 +164,7 @@ internal sealed partial class ReplicatedState
             Trigger();
         }
 
+        if (migration.Phase == MigrationPhase.Arrived && MigrationHistories.IsCutOffStop(result)) return;
         if (result.Operation is "stop" or "start") migration.SettleSource();
     }
 
