@@ -131,8 +131,11 @@ public sealed class ManagerMutationTests
         var node = NodeOf(cluster, "vm");
         cluster.Nodes.ForEach(each => each.Agents.DurationMs = 4000);
         Change(cluster, "standby", "true", node);
-        cluster.Disturb();
         cluster.RunUntil(() => node.Agents.IsBusy, "the migration begins");
+
+        // Neither another service nor the least preferred node is a reason to give the migration up.
+        cluster.Disturb("web");
+        cluster.Disturb("node1");
         for (var change = 0; change < 3; change++)
         {
             cluster.RunFor(500);

@@ -135,8 +135,8 @@ internal static class Excuses
 
     public static Excuse MigrationBesideFault { get; } = Define(
         "migration-beside-fault", "cluster", "MIG-1",
-        "A migrating service is stopped after a fault or a change during the migration.",
-        new StatedReason("The event may be a reason to give the migration up. Too wide: it need not concern the service."));
+        "A migrating service is stopped after a fault or a change of that service, of an end, or of a host that it prefers.",
+        new StatedReason("The event may be a reason to give the migration up. A split or a change of the whole cluster counts too."));
 
     public static Excuse MigrationOfCutOffGuest { get; } = Define(
         "migration-of-cut-off-guest", "cluster", "MIG-1",
@@ -145,7 +145,7 @@ internal static class Excuses
 
     public static Excuse MigrationToLeavingNode { get; } = Define(
         "migration-to-leaving-node", "cluster", "MIG-1",
-        "A migrating service is stopped after its target was told to shut down.",
+        "A migrating service is stopped after its target, or that guest's host, was told to shut down.",
         new StatedReason("The ring can deliver that request after the migration has begun."));
 
     public static Excuse OrderBehindLateAction { get; } = Define(

@@ -137,7 +137,7 @@ internal sealed class SceneHostFaults : ManagerChecker
     private void Harm(SimHost host, ManagerFault ofMember, ManagerFault ofRemote)
     {
         _harmed.Add(host);
-        Cluster.Disturb();
+        Cluster.Disturb(host.Name);
         Cluster.Notify(checker => checker.FaultDrawn(host is SimNode ? ofMember : ofRemote));
         if (host is SimRemoteHost remote) Cluster.Notify(checker => checker.Struck(remote));
     }

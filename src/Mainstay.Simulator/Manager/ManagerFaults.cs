@@ -73,7 +73,7 @@ internal sealed class ManagerFaults
         _cluster.Notify(checker => checker.FaultDrawn(kind));
         var owner = Combined is null || _random.Below(2) == 0 ? Remote?.AnyOwner() : null;
         var node = owner ?? _cluster.Nodes[_random.Below(_cluster.Nodes.Count)];
-        if (kind != ManagerFault.Changes) _cluster.Disturb();
+        Announce(kind, node);
         switch (kind)
         {
             case ManagerFault.ServiceCrash: CrashService(); break;
@@ -103,7 +103,7 @@ internal sealed class ManagerFaults
     public void Heal()
     {
         _cluster.Note($"HEAL");
-        _cluster.Disturb();
+        foreach (var node in _cluster.Nodes.Where(node => node.IsHung || node.IsPaused)) _cluster.Disturb(node.Name);
         _cluster.Devices.Mood = DeviceMood.Works;
         _cluster.Courses?.Heal();
         _planner.Heal();
@@ -132,6 +132,26 @@ internal sealed class ManagerFaults
         }
     }
 
+    /// <summary>Tells the checkers whom a fault concerns, unless they learn that from the fault itself or from its effects.</summary>
+    private void Announce(ManagerFault kind, SimNode node)
+    {
+        switch (kind)
+        {
+            case ManagerFault.ManagerHang or ManagerFault.HostPause or ManagerFault.RingRestart or ManagerFault.Disk:
+            case ManagerFault.PowerLoss or ManagerFault.ManagerKill or ManagerFault.Shutdown:
+                _cluster.Disturb(node.Name);
+                break;
+            case ManagerFault.ServiceCrash or ManagerFault.FalseAlarm or ManagerFault.Agents or ManagerFault.Changes:
+            case ManagerFault.Device or ManagerFault.DeviceUnreachable or ManagerFault.Scheduler or ManagerFault.ClockStep:
+            case ManagerFault.AgentReload or ManagerFault.Deletion or ManagerFault.DeletionAtRestart:
+            case var _ when RemoteFaults.Kinds.Contains(kind):
+                break;
+            default:
+                _cluster.Disturb();
+                break;
+        }
+    }
+
     private SimService? AnyService()
     {
         List<SimService> running =
@@ -149,6 +169,7 @@ internal sealed class ManagerFaults
     {
         if (AnyService() is not { } service) return;
         _cluster.Note($"FALSE ALARM {service.Id} on {service.Node.Name}");
+        _cluster.Disturb(service.Id);
         service.Node.Agents.FailMonitor(service.Id);
     }
 
@@ -274,7 +295,7 @@ internal sealed class ManagerFaults
     {
         if (!node.IsRunning || node.IsHung || node.IsPaused) return;
         _cluster.Note($"SHUT DOWN {node.Name}");
-        node.Ask(id => new Mainstay.Manager.Core.ShutDown(id), _ => _cluster.Disturb());
+        node.Ask(id => new Mainstay.Manager.Core.ShutDown(id), _ => _cluster.Disturb(node.Name));
         _cluster.At(_random.Between(5000, 120_000), node.StartManager);
     }
 }

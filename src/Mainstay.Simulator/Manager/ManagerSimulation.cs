@@ -311,7 +311,7 @@ public sealed class ManagerSimulation
             .FirstOrDefault(service => service.Life == ServiceLife.Up && _plans.IsSingle(service.Id));
         if (coordinator is null || service is null) return true;
         _faults.Counts[(int)ManagerFault.DeadCoordinator]++;
-        _cluster.Disturb();
+        _cluster.Disturb(coordinator.Name);
         coordinator.HangManager(long.MaxValue / 4);
         service.Node.Agents.Crash(service.Id);
         if (!_cluster.TryRunUntil(() => _cluster.Where(service.Id).Count > 0, ReplaceMaxMs))

@@ -35,6 +35,9 @@ internal sealed class Setting
     /// <summary>A change of it is no reason to touch any service.</summary>
     public bool IsHarmless { get; init; }
 
+    /// <summary>The node or the resource that a change of it concerns; null for all.</summary>
+    public string? Subject { get; init; }
+
     /// <summary>The services that a change of it restarts, for <see cref="Checkers.InterruptionChecker"/>.</summary>
     public IReadOnlyList<string> Interrupts { get; init; } = [];
 
@@ -223,6 +226,7 @@ internal static class Settings
         return new Setting
         {
             Id = $"{id}-{name}",
+            Subject = string.Create(CultureInfo.InvariantCulture, $"node{node}"),
             Normal = normal,
             Values = values,
             Write = value => Modify("nodes", string.Create(
@@ -234,6 +238,7 @@ internal static class Settings
     private static Setting Meta(string tag, string top, string name, string normal, params string[] values) => new()
     {
         Id = $"{top}-{name}",
+        Subject = top,
         Normal = normal,
         Values = values,
         Write = value => Modify(
@@ -245,6 +250,7 @@ internal static class Settings
     private static Setting Location(string top, int node) => new()
     {
         Id = top + "-place",
+        Subject = top,
         Attribute = "score",
         Normal = "0",
         Values = ["INFINITY", "-INFINITY", "50"],
@@ -256,6 +262,7 @@ internal static class Settings
     public static Setting Extra(int monitorSeconds) => new()
     {
         Id = ExtraId,
+        Subject = ExtraId,
         Attribute = "type",
         Normal = null,
         Values = [SimAgentType.For("extra").Name],

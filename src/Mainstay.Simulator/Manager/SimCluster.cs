@@ -107,9 +107,6 @@ internal sealed class SimCluster
     /// <summary>What the checkers have let pass.</summary>
     public ExcuseCounts Excused { get; } = new();
 
-    /// <summary>When there was the last reason for the cluster to do anything.</summary>
-    public long LastDisturbance { get; private set; }
-
     /// <summary>Events handled.</summary>
     public long EventCount { get; private set; }
 
@@ -159,7 +156,8 @@ internal sealed class SimCluster
     }
 
     /// <summary>Something happens that the cluster has to do something about.</summary>
-    public void Disturb() => LastDisturbance = Now;
+    /// <param name="subject">The host or the resource that it concerns; null for the whole cluster.</param>
+    public void Disturb(string? subject = null) => Notify(checker => checker.Disturbed(subject));
 
     public void At(long delayMs, Action action) => _events.Schedule(Now + delayMs, action);
 

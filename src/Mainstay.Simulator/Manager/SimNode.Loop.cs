@@ -85,10 +85,11 @@ internal sealed partial class SimNode
                 take(message.ToInput());
                 break;
             case SimMembership change:
-                _cluster.Disturb();
+                foreach (var id in change.Joined.Concat(change.Left.Select(left => left.NodeId))) _cluster.Disturb($"node{id}");
                 take(new MembershipInput(change.Members, change.Joined, change.Left));
                 break;
             case SimQuorum quorum:
+                if (!quorum.Quorum.IsQuorate) _cluster.Disturb(Name);
                 take(new QuorumInput(quorum.Quorum));
                 break;
             default:

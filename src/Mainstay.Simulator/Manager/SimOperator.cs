@@ -227,8 +227,10 @@ internal sealed class SimOperator
     private void CleanUp(SimNode by, bool isRefresh)
     {
         _cluster.Note($"{(isRefresh ? "REFRESH" : "CLEAN UP")} through {by.Name}");
-        _cluster.Disturb();
-        by.Ask(id => new CleanUp(id, Resource: null, Node: null, Operation: null, IntervalMs: null, isRefresh), _ => _cluster.Disturb());
+        _cluster.Disturb(Checkers.MigrationGrounds.Histories);
+        by.Ask(
+            id => new CleanUp(id, Resource: null, Node: null, Operation: null, IntervalMs: null, isRefresh),
+            _ => _cluster.Disturb(Checkers.MigrationGrounds.Histories));
     }
 
     private void ChangeSetting(SimNode by) => ChangeSetting(by, _settings[_random.Below(_settings.Count)]);
@@ -243,11 +245,11 @@ internal sealed class SimOperator
     private void SetAttribute(SimNode by, string node, string name, string? value, bool harmless, Action? done = null)
     {
         _cluster.Note($"CHANGE {name}[{node}] = {value}");
-        if (!harmless) _cluster.Disturb();
+        if (!harmless) _cluster.Disturb(node);
         var change = new AttributeChange { Name = name, Node = node, Value = value };
         by.Ask(id => new SetAttribute(id, change, DampeningMs: null), answer =>
         {
-            if (!harmless) _cluster.Disturb();
+            if (!harmless) _cluster.Disturb(node);
             if (answer is Accepted or Refused { Code: AnswerCodes.NoSuch }) done?.Invoke();
         });
     }
@@ -263,7 +265,7 @@ internal sealed class SimOperator
         }
 
         _cluster.Note($"CHANGE {setting.Id} = {value} through {node.Name}");
-        if (!setting.IsHarmless) _cluster.Disturb();
+        if (!setting.IsHarmless) _cluster.Disturb(setting.Subject);
         foreach (var service in setting.Interrupts) _cluster.Notify(checker => checker.InterruptionOrdered(service));
         if (setting.Id == Settings.Maintenance && value == "true") _cluster.Notify(static checker => checker.MaintenanceOrdered());
         setting.Ask(value);
@@ -272,7 +274,7 @@ internal sealed class SimOperator
         var isUrgent = _cluster.Mutation == ManagerMutation.FencingRaceNotAwaited;
         node.Ask(id => new ChangeCib(id, setting.Write(value), IsDryRun: false) { IsUrgent = isUrgent }, answer =>
         {
-            if (!setting.IsHarmless) _cluster.Disturb();
+            if (!setting.IsHarmless) _cluster.Disturb(setting.Subject);
             setting.Answer(value, answer);
             if (answer is CibChanged { Changed: false }) DoubtNewerDisks(node, setting);
             if (answer is Refused { Code: not (AnswerCodes.Disconnected or AnswerCodes.NoQuorum or AnswerCodes.InputOutput) } refused)

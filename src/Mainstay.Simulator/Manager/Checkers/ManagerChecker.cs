@@ -126,6 +126,11 @@ internal abstract class ManagerChecker
     {
     }
 
+    /// <inheritdoc cref="SimCluster.Disturb"/>
+    public virtual void Disturbed(string? subject)
+    {
+    }
+
     /// <summary>A fault is about to hit a remote host or a guest, its daemon or its network.</summary>
     public virtual void Struck(SimRemoteHost host)
     {

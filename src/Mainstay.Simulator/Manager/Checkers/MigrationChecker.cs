@@ -1,3 +1,4 @@
+using Mainstay.Manager.Core;
 using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Manager.Checkers;
@@ -8,7 +9,10 @@ namespace Mainstay.Simulator.Manager.Checkers;
 /// </summary>
 internal sealed class MigrationChecker : ManagerChecker
 {
-    private readonly Dictionary<string, (long Since, string Source, string? Target)> _begun = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, MigrationGrounds> _begun = new(StringComparer.Ordinal);
+
+    /// <summary>The services that have ever failed. A cleanup can open a host to them again.</summary>
+    private readonly HashSet<string> _failed = new(StringComparer.Ordinal);
 
     /// <summary>A ring that stands still can deliver a node's request to shut down after a migration to it has begun.</summary>
     private readonly HashSet<string?> _leaving = new(StringComparer.Ordinal);
@@ -18,7 +22,31 @@ internal sealed class MigrationChecker : ManagerChecker
 
     public override void ShutdownOrdered(SimHost node) => _leaving.Add(node.Name);
 
-    public override void ManagerGone(SimHost node) => _leaving.Remove(node.Name);
+    public override void ManagerGone(SimHost node)
+    {
+        _leaving.Remove(node.Name);
+        Disturbed(node.Name);
+    }
+
+    public override void Disturbed(string? subject)
+    {
+        foreach (var migration in _begun.Values) migration.Note(subject);
+    }
+
+    public override void Struck(SimRemoteHost host) => Disturbed(host.Name);
+
+    public override void PoweredOff(SimHost node) => Disturbed(node.Name);
+
+    public override void Crashed(SimService service) => Fail(service.Id);
+
+    public override void Monitored(SimHost node, RunAction action, int exitCode)
+    {
+        if (exitCode is 0 or 8) return;
+        _failed.Add(action.ResourceId);
+
+        // A monitor that misses the service on the source is the cluster's own fault.
+        if (node.Agents.IsActive(action.ResourceId)) Disturbed(action.ResourceId);
+    }
 
     public override void InterruptionOrdered(string service) => _unwanted.Add(service);
 
@@ -33,7 +61,8 @@ internal sealed class MigrationChecker : ManagerChecker
         var resource = run.Action.ResourceId;
         if (run.Action.Name == "migrate_to")
         {
-            _begun[resource] = (Cluster.Now, run.Node.Name, run.Action.Parameters.GetValueOrDefault("CRM_meta_migrate_target"));
+            var target = run.Action.Parameters.GetValueOrDefault("CRM_meta_migrate_target") ?? "";
+            _begun[resource] = new MigrationGrounds(Cluster, resource, run.Node.Name, target);
         }
 
         if (run.Action.Name != "stop" || !_begun.TryGetValue(resource, out var migration)) return;
@@ -41,8 +70,8 @@ internal sealed class MigrationChecker : ManagerChecker
         {
             var harm = $"{resource} is stopped on {run.Node.Name} while it is on its way";
             if (HasUnreachableGuest(resource, run.Node)) LetPass(Excuses.MigrationOfCutOffGuest, harm);
-            else if (_leaving.Contains(migration.Target)) LetPass(Excuses.MigrationToLeavingNode, harm);
-            else if (Cluster.LastDisturbance >= migration.Since) LetPass(Excuses.MigrationBesideFault, harm);
+            else if (IsLeaving(migration.Target)) LetPass(Excuses.MigrationToLeavingNode, harm);
+            else if (migration.Exist(_failed.Contains(resource))) LetPass(Excuses.MigrationBesideFault, harm);
             else Report("MIG-1", harm);
         }
 
@@ -52,16 +81,29 @@ internal sealed class MigrationChecker : ManagerChecker
     public override void Ended(AgentRun run)
     {
         // An agent that fails is a reason.
-        if (run.ExitCode == 0) return;
+        if (run.ExitCode == 0 || run is { Action.Name: "monitor", ExitCode: 7 or 8 }) return;
+        Fail(run.Action.ResourceId);
         if (run.Action.Name is "migrate_to" or "migrate_from") _begun.Remove(run.Action.ResourceId);
         if (run.Action.Name != "stop") return;
 
         // A node that cannot stop something is fenced: whatever is on its way from or to it has to start anew.
         var node = run.Node.Name;
+        Disturbed(node);
         foreach (var (resource, migration) in _begun.ToList())
         {
             if (migration.Source == node || migration.Target == node) _begun.Remove(resource);
         }
+    }
+
+    /// <summary>A guest may have to leave with its host.</summary>
+    private bool IsLeaving(string target) =>
+        _leaving.Contains(target)
+        || (Cluster.FindHost(target) is SimRemoteHost { Carrier: { } carrier } && _leaving.Contains(carrier.Name));
+
+    private void Fail(string service)
+    {
+        _failed.Add(service);
+        Disturbed(service);
     }
 
     /// <summary>The cluster may first notice a cut when it moves the guest's connection. It then fences the guest by a stop.</summary>

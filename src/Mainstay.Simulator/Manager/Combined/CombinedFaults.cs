@@ -141,7 +141,7 @@ internal sealed class CombinedFaults(SimCluster cluster, SimOperator people, Prn
         foreach (var node in nodes.Where(node => node is { IsRunning: true, IsHung: false, IsPaused: false }))
         {
             cluster.Note($"SHUT DOWN {node.Name}");
-            node.Ask(id => new ShutDown(id), _ => cluster.Disturb());
+            node.Ask(id => new ShutDown(id), _ => cluster.Disturb(node.Name));
             cluster.At(random.Between(5000, 60_000), node.StartManager);
             cluster.RunFor(random.Between(0, 500));
         }
