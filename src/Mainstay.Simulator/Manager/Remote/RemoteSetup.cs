@@ -17,6 +17,9 @@ internal sealed record RemoteSetup
 
     public bool GuestsMigrate { get; init; }
 
+    /// <summary>A further service moves live. It prefers the remote hosts and guests to the members.</summary>
+    public bool HasMigratable { get; init; }
+
     /// <summary>The machines of guests never run on remote hosts, but may be probed there.</summary>
     public bool ProbesMachinesOnRemotes { get; init; }
 
@@ -34,7 +37,14 @@ internal sealed record RemoteSetup
 
     private List<string> GuestNames => [.. Enumerable.Range(1, Guests).Select(number => $"guest{number}")];
 
-    public static RemoteSetup Draw(Prng random) => new()
+    /// <summary>No number is drawn for the migratable service, so most recorded seeds keep their runs.</summary>
+    public static RemoteSetup Draw(Prng random)
+    {
+        var setup = DrawHosts(random);
+        return setup with { HasMigratable = setup.Singles % 3 == 0 };
+    }
+
+    private static RemoteSetup DrawHosts(Prng random) => new()
     {
         Remotes = (int)random.Between(1, 3),
         Guests = random.Below(3),
@@ -62,6 +72,7 @@ internal sealed record RemoteSetup
             plans.Locate(id, hosts[index % hosts.Count], "50");
         }
 
+        if (HasMigratable) AddMigratable(plans, members);
         if (!HasPromotable) return plans;
         plans.AddPromotable("pg", notifies: Singles % 2 == 0, address: "vip");
         for (var member = 1; member <= members; member++) plans.Locate("pg-clone", $"node{member}", "-INFINITY");
@@ -97,6 +108,12 @@ internal sealed record RemoteSetup
             });
             cluster.Add(new GuestPower(guest));
         }
+    }
+
+    private void AddMigratable(ServicePlans plans, int members)
+    {
+        plans.AddMigratable("vm", members);
+        foreach (var (index, host) in HostNames.Index()) plans.Locate("vm", host, FormattableString.Invariant($"{500 + (10 * index)}"));
     }
 
     private static string MachineOf(string guest) => $"{guest}-vm";
