@@ -71,6 +71,18 @@ public sealed class LateMigrationTests
     }
 
     [Fact]
+    public void Without_the_record_the_checkers_find_a_second_copy()
+    {
+        var cluster = BeginSlowMigration(hasDevice: false);
+        cluster.Mutation = ManagerMutation.MigrationsForgotten;
+        BootWithoutCluster(cluster, cluster[2]);
+        cluster.RestartManager(cluster[3]);
+        cluster.RunFor(300_000);
+
+        Assert.Contains(cluster.Violations, violation => violation.StartsWith("RES-1: vm is started", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void A_device_fences_the_target_again_if_the_result_of_the_source_is_lost()
     {
         var cluster = BeginSlowMigration(hasDevice: true);

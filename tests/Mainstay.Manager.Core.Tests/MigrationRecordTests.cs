@@ -83,6 +83,16 @@ public sealed class MigrationRecordTests
     }
 
     [Fact]
+    public void The_manager_reports_a_migration_without_a_record_and_completes_it()
+    {
+        var (cluster, _, target) = Begin("node3 node2");
+        cluster.Mutation = ManagerMutation.MigrationsForgotten;
+        cluster.RunUntil(() => target.Agents.History.Contains("migrate_from vm"), "the service has arrived");
+
+        Assert.Contains(cluster.Violations, violation => violation.StartsWith("MIG-2", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void Tools_still_see_the_ends_of_a_finished_migration()
     {
         var (cluster, _, _) = Begin("node3 node2");

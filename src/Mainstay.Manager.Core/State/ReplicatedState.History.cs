@@ -288,6 +288,7 @@ internal sealed partial class ReplicatedState
 
             if (command is { IsRefresh: true, Node: not null }) ForgetUnconfirmed(node, names);
             if (command.ConfirmsStopped) ConfirmStopped(node, names, effects);
+            if (command.ConfirmsStopped) ConfirmInMigrations(node, names);
 
             // A node that is shutting down is not probed again. Without its history, it would leave with its resources
             // running.

@@ -14,15 +14,7 @@ internal sealed partial class ReplicatedState
     /// <summary>The unfinished migrations, oldest first.</summary>
     public IReadOnlyList<Migration> Migrations => Data.Migrations ?? (IReadOnlyList<Migration>)[];
 
-    /// <summary>
-    /// Whether a migration may have put a service on a node, or still may. A stop, an empty probe or a fencing of that node then
-    /// proves nothing by itself. The answer turns false with the result or the fencing that does.
-    /// </summary>
-    public bool MayHaveMigratedTo(NodeRecord node, string resource) =>
-        Data.Migrations?.Exists(migration => migration.IsTargetInDoubt && migration.Resource == resource && migration.Target == node.Name)
-        == true;
-
-    /// <summary>The same for any service.</summary>
+    /// <summary>Whether a migration may have put a service on a node, or still may.</summary>
     public bool MayHaveMigratedTo(string node) =>
         Data.Migrations?.Exists(migration => migration.IsTargetInDoubt && migration.Target == node) == true;
 
@@ -93,11 +85,9 @@ internal sealed partial class ReplicatedState
     {
         var target = NodeName(arrival.NodeId);
         if (arrival.IsConnection || Migrations.Any(known => known.Resource == arrival.ResourceId && known.Target == target)) return;
-        var text = Message.Of(
-            "event-migration-unrecorded",
-            $"The migration of {arrival.ResourceId:resource} to {target:node} goes on although the cluster has no record of it. "
-            + $"This is a fault of Mainstay; please report it");
-        effects.Add(new Noted(TraceTopic.Resource, text, target, arrival.ResourceId) { Level = TraceLevel.Error });
+        var detail = Message.Of(
+            "rule-unrecorded-migration", $"the migration of {arrival.ResourceId:resource} to {target:node} goes on without a record");
+        effects.Add(SafetyRules.Broken("MIG-2", detail));
     }
 
     /// <summary>Records a result in its node's history, and in the migrations that it concerns.</summary>
@@ -230,6 +220,16 @@ internal sealed partial class ReplicatedState
             if (isTarget && id is null) migration.SettleTarget();
             if (isTarget && id is not null) migration.FenceTarget(id, IsSelfReset(device));
             if (isSource || isTarget) Trigger();
+        }
+    }
+
+    /// <summary>Follows an administrator's word that resources do not run on an absent node. Null stands for all resources.</summary>
+    private void ConfirmInMigrations(NodeRecord node, HashSet<string>? resources)
+    {
+        foreach (var migration in Migrations.Where(migration => migration.IsTargetInDoubt && migration.Target == node.Name))
+        {
+            var isNamed = resources?.Overlaps([migration.Resource, InstanceName.Base(migration.Resource)]) ?? true;
+            if (isNamed && !node.IsMember) migration.SettleTarget();
         }
     }
 

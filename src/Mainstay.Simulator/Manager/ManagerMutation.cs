@@ -12,6 +12,9 @@ internal enum ManagerMutation
     /// <summary>A plan knows nothing of actions under way.</summary>
     PendingForgotten,
 
+    /// <summary>The cluster keeps no record of a live migration.</summary>
+    MigrationsForgotten,
+
     /// <summary>A scheduler that fails means that there is nothing to do.</summary>
     FailedPlanIsEmpty,
 

@@ -81,7 +81,7 @@ internal sealed class SimCluster
     public HashSet<string> Shared { get; } = new(StringComparer.Ordinal);
 
     /// <summary>What is wrong on purpose.</summary>
-    public ManagerMutation Mutation { get; init; }
+    public ManagerMutation Mutation { get; set; }
 
     /// <summary>The protocol of the managers. That of release 0.2.0 let a node that was declared fenced rejoin.</summary>
     public int Protocol => Mutation == ManagerMutation.FencedNodeRejoins ? HelloCommand.RollCallProtocol : HelloCommand.CurrentProtocol;

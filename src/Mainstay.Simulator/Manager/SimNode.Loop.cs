@@ -114,6 +114,7 @@ internal sealed partial class SimNode
         Core.Handle(Time, input, _outbox);
         restore?.Invoke();
         if (Core.State?.Data.Configuration != configuration) _cluster.Notify(checker => checker.Reconfigured(this, version, change));
+        if (_cluster.Mutation == ManagerMutation.MigrationsForgotten) Core.State?.Data.Migrations = null;
         RemoteMutations.Forget(_cluster.Mutation, Core.State);
         CopyMutations.Forget(_cluster.Mutation, Core.State);
         _flight?.Add(Time, input, _outbox.After(before));
