@@ -93,6 +93,26 @@ public sealed class MigrationRecordTests
     }
 
     [Fact]
+    public void A_service_that_is_unmanaged_and_refreshed_between_the_halves_is_not_restarted()
+    {
+        var (cluster, source, target) = Begin("node3 node2");
+        cluster.RunUntil(() => source.Agents.IsBusy, "the migration has begun");
+        Manage("false");
+        cluster.RunFor(10_000);
+        cluster.Refresh(cluster[1], "vm");
+        cluster.RunFor(30_000);
+        Manage("true");
+        cluster.RunFor(60_000);
+
+        AssertMigrated(cluster, source, target);
+
+        void Manage(string value) => cluster.Modify(
+            cluster[1],
+            "resources",
+            $"<primitive id='vm'><meta_attributes id='switches'>{Pair("is-managed", value)}</meta_attributes></primitive>");
+    }
+
+    [Fact]
     public void Tools_still_see_the_ends_of_a_finished_migration()
     {
         var (cluster, _, _) = Begin("node3 node2");

@@ -51,6 +51,9 @@ internal enum WaitKind
     /// <summary>A migration may have put the resource on a node that nothing can reset (<see cref="MigrationTarget.OutOfReach"/>).</summary>
     MigrationTarget,
 
+    /// <summary>A migration has taken the resource from this node, so a monitor would miss it.</summary>
+    MigrationSource,
+
     /// <summary>A remote node has no connection.</summary>
     Connection,
 
@@ -101,7 +104,8 @@ internal readonly record struct Wait(WaitKind Kind)
     /// Whether only a running action of the same plan can end the wait. If none is left, the plan skips the action, and
     /// the next plan decides again.
     /// </summary>
-    public bool NeedsRunningAction => Kind is WaitKind.Copy or WaitKind.PromotedCopy or WaitKind.Connection or WaitKind.MigrationTarget;
+    public bool NeedsRunningAction =>
+        Kind is WaitKind.Copy or WaitKind.PromotedCopy or WaitKind.Connection or WaitKind.MigrationTarget or WaitKind.MigrationSource;
 
     /// <summary>Whether the action only stands in line, as most do when many resources start.</summary>
     public bool IsForLimit => Limit > 0;
@@ -138,6 +142,8 @@ internal readonly record struct Wait(WaitKind Kind)
     public static Wait ForMigrationProbe() => new(WaitKind.MigrationProbe);
 
     public static Wait ForMigrationTarget(string node) => new(WaitKind.MigrationTarget) { Node = node };
+
+    public static Wait ForMigrationSource(string node) => new(WaitKind.MigrationSource) { Node = node };
 
     public static Wait ForConnection(string? node) => new(WaitKind.Connection) { Node = node };
 

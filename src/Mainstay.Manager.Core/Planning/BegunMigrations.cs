@@ -74,6 +74,10 @@ internal static class BegunMigrations
             return Wait.ForMigrationTarget(migration.Target);
         }
 
+        // A plan monitors both ends if it cannot finish the migration, as for an unmanaged service.
+        var hasLeft = migration is { IsConnection: false, IsSourceSettled: false, Phase: MigrationPhase.Sent or MigrationPhase.Arrived };
+        if (task == "monitor" && hasLeft && step.Action.NodeName == migration.Source) return Wait.ForMigrationSource(migration.Source);
+
         // Without quorum, others count on the stops.
         if (!state.Data.Quorum.IsQuorate) return null;
 
