@@ -23,8 +23,13 @@ internal sealed partial class ReplicatedState
         foreach (var action in command.Actions)
         {
             // A node that left between sending and delivery does not run the action. The plan after its departure
-            // handles that.
-            if (!IsMember(action.RouterId ?? action.NodeId)) continue;
+            // handles that, and the plan that ordered the action must not wait for its result.
+            if (!IsMember(action.RouterId ?? action.NodeId))
+            {
+                effects.Add(new ActionDropped(action.TransitionKey));
+                continue;
+            }
+
             var started = action with { Since = command.Seconds };
             if (action.RouterId is not null) started = started with { NodeId = RemoteFor(action.RemoteName).Id };
             Data.InFlight[action.TransitionKey] = started;
