@@ -11,15 +11,16 @@ internal static class CaseCatalog
         [
             new(SceneMoment.Before, MomentKind.Rest),
             new(SceneMoment.Asked, MomentKind.Message),
-            .. scene.IsFencing ? UpToTheRecovery(passed) : passed,
+            .. scene.IsFencing || scene.Operation == SceneOperation.Leave ? UpToTheRecovery(passed) : passed,
             new(SceneMoment.After, MomentKind.Rest),
         ];
+        if (scene.IgnoresWindows) moments.Insert(1, new SceneMoment(SceneMoment.Around, MomentKind.Rest));
         return moments
             .SelectMany(moment => CasesAt(scene, moment, interruptions).Where(listed => IsWorthPlaying(listed, moment)))
             .Prepend(InterruptionCase.Undisturbed(scene));
     }
 
-    /// <summary>What follows a fencing is a start, which has scenes of its own.</summary>
+    /// <summary>What follows a fencing or a departure is a start, which has scenes of its own.</summary>
     private static IEnumerable<SceneMoment> UpToTheRecovery(IReadOnlyList<SceneMoment> passed) =>
         passed.TakeWhile(moment => moment.Name != "done-start");
 
@@ -45,9 +46,10 @@ internal static class CaseCatalog
         var isSudden = (Interruption interruption) => interruption.Kind is InterruptionKind.Restart or InterruptionKind.Loss;
         foreach (var first in interruptions.Where(first => moment.Kind != MomentKind.Work || isSudden(first)))
         {
-            yield return new InterruptionCase(scene, moment.Name, first);
+            var isAround = moment.Name == SceneMoment.Around;
+            if (first.OpensWindow || !isAround) yield return new InterruptionCase(scene, moment.Name, first);
             if (!first.OpensWindow) continue;
-            yield return new InterruptionCase(scene, moment.Name, first, new Interruption(InterruptionKind.Undo));
+            if (!isAround) yield return new InterruptionCase(scene, moment.Name, first, new Interruption(InterruptionKind.Undo));
 
             // The second one waits until the window has brought the operation to a halt, which it does after the step that is under way.
             if (moment.Kind is not (MomentKind.Rest or MomentKind.Order)) continue;
@@ -64,7 +66,10 @@ internal static class CaseCatalog
         && (listed.Scene.Discovery == SceneDiscovery.Always || DependsOnProbes(listed, moment));
 
     /// <summary>In any other case, a fencing by either means is a violation.</summary>
-    private static bool MayFence(InterruptionCase listed) => listed.Scene.IsFencing || listed.Interruptions.Any(hit => hit.HitsHost);
+    private static bool MayFence(InterruptionCase listed) =>
+        listed.Scene.IsFencing
+        || listed.Scene.Operation is SceneOperation.Rejoin or SceneOperation.Leave
+        || listed.Interruptions.Any(interruption => interruption.HitsHost);
 
     /// <summary>
     /// Discovery matters where a history is lost, and only orders and results change a history. An exclusive service is probed on all
@@ -73,8 +78,10 @@ internal static class CaseCatalog
     private static bool DependsOnProbes(InterruptionCase listed, SceneMoment moment)
     {
         var last = listed.Second ?? listed.First!;
-        if (last.OpensWindow || last.Kind is InterruptionKind.Undo or InterruptionKind.Cleanup) return false;
+        var keepsHistory = last.OpensWindow || last.Kind is InterruptionKind.Undo or InterruptionKind.Cleanup;
+        if (keepsHistory && !listed.Scene.LosesHistory) return false;
         if (listed.Second is null) return moment.Kind != MomentKind.Message;
-        return listed.Scene.Discovery == SceneDiscovery.Never && (listed.Scene.Fencing == SceneFencing.Device || moment.Kind == MomentKind.Rest);
+        if (listed.Scene.Discovery == SceneDiscovery.Exclusive) return false;
+        return listed.Scene.Fencing == SceneFencing.Device ? moment.Kind != MomentKind.Message : moment.Kind == MomentKind.Rest;
     }
 }

@@ -76,6 +76,10 @@ internal sealed class CaseRun
             Await(() => _judge.IsQuiet, SettleMs, WindowMaxMs);
             Operate();
         }
+        else if (_case.Moment == SceneMoment.Around)
+        {
+            Interrupt();
+        }
         else
         {
             _stage.Moments.IsRecording = true;
@@ -126,6 +130,15 @@ internal sealed class CaseRun
             case SceneOperation.FenceCut:
                 _faults.Cut(_stage.Source);
                 break;
+            case SceneOperation.Reprobe:
+                _administrator.CleanUp(host: null, isRefresh: true);
+                break;
+            case SceneOperation.Rejoin:
+                _faults.Restart(_stage.Host(_case.Scene.SourceMember));
+                break;
+            case SceneOperation.Leave:
+                _faults.Stop(_stage.Source);
+                break;
             default:
                 if (_case.Scene.Operation == SceneOperation.FenceStuck) _faults.Jam(_stage.Source);
                 DrawTo(_stage.Target);
@@ -168,6 +181,12 @@ internal sealed class CaseRun
         Apply(first);
         if (!first.OpensWindow) return;
         if (_case.Second?.Kind != InterruptionKind.Undo) Await(() => _judge.IsQuiet, PauseMs, SettleMs);
+        if (_case.Moment == SceneMoment.Around)
+        {
+            Operate();
+            Await(() => _judge.IsQuiet, SettleMs, WindowMaxMs);
+        }
+
         if (_case.Second is { Kind: not InterruptionKind.Undo } second && !HasFailed)
         {
             Apply(second);

@@ -13,7 +13,7 @@ internal enum MomentKind
     /// <summary>The ring has ordered a message that sets an agent or a fence device to work.</summary>
     Order,
 
-    /// <summary>The ring has ordered a change, the result of an action or the end of a fencing.</summary>
+    /// <summary>The ring has ordered a message that changes the configuration, a history or the membership.</summary>
     Result,
 
     /// <summary>The ring has ordered any other message, or the operation has just been asked for.</summary>
@@ -27,6 +27,9 @@ internal enum MomentKind
 internal sealed record SceneMoment(string Name, MomentKind Kind)
 {
     public const string Before = "before";
+
+    /// <summary>A window opens at rest, and the operation begins inside it.</summary>
+    public const string Around = "around";
     public const string Asked = "asked";
     public const string After = "after";
 }
@@ -72,6 +75,7 @@ internal sealed class MomentRecorder : ManagerChecker
         FenceRunCommand => MomentKind.Order,
         ConfigureCommand or ResultCommand or ResultsCommand or ConnectionResultCommand => MomentKind.Result,
         ConnectionLostCommand or FenceEndCommand or GuestFencedCommand => MomentKind.Result,
+        CleanupCommand or PermitShutdownCommand or SyncStartCommand or SnapshotCommand => MomentKind.Result,
         _ => MomentKind.Message,
     };
 
@@ -96,6 +100,11 @@ internal sealed class MomentRecorder : ManagerChecker
         ConnectionLostCommand => "connection-lost",
         GuestFencedCommand => "guest-fenced",
         QuorumCommand => "quorum",
+        CleanupCommand => "cleanup",
+        PermitShutdownCommand => "permit",
+        SyncStartCommand => "sync",
+        HelloCommand => "hello",
+        SnapshotCommand => "snapshot",
         _ => "message",
     };
 

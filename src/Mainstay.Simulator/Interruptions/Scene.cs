@@ -23,6 +23,15 @@ internal enum SceneOperation
 
     /// <summary>The service cannot be stopped on the source, which is fenced.</summary>
     FenceStuck,
+
+    /// <summary>All histories are erased, and the probes find the services again.</summary>
+    Reprobe,
+
+    /// <summary>The manager that serves the source is killed, and a new one joins.</summary>
+    Rejoin,
+
+    /// <summary>The source stops in order, and its services move.</summary>
+    Leave,
 }
 
 /// <summary>The kind of the two hosts between which the service moves.</summary>
@@ -89,6 +98,15 @@ internal sealed record Scene(SceneOperation Operation, SceneHosts Hosts, SceneFe
     public bool HasRemotes => Hosts is SceneHosts.Remote or SceneHosts.Guest;
 
     public bool IsFencing => Operation is SceneOperation.FenceCut or SceneOperation.FenceStuck;
+
+    /// <summary>Whether the operation goes on in a maintenance. All others wait for its end.</summary>
+    public bool IgnoresWindows => Operation is SceneOperation.FenceCut or SceneOperation.Leave || LosesHistory;
+
+    /// <summary>Whether the operation erases what the cluster knows, without a reason to touch any service.</summary>
+    public bool LosesHistory => Operation is SceneOperation.Reprobe or SceneOperation.Rejoin;
+
+    /// <summary>The source, or the member that holds its connection.</summary>
+    public string SourceMember => HasRemotes ? "node2" : Source;
 
     /// <summary>The names of all hosts.</summary>
     public IEnumerable<string> HostNames =>

@@ -34,8 +34,7 @@ internal sealed class SceneAdministrator(SceneCluster stage)
         Change(OfService, via =>
         {
             var configuration = new XElement(via.Core.State!.Configuration.Root.Element("configuration")!);
-            configuration.Descendants().Where(element => element.Id() == stage.Top || (string?)element.Attribute("rsc") == stage.Top)
-                .Remove();
+            configuration.Descendants().Where(element => element.Attributes().Any(attribute => attribute.Value == stage.Top)).Remove();
             return new CibChange { Operation = "replace", Scope = "configuration", Xml = configuration.ToString(), Client = "sim" };
         });
     }

@@ -89,7 +89,7 @@ internal sealed class SceneCluster
         if (Scene.HasRemotes)
         {
             var suffix = Scene.Hosts == SceneHosts.Guest ? "-vm" : "";
-            Plans.Locate(Scene.Source + suffix, "node2", "50");
+            Plans.Locate(Scene.Source + suffix, Scene.SourceMember, "50");
             Plans.Locate(Scene.Target + suffix, "node1", "50");
         }
 
@@ -104,6 +104,9 @@ internal sealed class SceneCluster
 
         Plans.AddSingle(Bystander);
         Plans.Locate(Bystander, Scene.Source, "50");
+
+        // A plan that takes the service for stopped would restart its dependent.
+        if (Scene.LosesHistory) Plans.Follow(Bystander, Service);
     }
 
     private string Configuration()
