@@ -102,6 +102,16 @@ def clusters(simulator: Simulator) -> None:
     simulator.publish(markdown.table(["`mainstay sim`", "runs", "on the real ring", "failovers", "violations"], rows))
 
 
+def interruptions(simulator: Simulator) -> None:
+    sample = math.ceil(1 / simulator.scale)
+    report = json.loads(simulator.run("interruptions", f"--seed={simulator.seed}", f"--sample={sample}", "--json"))
+    expect(report["runs"] == report["cases"], f"the simulator has finished only {report['runs']} of {report['cases']}")
+    simulator.excused.update(report["excuses"])
+    evidence.count(report["runs"], "interrupted operations")
+    rows = [(f"`{operation}`", runs) for operation, runs in report["operation"].items()]
+    simulator.publish(markdown.table(["operation", "cases"], rows), f"{len(report['violations'])} cases broke a rule.")
+
+
 def rings(simulator: Simulator) -> None:
     reports = {options: simulator.report("ring", count, options) for options, count in RING_BATCHES.items()}
     rows = []
@@ -175,7 +185,7 @@ def large_cluster(simulator: Simulator) -> None:
 
 CAMPAIGNS = {
     "cluster": clusters, "ring": rings, "decoders": decoders, "quorum": quorum_devices, "database": databases,
-    "predictions": predictions, "large": large_cluster,
+    "predictions": predictions, "large": large_cluster, "interruptions": interruptions,
 }
 
 

@@ -15,7 +15,8 @@ try
     if (args is ["predictions", .. var ofPredictions]) return PredictionTool.Run(terminal, ofPredictions);
     if (args is ["database", .. var ofDatabase]) return DatabaseSimulationTool.Run(terminal, ofDatabase);
     if (args is ["interruptions", .. var ofInterruptions]) return InterruptionTool.Run(terminal, ofInterruptions);
-    terminal.Error.WriteLine("usage: mainstay-sim ring|cluster|interruptions|large|quorum|predictions|database [OPTION...]; each has a --help");
+    terminal.Error.WriteLine(
+        "usage: mainstay-sim ring|cluster|interruptions|large|quorum|predictions|database [OPTION...]; each has a --help");
     return 64;
 }
 catch (IOException)

@@ -31,7 +31,8 @@ internal sealed class InterruptionReport(int selected, List<CaseResult> results,
         }
 
         var protocol = settings.Protocol is { } number ? $" --protocol={number}" : "";
-        if (Failures.Count > 0) output.WriteLine($"Repeat one with: mainstay-sim interruptions --seed={settings.Seed}{protocol} --trace --only=CASE");
+        var repeat = $"mainstay-sim interruptions --seed={settings.Seed}{protocol} --trace --only=CASE";
+        if (Failures.Count > 0) output.WriteLine($"Repeat one with: {repeat}");
         output.WriteLine($"seed {settings.Seed}: {results.Count} runs of {selected} cases, {Failures.Count} with violations");
     }
 

@@ -24,6 +24,8 @@ internal static class CaseCatalog
     private static IEnumerable<SceneMoment> UpToTheRecovery(IReadOnlyList<SceneMoment> passed) =>
         passed.TakeWhile(moment => moment.Name != "done-start");
 
+    private static bool IsSudden(Interruption interruption) => interruption.Kind is InterruptionKind.Restart or InterruptionKind.Loss;
+
     private static List<Interruption> InterruptionsOf(Scene scene)
     {
         string?[] scopes = [null, scene.Source, scene.Target];
@@ -43,8 +45,7 @@ internal static class CaseCatalog
     private static IEnumerable<InterruptionCase> CasesAt(Scene scene, SceneMoment moment, List<Interruption> interruptions)
     {
         // Only the order of the messages matters to a request, but a host can be hit between two of them.
-        var isSudden = (Interruption interruption) => interruption.Kind is InterruptionKind.Restart or InterruptionKind.Loss;
-        foreach (var first in interruptions.Where(first => moment.Kind != MomentKind.Work || isSudden(first)))
+        foreach (var first in interruptions.Where(first => moment.Kind != MomentKind.Work || IsSudden(first)))
         {
             var isAround = moment.Name == SceneMoment.Around;
             if (first.OpensWindow || !isAround) yield return new InterruptionCase(scene, moment.Name, first);

@@ -80,7 +80,11 @@ internal sealed class SceneAdministrator(SceneCluster stage)
                 "crm_config", $"<cluster_property_set id=\"{options}\">{Pair(options, "maintenance-mode", value)}</cluster_property_set>");
         }
 
-        if (host is SimRemoteHost remote) return Modify("resources", Meta("primitive", remote.Machine ?? remote.Name, "maintenance", value));
+        if (host is SimRemoteHost remote)
+        {
+            return Modify("resources", Meta("primitive", remote.Machine ?? remote.Name, "maintenance", value));
+        }
+
         var attributes = $"<instance_attributes id=\"{host.Name}-own\">{Pair(host.Name, "maintenance", value)}</instance_attributes>";
         return Modify("nodes", FormattableString.Invariant($"<node id=\"{host.Id}\">{attributes}</node>"));
     }

@@ -41,10 +41,12 @@ internal sealed class SceneJudge(SceneCluster stage, SceneAdministrator administ
     public SceneFlaw? FindFlaw()
     {
         var hosts = _cluster.Hosts.Where(host => host.Agents.Find(Service) is { Life: not ServiceLife.Down }).ToList();
-        if (administrator.HasDeleted && hosts.Count > 0) return new SceneFlaw("DEL-1", $"{Service} is deleted, but runs on {hosts[0].Name}");
-        if (IsDisabled && hosts.Count > 0) return Late($"{Service} is disabled, but runs on {hosts[0].Name}");
+        var runsOn = hosts.FirstOrDefault()?.Name;
+        if (administrator.HasDeleted && runsOn is not null) return new SceneFlaw("DEL-1", $"{Service} is deleted, but runs on {runsOn}");
+        if (IsDisabled && runsOn is not null) return Late($"{Service} is disabled, but runs on {runsOn}");
         if (IsWanted && FindLack(Service) is { } lack) return lack;
-        if (IsWanted && stage.IsPromotable && !hosts.Exists(host => host.Agents.IsPromoted(Service))) return Late($"{Service} has no primary");
+        var hasPrimary = hosts.Exists(host => host.Agents.IsPromoted(Service));
+        if (IsWanted && stage.IsPromotable && !hasPrimary) return Late($"{Service} has no primary");
         if (FindLack(SceneCluster.Bystander) is { } other) return other;
         if (_cluster.Hosts.FirstOrDefault(faults.Stopping.Contains) is { } stopping) return Late($"{stopping.Name} does not stop");
         if (!administrator.IsContent) return Late("a change is not acknowledged");
