@@ -50,7 +50,7 @@ public static class ResourceCleanup
     public static IEnumerable<Report> WarnOfCopies(OperationContext context, CleanupScope scope)
     {
         if (scope is not { IsRefresh: true, Node: { } node }) return [];
-        return CopyWaits.Find(ResourceSelection.OpenOptional(context, id: null).State)
+        return ResourceSelection.OpenOptional(context, id: null).State.UnreachableCopies
             .Where(copy => copy.Node.Name.Equals(node, StringComparison.OrdinalIgnoreCase))
             .Select(copy => Report.Warning("copy-remains", $"{CopyWaits.Describe(copy):wait} {CopyWaits.Advise(copy):advice}"));
     }

@@ -26,6 +26,9 @@ public sealed partial class ClusterState
     /// <summary>The possible copies that keep their resources from starting or being promoted.</summary>
     public IReadOnlyList<AwaitedCopy> AwaitedCopies => AwaitedCopyList;
 
+    /// <summary>The possible copies on nodes that cannot be probed, including those of unmanaged resources.</summary>
+    public IReadOnlyList<AwaitedCopy> UnreachableCopies => UnreachableCopyList;
+
     /// <summary>Tickets by name.</summary>
     public IReadOnlyDictionary<string, Ticket> Tickets => TicketTable;
 
@@ -48,6 +51,8 @@ public sealed partial class ClusterState
     public long? RecheckBy { get; private set; }
 
     internal List<AwaitedCopy> AwaitedCopyList { get; } = [];
+
+    internal List<AwaitedCopy> UnreachableCopyList { get; } = [];
 
     /// <summary>Finds a resource by its id.</summary>
     /// <param name="id">Exact id; instances have their number.</param>

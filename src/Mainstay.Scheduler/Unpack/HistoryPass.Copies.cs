@@ -19,7 +19,9 @@ internal sealed partial class HistoryPass
         // A service is handed back to its administrator by a maintenance without probes, a refresh and its deletion.
         var isLetGo = CibBoolean.IsTrue(resource.Meta["maintenance"]);
         if (!isLetGo && !IsKnownOn(node, mark)) node.AddDueProbe(mark.Resource);
-        if (isReachable || !resource.IsManaged || (!resource.IsUnique && !mark.IsPromoted)) return;
+        if (isReachable || (!resource.IsUnique && !mark.IsPromoted)) return;
+        state.UnreachableCopyList.Add(new AwaitedCopy(resource, node, mark));
+        if (!resource.IsManaged) return;
 
         // A resource that runs elsewhere must stay managed there, and waits for nothing yet.
         if (resource.IsUnique && resource.Active.Any(other => other != node)) return;
