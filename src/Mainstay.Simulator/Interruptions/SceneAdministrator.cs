@@ -17,6 +17,9 @@ internal sealed class SceneAdministrator(SceneCluster stage)
     /// <summary>The newest change of each subject that has not been acknowledged.</summary>
     private readonly Dictionary<string, Func<SimNode, CibChange>> _open = new(StringComparer.Ordinal);
 
+    /// <summary>The host that a refresh has named; null if none has.</summary>
+    public string? RefreshedHost { get; private set; }
+
     public bool HasDeleted { get; private set; }
 
     /// <summary>All changes have been acknowledged.</summary>
@@ -57,6 +60,7 @@ internal sealed class SceneAdministrator(SceneCluster stage)
     public void CleanUp(string? host, bool isRefresh)
     {
         if (FindMember() is not { } via) return;
+        if (isRefresh) RefreshedHost = host ?? RefreshedHost;
         _cluster.Note($"{(isRefresh ? "REFRESH" : "CLEAN UP")} {host ?? "all"} through {via.Name}");
         via.Ask(id => new CleanUp(id, Resource: null, host, Operation: null, IntervalMs: null, isRefresh), static _ => { });
         stage.Ring.Flush(via);

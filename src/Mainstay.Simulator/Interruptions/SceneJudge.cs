@@ -11,6 +11,9 @@ internal enum RightWait
     /// <summary>A node has stopped in order with services running, and no device can fence it.</summary>
     StoppedWithServices,
 
+    /// <summary>A node has stopped in order with services running, and a refresh of that node has erased the reason to fence it.</summary>
+    UnconfirmedCopy,
+
     /// <summary>Every host on which the service may run has had a fault.</summary>
     NoHostLeft,
 }
@@ -69,6 +72,7 @@ internal sealed class SceneJudge(SceneCluster stage, SceneAdministrator administ
     {
         if (!_cluster.Nodes.Exists(node => node.IsInGroup && _cluster.Ring.IsQuorate(node))) return RightWait.NoQuorum;
         if (stage.Scene.Fencing == SceneFencing.Watchdog && faults.Stopped.Any(IsStranded)) return RightWait.StoppedWithServices;
+        if (faults.Stopped.Any(host => IsStranded(host) && host.Name == administrator.RefreshedHost)) return RightWait.UnconfirmedCopy;
         var isDown = IsWanted && _cluster.Where(Service).Count == 0;
         return isDown && stage.AllowedHosts.All(IsHarmed) ? RightWait.NoHostLeft : null;
     }

@@ -1,3 +1,4 @@
+using Mainstay.Cib;
 using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Manager.Checkers;
@@ -13,6 +14,7 @@ internal sealed class OwnershipChecker : ManagerChecker
 {
     private readonly HashSet<(string Resource, uint Node)> _owners = [];
     private readonly HashSet<(string Resource, uint Node)> _promoted = [];
+    private readonly HashSet<(string Resource, uint Node)> _rebooted = [];
     private readonly HashSet<uint> _liedAbout = [];
 
     /// <summary>A start is checked when it begins and when it ends, but counts once for each other host.</summary>
@@ -69,7 +71,11 @@ internal sealed class OwnershipChecker : ManagerChecker
     public override void Monitored(SimHost node, Mainstay.Manager.Core.RunAction action, int exitCode) =>
         Learn((action.ResourceId, node.Id), exitCode);
 
-    public override void PoweredOff(SimHost node) => _liedAbout.Remove(node.Id);
+    public override void PoweredOff(SimHost node)
+    {
+        _liedAbout.Remove(node.Id);
+        _rebooted.UnionWith(_owners.Where(owner => owner.Node == node.Id));
+    }
 
     public override void Fenced(SimNode by, SimHost target, string action, DeviceMood mood, bool saysSuccess)
     {
@@ -91,6 +97,20 @@ internal sealed class OwnershipChecker : ManagerChecker
         return node.HasLostTime ? Excuses.PausedWithWatchdog : null;
     }
 
+    /// <summary>
+    /// A host that is never probed for a resource says instead what it has started since its boot, when it joins or is connected.
+    /// </summary>
+    private bool HasVouched(SimHost host, string resource)
+    {
+        var isBack = host is SimNode { IsInGroup: true } or SimRemoteHost { Owners.Count: > 0 };
+        if (!isBack || !_rebooted.Contains((resource, host.Id))) return false;
+        var configuration = Cluster.Nodes.Find(node => node.IsInGroup && node.Core.State is not null)?.Core.State!.Configuration;
+        return (configuration?.Section("constraints")?.Elements("rsc_location") ?? []).Any(location =>
+            location.Value("resource-discovery") == "never"
+            && location.Value("node") == host.Name
+            && (location.Value("rsc") == resource || location.Value("rsc") == $"{resource}-clone"));
+    }
+
     private Excuse? ExcuseOfUnknownEnd(SimHost node) => node.IsDownInTime ? Excuses.WatchdogWaitUnchecked : ExcuseOf(node);
 
     private void Learn((string Resource, uint Node) key, int exitCode)
@@ -110,6 +130,7 @@ internal sealed class OwnershipChecker : ManagerChecker
     private void Own(string resource, SimHost host)
     {
         _owners.Add((resource, host.Id));
+        _rebooted.Remove((resource, host.Id));
         if (host is SimNode) return;
         if (!_remoteHosts.TryGetValue(resource, out var hosts)) _remoteHosts[resource] = hosts = [];
         if (!hosts.Contains(host)) hosts.Add(host);
@@ -139,7 +160,7 @@ internal sealed class OwnershipChecker : ManagerChecker
                 var harm = $"{resource} is started on {node.Name} while it runs ({service.Life}) on {other.Name}";
                 Check(run, other, ExcuseOf(other), "RES-1", harm);
             }
-            else if (_owners.Contains((resource, other.Id)))
+            else if (_owners.Contains((resource, other.Id)) && !HasVouched(other, resource))
             {
                 var harm = $"{resource} is started on {node.Name} before it is known to be down on {other.Name}";
                 Check(run, other, ExcuseOfUnknownEnd(other), "RES-2", harm);
@@ -157,7 +178,7 @@ internal sealed class OwnershipChecker : ManagerChecker
             {
                 Check(run, other, ExcuseOf(other), "RES-1", $"{resource} is promoted on {node.Name} while it is on {other.Name}");
             }
-            else if (_promoted.Contains((resource, other.Id)))
+            else if (_promoted.Contains((resource, other.Id)) && !HasVouched(other, resource))
             {
                 var harm = $"{resource} is promoted on {node.Name} before it is known not to be on {other.Name}";
                 Check(run, other, ExcuseOfUnknownEnd(other), "RES-2", harm);
