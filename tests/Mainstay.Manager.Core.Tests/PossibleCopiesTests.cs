@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Scheduler;
+using Mainstay.Simulator.Interruptions;
 using Mainstay.Simulator.Manager;
 using Mainstay.Simulator.Manager.Checkers;
 using static Mainstay.Manager.Core.Tests.KnownFaults.Scenes;
@@ -150,6 +151,20 @@ public sealed class PossibleCopiesTests
         cluster.WatchCopies("svc1", 60_000);
 
         cluster.AssertRunsOn("svc1", "remote1");
+    }
+
+    [Theory]
+    [InlineData("leave/guest/device/never/before/unmanage+stop@node2")]
+    [InlineData("leave/pair/device/never/around/maintenance@node1+refresh@node1")]
+    [InlineData("fence-cut/member/device/never/before/refresh@node2")]
+    [InlineData("fence-cut/pair/device/never/order-start.2/maintenance@node2+loss@node2")]
+    public void An_interruption_that_once_failed_breaks_no_rule(string name)
+    {
+        var settings = new EnumerationSettings { Pattern = name };
+
+        var played = Assert.Single(InterruptionSearch.List(settings, TestContext.Current.CancellationToken));
+
+        Assert.Null(CaseRun.Play(played, settings).Violation);
     }
 
     [Fact]

@@ -4,8 +4,8 @@ namespace Mainstay.Manager.Core;
 
 /// <content>
 /// When a possible copy comes and goes. It comes before an agent can make it, or when an agent has found it. It goes with a
-/// successful stop, an empty probe, the end of its host or an administrator's word. No other part of the state depends on the
-/// table, so a member can keep it for itself while a member of 0.4.0 takes part.
+/// successful stop, an empty probe, the end of its host or an administrator's word. While a member of 0.4.0 takes part, each member
+/// keeps the table for itself, and no other part of the state depends on it.
 /// </content>
 internal sealed partial class ReplicatedState
 {
@@ -39,6 +39,10 @@ internal sealed partial class ReplicatedState
             }
         }
     }
+
+    /// <summary>Whether a history shows a copy that the shared table knows to have ended, as with the machine of its guest.</summary>
+    private bool HasOutlivedCopy(NodeRecord node, string resource, ResourceHistory history) =>
+        Data.Copies is not null && IsService(history) && ShowsCopy(history) && Copies.Find(resource, node.Id) is null;
 
     /// <summary>Fence devices and connections are no services: a second copy of them does no harm.</summary>
     private static bool IsService(string? standard, string? provider, string? type) =>

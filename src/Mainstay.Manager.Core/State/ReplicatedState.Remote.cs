@@ -166,7 +166,7 @@ internal sealed partial class ReplicatedState
     private void SetAside(NodeRecord node, string resource)
     {
         if (!node.History.Remove(resource, out var history) || LocalRest.IsStopped(history)) return;
-        if (node.Remote is { } remote) remote.Unconfirmed[resource] = history;
+        if (node.Remote is { } remote && !HasOutlivedCopy(node, resource, history)) remote.Unconfirmed[resource] = history;
         if (RemotesByName.Count == 0) return;
 
         // The scheduler would take a guest with active resources for failed while its machine or its connection is unknown.
