@@ -105,7 +105,7 @@ public sealed partial class ManagerCore
         _deadlines.Keep(checkpoint);
         _failureAges.Keep(checkpoint.Of(nameof(_failureAges)));
         _eventAges.Keep(checkpoint.Of(nameof(_eventAges)));
-        checkpoint.Keep(_lostManagers);
+        _grace.Keep(checkpoint);
         checkpoint.Keep(_attributeWaits);
         checkpoint.Keep(ref _lastCoordinator);
         checkpoint.Keep(ref _reportedMembership);

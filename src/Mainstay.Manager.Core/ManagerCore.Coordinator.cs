@@ -15,9 +15,6 @@ public sealed partial class ManagerCore
     private const long PlanRetryMs = 500;
     private const long PlanRetryMaxMs = 30_000;
 
-    /// <summary>The extra waits for an upgrade and a stall are measured from the usual wait, so this one must grow with it.</summary>
-    private const long UnfencedReturnMs = FiringPolicy.ManagerReturnMs + 9000;
-
     /// <summary>
     /// If too few managers are present, a change waits this long for starting managers, which may have a later
     /// revision.
@@ -27,7 +24,6 @@ public sealed partial class ManagerCore
     private readonly TimerTable _timers = new();
     private readonly ReturnedNodes _returned = new();
     private readonly WaitBoard _waitBoard = new();
-    private readonly SortedDictionary<uint, long> _lostManagers = [];
     private uint _lastCoordinator;
     private RingQuorum? _reportedQuorum;
     private long _reportedMembership;
@@ -57,14 +53,8 @@ public sealed partial class ManagerCore
             next = Math.Min(next, _deadlines.EarliestMs);
             if (_waitBoard.DeadlineMs > _now.MonotonicMs) next = Math.Min(next, _waitBoard.DeadlineMs);
             if (_managersDueMs > _now.MonotonicMs) next = Math.Min(next, _managersDueMs);
-            next = Math.Min(next, NextFencingDeadlineMs);
-            foreach (var lost in _lostManagers.Values)
-            {
-                var isShortOver = lost + FiringPolicy.ManagerReturnMs <= _now.MonotonicMs;
-                next = Math.Min(next, lost + (isShortOver ? UnfencedReturnMs : FiringPolicy.ManagerReturnMs));
-            }
-
-            return next;
+            next = Math.Min(next, _grace.DeadlineMs);
+            return Math.Min(next, NextFencingDeadlineMs);
         }
     }
 
@@ -82,9 +72,6 @@ public sealed partial class ManagerCore
         AnswerIdle(outbox);
         RemoteTimeouts(outbox);
         _ = _timers.TryExpire(CoreTimer.StartGrace, now.MonotonicMs);
-        var limit = now.MonotonicMs - UnfencedReturnMs;
-        foreach (var id in _lostManagers.Where(pair => pair.Value <= limit).Select(pair => pair.Key).ToList()) _lostManagers.Remove(id);
-
         var isDigestDue = _timers.TryExpire(CoreTimer.Digest, now.MonotonicMs);
         if (isDigestDue) _timers.Set(CoreTimer.Digest, now.MonotonicMs + DigestPeriodMs);
         if (_timers.TryExpire(CoreTimer.Recheck, now.MonotonicMs)) _engine.RequestPlan();
@@ -116,6 +103,7 @@ public sealed partial class ManagerCore
 
         _rollCall.Watch(IsWaitingForOthers(), outbox);
         _rollCall.CatchUp(outbox);
+        _grace.Watch(IsCoordinator ? SharedState : null, outbox);
         _selfFencer.Renew(SharedState, outbox);
         ExtendRemotePromises(outbox);
         RunHeldBack(outbox);
@@ -248,8 +236,9 @@ public sealed partial class ManagerCore
         // them.
         if (_undelivered > 0) return;
         var options = Options(state);
-        var policy = PolicyNow(options);
-        _engine.Returning = ReturningManagers(state, options);
+        var awaited = _grace.Awaited(state);
+        var policy = PolicyNow(options, awaited);
+        _engine.Returning = [.. awaited.Where(id => state.Data.Nodes.GetValueOrDefault(id) is { IsManagerLost: true })];
         var isPlanDue = _engine.NeedsPlan(state, _now.MonotonicMs);
         foreach (var command in _engine.FireGivenUp(state, policy, isPlanDue, _now.WallMs)) Send(WithPromiseTerms(state, command), outbox);
         if (_undelivered > 0) return;
@@ -335,22 +324,6 @@ public sealed partial class ManagerCore
         _delayedUntilMs = until > _now.MonotonicMs ? until : null;
         if (_delayedUntilMs is not null) _timers.Set(CoreTimer.Recheck, until);
         return _delayedUntilMs is not null;
-    }
-
-    /// <summary>Nodes whose managers have been gone for less than this.</summary>
-    private SortedSet<uint> LostManagers(long withinMs) =>
-        [.. _lostManagers.Where(pair => pair.Value + withinMs > _now.MonotonicMs).Select(pair => pair.Key)];
-
-    /// <summary>
-    /// Returns the ring members whose managers were lost recently. Their resources keep running. Without fencing, a
-    /// second instance is the greater risk, so the manager gets more time.
-    /// </summary>
-    private SortedSet<uint> ReturningManagers(ReplicatedState state, ClusterOptionValues options)
-    {
-        var limit = options.Boolean("fencing-enabled") ? FiringPolicy.ManagerReturnMs : UnfencedReturnMs;
-        var lost = LostManagers(limit);
-        lost.RemoveWhere(id => !state.Data.Nodes.TryGetValue(id, out var node) || node is not { IsManagerLost: true, RingSince: > 0 });
-        return lost;
     }
 
     private void SendTransition(

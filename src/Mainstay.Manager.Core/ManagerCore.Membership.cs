@@ -39,6 +39,7 @@ public sealed partial class ManagerCore
 
         _selfFencer.ChangeMembers(joined, left);
         _rollCall.ChangeMembers(joined, left);
+        _grace.ChangeMembers(joined);
         foreach (var departure in left)
         {
             _codec.Forget(departure.NodeId);
@@ -58,6 +59,7 @@ public sealed partial class ManagerCore
     {
         Advance(now);
         _selfFencer.ChangeQuorum(_ringQuorum, quorum);
+        _grace.ChangeRing(_ringQuorum, quorum);
         _ringQuorum = quorum;
 
         // The coordinator forwards every report, even a repeated one, so that its behaviour does not depend on object
@@ -128,7 +130,7 @@ public sealed partial class ManagerCore
             var node = _state.Data.Nodes.GetValueOrDefault(departure.NodeId);
             var forHandOver = HandOverNotice.ExtraWaitFor(node, _eventAges, _now);
             var forStall = _rollCall.IsAbsent(departure.NodeId) ? StalledManagers.ExtraWaitFor(node) : 0;
-            _lostManagers[departure.NodeId] = _now.MonotonicMs + Math.Max(forHandOver, forStall);
+            _grace.Begin(departure.NodeId, Math.Max(forHandOver, forStall));
         }
 
         _state.ApplyDepartures(left, _effects);
@@ -367,7 +369,7 @@ public sealed partial class ManagerCore
 
         restored.AdoptUnsharedClaims(OwnClaims, VersionOf(_stored.Xml));
         Replace(restored);
-        AwaitLostManagers(restored);
+        _grace.TakeOver(restored);
         var backlog = _exchange.FinishAsReceiver();
         Mode = ReplicaMode.Member;
         var text = Message.Of(
@@ -384,18 +386,6 @@ public sealed partial class ManagerCore
 
         _fencedMembers.Clear();
         DropOrphanedRequests(outbox);
-    }
-
-    /// <summary>
-    /// Gives time to the managers that ended before this node joined. This node may become the coordinator, and would
-    /// otherwise fence their hosts at once.
-    /// </summary>
-    private void AwaitLostManagers(ReplicatedState state)
-    {
-        foreach (var node in state.RingNodes.Where(node => node is { IsManagerLost: true, RingSince: > 0 }))
-        {
-            _lostManagers[node.Id] = Math.Max(_lostManagers.GetValueOrDefault(node.Id), _now.MonotonicMs);
-        }
     }
 
     /// <summary>

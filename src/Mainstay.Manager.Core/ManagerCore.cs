@@ -31,6 +31,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     private readonly CommandCodec _codec = new();
     private readonly LocalExecutor _executor;
     private readonly RollCall _rollCall;
+    private readonly ManagerGrace _grace;
     private readonly StateExchange _exchange;
     private readonly DigestCheck _digests;
     private readonly SelfFencer _selfFencer;
@@ -66,6 +67,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         _executor = new LocalExecutor(identity.NodeName, identity.NodeId);
         _ownCopies = new OwnCopies(identity);
         _rollCall = new RollCall(this);
+        _grace = new ManagerGrace(this);
         _exchange = new StateExchange(this, _rollCall);
         _digests = new DigestCheck(this, _rollCall);
         _selfFencer = new SelfFencer(this, _rollCall, _executor);
@@ -274,6 +276,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     {
         NoteCommand(sender, command);
         _rollCall.HearOf(sender);
+        _grace.NoteDelivery();
         _silentSinceHit.Remove(sender);
         if (sender == _identity.NodeId && HoldsPlans(command) && _undelivered > 0) _undelivered--;
         if (command is PulseCommand pulse) _selfFencer.TakePulse(sender, pulse);

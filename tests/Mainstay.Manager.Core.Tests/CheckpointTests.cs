@@ -34,6 +34,7 @@ public sealed class CheckpointTests
         _silentSinceHit _state _storageError _storeGoal _storeTicket _storing _timers _timings _undelivered _watchdog
         _watchdogOption _race _withheld _urgent _hasUrgentChange _ownCopies _copies _deviceRuns _waitBoard
         _end _hasUnprobedServices _hasWithdrawn _knowsPromises
+        _deliveredAtMs _graceDueMs _isTickUnderWay
         """;
 
     /// <summary>The parts of the core whose fields are stored without a prefix.</summary>
@@ -41,6 +42,7 @@ public sealed class CheckpointTests
     [
         typeof(RollCall), typeof(StateExchange), typeof(DigestCheck), typeof(SelfFencer), typeof(WatchdogLease),
         typeof(PromiseMaker), typeof(WatchdogFeeding), typeof(ResetWaits), typeof(FencingDeclarations), typeof(ActionDeadlines),
+        typeof(ManagerGrace),
     ];
 
     private static readonly Dictionary<string, string> s_storedAs = new(StringComparer.Ordinal)

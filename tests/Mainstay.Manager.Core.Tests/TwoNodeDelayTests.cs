@@ -65,7 +65,7 @@ public sealed class TwoNodeDelayTests
         var cluster = Start(Configurations.Standard(2), nodes: 2, isTwoNode: true);
         cluster[1].KillManager();
 
-        var limit = FiringPolicy.ManagerReturnMs + 1000;
+        var limit = ManagerGrace.ReturnMs + 1000;
         Assert.True(cluster.TryRunUntil(() => !cluster[1].IsPowered, limit), cluster.Tail());
     }
 

@@ -11,12 +11,6 @@ namespace Mainstay.Manager.Core;
 internal sealed class FiringPolicy
 {
     /// <summary>
-    /// How long a manager may take to come back on a node that never left the ring. Its services run on meanwhile. The restart
-    /// takes little more than a second on an idle host, and has taken four on an overloaded one.
-    /// </summary>
-    public const int ManagerReturnMs = 8000;
-
-    /// <summary>
     /// Probes that a node gets at one time. An action's time runs from its dispatch, so a node that got thousands at once
     /// would let the last ones time out. Every member also keeps each action in memory until its result arrives.
     /// </summary>
@@ -28,7 +22,7 @@ internal sealed class FiringPolicy
     private readonly int _batchLimit;
     private readonly int _nodeActionLimit;
     private readonly int _migrationLimit;
-    private readonly SortedSet<uint> _recentlyLostManagers;
+    private readonly SortedSet<uint> _awaitedManagers;
     private readonly SortedSet<string> _pausing;
     private readonly bool _isStartGrace;
     private readonly SortedDictionary<uint, int> _load = [];
@@ -49,18 +43,18 @@ internal sealed class FiringPolicy
     /// <summary>Creates the policy for one round of firing.</summary>
     /// <param name="options">The cluster's options.</param>
     /// <param name="isStartGrace">Whether the cluster has just started, so that unseen nodes may still join.</param>
-    /// <param name="recentlyLostManagers">Nodes whose managers may be about to return.</param>
+    /// <param name="awaitedManagers">Nodes whose managers may be about to return (<see cref="ManagerGrace"/>).</param>
     /// <param name="pausing">
     /// The fencing operations that are in a retry pause, by <see cref="FencingBackOff.Key"/>.
     /// </param>
     public FiringPolicy(
-        ClusterOptionValues options, bool isStartGrace, SortedSet<uint> recentlyLostManagers, SortedSet<string> pausing)
+        ClusterOptionValues options, bool isStartGrace, SortedSet<uint> awaitedManagers, SortedSet<string> pausing)
     {
         _batchLimit = options.Integer("batch-limit");
         _nodeActionLimit = options.Integer("node-action-limit");
         _migrationLimit = options.Integer("migration-limit");
         _isStartGrace = isStartGrace;
-        _recentlyLostManagers = recentlyLostManagers;
+        _awaitedManagers = awaitedManagers;
         _pausing = pausing;
     }
 
@@ -162,17 +156,25 @@ internal sealed class FiringPolicy
         // A second request would queue behind the first, and could hit the node when it has joined again. If the node boots
         // faster than the device answers, each such hit causes the next request.
         if (state.HasOperationAgainst(target)) return Wait.ForFencing(target);
-        if (state.FindNode(target) is not { } node) return _isStartGrace ? Wait.ForUnseenNodes() : null;
-
-        // The manager that is about to return may be the only one that can connect to this remote node again.
-        if (node.Remote is { Owner: 0 } remote && _recentlyLostManagers.Contains(remote.LastOwner))
+        if (state.FindNode(target) is not { } node)
         {
-            return Wait.ForManager(state.NodeName(remote.LastOwner));
+            if (_isStartGrace) return Wait.ForUnseenNodes();
+            return _awaitedManagers.Any(id => state.NodeName(id) == target) ? Wait.ForManager(target) : null;
         }
 
-        if (state.MustAwaitMigrationTo(node)) return Wait.ForArrival(target);
-        if (node is { IsManagerLost: true, RingSince: > 0 } && _recentlyLostManagers.Contains(node.Id)) return Wait.ForManager(target);
-        return null;
+        if (FindAwaitedManager(node) is { } awaited) return Wait.ForManager(state.NodeName(awaited));
+        return state.MustAwaitMigrationTo(node) ? Wait.ForArrival(target) : null;
+    }
+
+    /// <summary>
+    /// The node whose manager may make the fencing of this node needless by its return. Any such manager may be the only one
+    /// that can connect to a remote node which has lost its owner.
+    /// </summary>
+    private uint? FindAwaitedManager(NodeRecord node)
+    {
+        if (node.Remote is not { Owner: 0 } remote) return _awaitedManagers.Contains(node.Id) ? node.Id : null;
+        if (_awaitedManagers.Contains(remote.LastOwner)) return remote.LastOwner;
+        return remote.OwnerLostAt is not null && _awaitedManagers.Count > 0 ? _awaitedManagers.Min : null;
     }
 
     private Wait? FindConfiguredLimit(ReplicatedState state, ActionRoute route, GraphAction action)

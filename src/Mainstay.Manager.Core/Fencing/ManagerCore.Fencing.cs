@@ -58,7 +58,7 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>Creates the firing policy for the current time.</summary>
-    private FiringPolicy PolicyNow(ClusterOptionValues options)
+    private FiringPolicy PolicyNow(ClusterOptionValues options, SortedSet<uint> awaitedManagers)
     {
         var pausing = new SortedSet<string>(StringComparer.Ordinal);
         foreach (var (key, pause) in _fencePauses)
@@ -66,7 +66,7 @@ public sealed partial class ManagerCore
             if (!pause.IsOver) pausing.Add(key);
         }
 
-        return new FiringPolicy(options, _timers.IsSet(CoreTimer.StartGrace), LostManagers(FiringPolicy.ManagerReturnMs), pausing)
+        return new FiringPolicy(options, _timers.IsSet(CoreTimer.StartGrace), awaitedManagers, pausing)
         {
             HasPromisedReset = _selfFencer.Promises.BindingMs > 0,
             RunsRemotes = RunsRemotes,

@@ -11,8 +11,8 @@ public static class HandOverNotice
     /// <summary>The private attribute that carries the notice. Its value is the time in seconds since 1970.</summary>
     public const string Attribute = "mainstay-hand-over";
 
-    /// <summary>With <see cref="FiringPolicy.ManagerReturnMs"/>, this gives the new manager 30 s.</summary>
-    private const int ExtraWaitMs = 30_000 - FiringPolicy.ManagerReturnMs;
+    /// <summary>With <see cref="ManagerGrace.ReturnMs"/>, this gives the new manager 30 s.</summary>
+    private const int ExtraWaitMs = 30_000 - ManagerGrace.ReturnMs;
 
     /// <summary>The notice expires, so that an abandoned upgrade does not delay a later recovery.</summary>
     private const int ValiditySeconds = 60;

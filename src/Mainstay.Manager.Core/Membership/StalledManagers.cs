@@ -6,8 +6,8 @@ namespace Mainstay.Manager.Core;
 /// </summary>
 internal static class StalledManagers
 {
-    /// <summary>With the roll call and <see cref="FiringPolicy.ManagerReturnMs"/>, the cluster outlasts a stall of 40 s.</summary>
-    private const int ExtraWaitMs = 20_000 - FiringPolicy.ManagerReturnMs;
+    /// <summary>With the roll call and <see cref="ManagerGrace.ReturnMs"/>, the cluster outlasts a stall of 40 s.</summary>
+    private const int ExtraWaitMs = 20_000 - ManagerGrace.ReturnMs;
 
     /// <summary>The wait also delays recoveries on other nodes, so a node without services does not get it.</summary>
     public static int ExtraWaitFor(NodeRecord? node) => node is not null && LocalRest.RunsServices(node.History.Values) ? ExtraWaitMs : 0;

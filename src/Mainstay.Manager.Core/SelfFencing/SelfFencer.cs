@@ -65,7 +65,7 @@ internal sealed class SelfFencer
             var hasWatchdog = _watchdog.State is WatchdogState.Available or WatchdogState.Armed;
             var ownMs = hasWatchdog ? SelfFencingBounds.PromiseMs(_watchdog, RingPauseMs, optionMs: -1) : 0;
             var longestMs = _promises.All.Select(promise => promise.DownWithinMs).Append(ownMs).Max();
-            var untilFencingMs = Math.Max(RingPauseMs, FiringPolicy.ManagerReturnMs);
+            var untilFencingMs = Math.Max(RingPauseMs, ManagerGrace.ReturnMs);
             return untilFencingMs + SelfFencingBounds.WaitMs(longestMs);
         }
     }
