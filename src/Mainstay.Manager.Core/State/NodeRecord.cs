@@ -43,6 +43,9 @@ internal sealed class NodeRecord
     /// <summary>Transient attributes by name.</summary>
     public OrdinalMap<NodeAttribute> Attributes { get; set; } = [];
 
+    /// <summary>The scores that wait for the node's next manager (<see cref="PrimaryScores"/>); null for none.</summary>
+    public OrdinalMap<NodeAttribute>? KeptScores { get; set; }
+
     /// <summary>Whether a shutdown was requested. The node's resources must leave it first.</summary>
     [JsonIgnore]
     public bool IsShuttingDown =>

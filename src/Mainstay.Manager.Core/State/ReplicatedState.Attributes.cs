@@ -108,6 +108,7 @@ internal sealed partial class ReplicatedState
     private void SetAttribute(
         NodeRecord node, string name, string? value, bool isPrivate, List<Effect>? effects, bool isUtilization = false)
     {
+        node.KeptScores?.Remove(name);
         var present = node.Attributes.GetValueOrDefault(name);
         var old = present?.Value;
         var wanted = value is null ? null : Evaluate(name, value, old);
@@ -180,6 +181,7 @@ internal sealed partial class ReplicatedState
     private void ForgetAttributes(NodeRecord node)
     {
         node.Attributes.Clear();
+        node.KeptScores = null;
         foreach (var dampening in Data.Dampenings.Values) dampening.Shown.Remove(node.Id);
     }
 

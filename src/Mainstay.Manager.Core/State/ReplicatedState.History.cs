@@ -37,6 +37,7 @@ internal sealed partial class ReplicatedState
             NoteCopyOrder(started);
             FollowDispatchInMigrations(started, effects);
             if (action.OpensConnection) ExpectNewPromise(action, command.FollowsReferences == true);
+            if (action.Task == "promote") PrimaryScores.ForgetResource(this, action.ResourceId);
             effects.Add(new ActionDispatched(started));
             StatusChanged();
         }

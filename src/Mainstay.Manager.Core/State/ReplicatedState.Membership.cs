@@ -20,7 +20,9 @@ internal sealed partial class ReplicatedState
             node.IsManagerLost = departure.Reason == DepartureReason.ProcessDown && !node.IsExpectedDown;
             if (departure.Reason == DepartureReason.NodeDown) node.RingSince = 0;
             DoubtMigrationsFrom(node);
+            var scores = Data.AllSpeakRelease5 && node.IsManagerLost ? PrimaryScores.Of(node) : null;
             ForgetAttributes(node);
+            node.KeptScores = scores;
             DropInFlight(node.Id, effects);
             LoseOwner(node.Id, effects);
             ForgetFencer(node.Id);
@@ -55,6 +57,7 @@ internal sealed partial class ReplicatedState
         Data.Quorum.IsCurrent = false;
         Data.Durability.IsActive = false;
         ResetTerm(hellos, round.LateTerms);
+        if (!Data.AllSpeakRelease5) PrimaryScores.ForgetAll(this);
         FencingHistories.Merge(Data, hellos, others: hellos.Where(hello => !IsKeeper(hello, keptDigest)));
         AdoptOrphanedDeviceRuns(round);
         var present = new SortedSet<uint>(hellos.Select(hello => hello.NodeId));
@@ -157,6 +160,7 @@ internal sealed partial class ReplicatedState
 
     private void Integrate(HelloCommand hello, NodeRecord node, List<Effect> effects)
     {
+        var keptScores = node.Incarnation == hello.Incarnation ? null : node.KeptScores;
         node.Name = hello.NodeName;
         node.Incarnation = hello.Incarnation;
         node.IsManagerLost = false;
@@ -179,6 +183,7 @@ internal sealed partial class ReplicatedState
         node.History.Clear();
 
         // A manager that has just started has no history, so all its resources are probed again.
+        foreach (var (name, value) in keptScores ?? []) node.Attributes[name] = value;
         foreach (var (name, value) in hello.Attributes) node.Attributes[name] = value;
         foreach (var (resource, history) in hello.History) node.History[resource] = history;
         ForgetMigrated();
@@ -216,6 +221,7 @@ internal sealed partial class ReplicatedState
 
         UpdateRingMembership(command);
         EndCopiesWithoutFencing();
+        PrimaryScores.FollowQuorum(this);
         DateOwnerLosses(command.Seconds);
         if (isChanged || !wasCurrent)
         {
