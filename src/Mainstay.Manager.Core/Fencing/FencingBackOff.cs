@@ -41,12 +41,20 @@ internal sealed record FencingFailure
 
 /// <summary>
 /// Decides when fencing is retried. Retries never end, because the services of a node in an unknown state cannot be
-/// recovered. The first attempts follow each other at once. Later pauses double up to a minute.
+/// recovered. The first attempts follow each other at once. Later pauses double up to a minute. Now and then a pause
+/// is long enough for a server to boot, because a device may reset its host and still report a failure.
 /// </summary>
 internal static class FencingBackOff
 {
     public const int PauseMinMs = 1000;
     public const int PauseMaxMs = 60_000;
+    public const int BootPauseMs = 600_000;
+
+    /// <summary>The pauses before the first one for a boot. They take five minutes.</summary>
+    private const int PausesBeforeBoot = 10;
+
+    /// <summary>A long pause also delays the recovery after the device's repair, so it comes only twice in an hour.</summary>
+    private const int PausesBetweenBoots = 20;
 
     /// <summary>The failure count starts again if the next failure comes more than this long after the pause.</summary>
     private const int MemoryMs = 300_000;
@@ -82,5 +90,15 @@ internal static class FencingBackOff
             Reason = reason,
             Devices = [.. operation.Attempts.Select(attempt => attempt.Device).Distinct(StringComparer.Ordinal)],
         };
+    }
+
+    /// <summary>Lengthens the pause after a failure if it is time to let a lost member boot. Its return ends the pause.</summary>
+    public static FencingFailure AllowForBoot(FencingFailure failure, NodeRecord? target)
+    {
+        var mayBeBooting = failure.Action == "reboot"
+            && target is null or { Remote: null, RingSince: 0 }
+            && failure.Devices.Exists(device => device != SelfFencing.Device);
+        var isDue = failure.PauseMs > 0 && (failure.Pauses - 1) % PausesBetweenBoots == PausesBeforeBoot;
+        return mayBeBooting && isDue ? failure with { PauseMs = BootPauseMs } : failure;
     }
 }

@@ -236,6 +236,7 @@ internal sealed partial class ReplicatedState
         var atOnce = TimelessOptions.Integer("fencing-max-attempts");
         Data.FencingTroubles.TryGetValue(key, out var last);
         var failure = FencingBackOff.Next(last, operation, command.Reason ?? "", command.IsNoDevice, Math.Max(1, atOnce), command.Time);
+        if (Data.AllSpeakRelease5) failure = FencingBackOff.AllowForBoot(failure, FindNode(operation.Target));
         failure = failure with { ReasonDetail = command.ReasonDetail };
         Data.FencingTroubles[key] = failure;
         if (failure.PauseMs == 0)
@@ -279,6 +280,28 @@ internal sealed partial class ReplicatedState
             if (operation.Running is { Device: not SelfFencing.Device } || operation.Waiting.Count > 0) continue;
             Data.Fencing.Remove(operation.Id);
             effects.Add(new Noted(TraceTopic.Fencing, FencingEventText.Withdrawn(operation), node.Name));
+        }
+    }
+
+    /// <summary>
+    /// Lets a device that is still at work also fence a later run of its target, if that run has joined and left the ring again.
+    /// The run has got no action meanwhile, so whatever the host ran ends with that device's success.
+    /// </summary>
+    /// <param name="report">A report that the state does not show yet.</param>
+    private void ExtendFencingToLostRuns(QuorumCommand report)
+    {
+        if (!Data.AllSpeakRelease5 || Data.Fencing.Count == 0) return;
+
+        // One of two nodes has quorum by itself once it has seen the other, and must be fenced before it fences back.
+        var isOnlyPartition = Data.Quorum.IsQuorate && report.IsQuorate && report.Votes * 2 > report.ExpectedVotes;
+        if (!isOnlyPartition || TimelessOptions.Choice("no-quorum-policy") == "ignore") return;
+        foreach (var operation in Data.Fencing.Values)
+        {
+            if (operation.Action == "on" || operation.Attempts is not [.., { Device: not SelfFencing.Device } attempt]) continue;
+            if (attempt is { IsDone: true, IsSuccess: false }) continue;
+            if (FindNode(operation.Target) is not { Remote: null, IsMember: false, History.Count: 0 } node) continue;
+            var hasJustLeft = Data.Quorum.RingMembers.Contains(node.Id) && !report.RingMembers.Contains(node.Id);
+            if (hasJustLeft) operation.Incarnation = node.Incarnation;
         }
     }
 

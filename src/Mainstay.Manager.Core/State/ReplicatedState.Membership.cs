@@ -195,6 +195,7 @@ internal sealed partial class ReplicatedState
     {
         // Ignore a quorum report for an earlier membership.
         if (command.MembershipCount != Data.MembershipCount) return;
+        ExtendFencingToLostRuns(command);
         var quorum = Data.Quorum;
         var hadQuorum = quorum.IsQuorate;
         var wasCurrent = quorum.IsCurrent;

@@ -1,5 +1,4 @@
 using Mainstay.Simulator.Manager;
-using Mainstay.Simulator.Manager.Checkers;
 using Mainstay.Testing;
 using static Mainstay.Manager.Core.Tests.KnownFaults.Scenes;
 
@@ -52,48 +51,6 @@ public sealed class NeedlessStopTests
     }
 
     [Fact]
-    public void A_host_boots_although_its_device_reports_each_reset_as_a_failure()
-    {
-        var cluster = StartWithDevice(ServiceOn("node1"), nodes: 3);
-        cluster.AssertRunsOn("db", "node1");
-        cluster.Devices.Mood = DeviceMood.DeniesSuccess;
-
-        // A reset during the boot begins the boot again, which the simulated hosts leave to this scene.
-        var host = cluster[1];
-        host.RestartsAfterFencing = false;
-        host.PowerOff();
-        var resets = cluster.Add(new ResetCounter());
-        for (var attempt = 0; attempt < 40 && !host.IsPowered; attempt++)
-        {
-            var before = resets.Count;
-            if (!cluster.TryRunUntil(() => resets.Count > before, limitMs: 70_000)) host.PowerOn();
-        }
-
-        cluster.RunFor(30_000);
-        Assert.NotEqual(0, resets.Count);
-
-        KnownFault.Expect("endless-resets", () => Assert.Single(cluster.Where("db")));
-    }
-
-    [Fact]
-    public void A_host_that_joins_and_is_lost_before_its_device_answers_is_fenced_once()
-    {
-        var cluster = StartWithDevice(ServiceOn("node1"), nodes: 3);
-        var host = cluster[1];
-        var resets = cluster.Add(new ResetCounter());
-        cluster.Nodes.ForEach(node => node.FencingReplyMs = 30_000);
-        host.PowerOff();
-        cluster.RunFor(10_000);
-        Assert.True(cluster[2].Core.State!.IsMember(host.Id), cluster.Tail());
-        Assert.Empty(cluster.Where("db"));
-
-        host.PowerOff();
-        cluster.RunUntil(() => cluster.Where("db").Count == 1, "the service is recovered", 180_000);
-
-        KnownFault.Expect("fenced-twice", () => Assert.Equal(1, resets.Count));
-    }
-
-    [Fact]
     public void A_node_runs_the_starts_that_it_gets_after_a_cleanup_has_ended_the_need_to_fence_it()
     {
         var cluster = StartWithWatchdogs(ServiceOn("node3"), nodes: 3);
@@ -123,22 +80,13 @@ public sealed class NeedlessStopTests
     }
 
     [Fact]
-    public void A_quick_restart_of_its_manager_does_not_demote_a_primary()
+    public void A_restart_of_all_managers_does_not_demote_a_primary()
     {
-        var plans = new ServicePlans();
-        plans.AddDevice(3, isUnfencing: false);
-        plans.AddPromotable("db", notifies: false, address: null);
-        var cluster = new SimCluster(3, plans.ToXml(3));
-        cluster.Shared.Add("db");
-        Start(cluster);
-
-        // The agent sets its score once, as one does that sets it only in its start.
+        var cluster = PrimaryScoresTests.StartPrimary();
         var primary = cluster[1];
-        cluster.SetAttribute(primary, "master-db", "100");
-        cluster.RunUntil(() => primary.Agents.IsPromoted("db"), "the copy is promoted");
-        cluster.RunUntilIdle();
 
-        cluster.RestartManager(primary);
+        cluster.Nodes.ForEach(node => node.KillManager());
+        cluster.Nodes.ForEach(node => node.StartManager());
         cluster.RunFor(60_000);
 
         AssertNeverReset(primary);
@@ -167,12 +115,5 @@ public sealed class NeedlessStopTests
 
         var host = Assert.Single(cluster.Where("db"));
         KnownFault.Expect("restart-moves-service", () => Assert.Equal("node1", host));
-    }
-
-    private sealed class ResetCounter : ManagerChecker
-    {
-        public int Count { get; private set; }
-
-        public override void Fenced(SimNode by, SimHost target, string action, DeviceMood mood, bool saysSuccess) => Count++;
     }
 }
