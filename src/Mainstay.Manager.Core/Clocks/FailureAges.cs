@@ -36,9 +36,10 @@ internal sealed class FailureAges
     public void Date(XElement? status, ReplicatedState state, CoreTime now)
     {
         ILookup<string?, XElement>? elements = null;
+        var rounds = AgesOfRounds(state, now.MonotonicMs);
         foreach (var node in state.Data.Nodes.Values)
         {
-            var times = TimesOn(node, now);
+            var times = TimesOn(node, rounds, now);
             if (times.Count == 0) continue;
             elements ??= (status?.Elements("node_state") ?? []).ToLookup(element => element.Id(), StringComparer.Ordinal);
             foreach (var element in elements[node.CibId]) Write(element, node.CibId, times);
@@ -88,14 +89,41 @@ internal sealed class FailureAges
         else nodeState.AddFirst(StatusView.Attributes(nodeId, pairs));
     }
 
+    /// <summary>
+    /// The time since the last try to connect to each remote node that was never reached. The failed tries of all members expire
+    /// together after that time. If the first one expired before the last member had tried, the cluster would never give the node up,
+    /// and the services that wait for its probes would never start.
+    /// </summary>
+    private OrdinalMap<long> AgesOfRounds(ReplicatedState state, long nowMs)
+    {
+        var ages = new OrdinalMap<long>();
+        foreach (var node in state.RingNodes)
+        {
+            foreach (var (resource, record) in FailuresOn(node))
+            {
+                if (record.Operation != "start" || !node.History[resource].IsConnection) continue;
+                if (state.FindRemote(resource)?.Remote is not (null or { Facts: null, FencedAt: null })) continue;
+                if (AgeMs(node, resource, record, nowMs) is not { } ageMs) continue;
+                ages[resource] = Math.Min(ageMs, ages.GetValueOrDefault(resource, ageMs));
+            }
+        }
+
+        foreach (var action in state.Data.InFlight.Values)
+        {
+            if (action.OpensConnection && ages.ContainsKey(action.ResourceId)) ages[action.ResourceId] = 0;
+        }
+
+        return ages;
+    }
+
     /// <summary>The attributes that tell the scheduler the times of a node's failures.</summary>
-    private OrdinalMap<long> TimesOn(NodeRecord node, CoreTime now)
+    private OrdinalMap<long> TimesOn(NodeRecord node, OrdinalMap<long> rounds, CoreTime now)
     {
         var times = new OrdinalMap<long>();
         foreach (var (resource, record) in FailuresOn(node))
         {
             if (AgeMs(node, resource, record, now.MonotonicMs) is not { } ageMs) continue;
-            var time = (now.WallMs - ageMs) / 1000;
+            var time = (now.WallMs - rounds.GetValueOrDefault(resource, ageMs)) / 1000;
             times[FailureTime.AttributeFor(record.Id)] = time;
             if (record.Id != $"{resource}_last_failure_0") continue;
 

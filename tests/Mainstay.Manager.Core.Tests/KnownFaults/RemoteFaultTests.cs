@@ -42,18 +42,15 @@ public sealed class RemoteFaultTests
     }
 
     [Fact]
-    public void A_service_does_not_wait_without_end_for_a_remote_node_that_was_never_reached()
+    public void A_recovery_does_not_wait_for_a_remote_node_that_was_never_reached()
     {
-        var setup = new RemoteSetup { Remotes = 1, Singles = 1, ReconnectSeconds = 10 };
-        var plans = setup.Compose(3);
-        plans.Options["startup-fencing"] = "false";
-        var cluster = new SimCluster(3, plans.ToXml(3));
-        setup.Equip(cluster);
+        var cluster = UnreachedRemoteTests.StartMembers("stonith-enabled");
+        cluster.RunUntil(() => cluster.Where("svc1").Count > 0, "the first start", limitMs: 300_000);
+        cluster.RunFor(15_000);
 
-        cluster.Nodes.ForEach(node => node.PowerOn());
-        var hasStarted = cluster.TryRunUntil(() => cluster.Where("svc1").Count > 0, limitMs: 300_000);
+        cluster.Nodes.Single(node => node.Agents.IsActive("svc1")).PowerOff();
+        var hasStarted = cluster.TryRunUntil(() => cluster.Where("svc1").Count > 0, limitMs: 20_000);
 
-        Assert.All(cluster.Nodes, node => Assert.True(node.Core.GetStatus().IsQuorate));
-        KnownFault.Expect("unreached-remote", () => Assert.True(hasStarted, "The service has started nowhere."));
+        KnownFault.Expect("unreached-remote", () => Assert.True(hasStarted, "The service waits for a try to connect."));
     }
 }
