@@ -18,11 +18,16 @@ from typing import Any
 from labkit import ROOT, LabError, evidence, excuses, expect, markdown, scenario
 
 # Short runs try more clusters in the same time. The first two profiles find most violations, so they come first.
+# A quarter of the runs have bursts of faults.
 CLUSTER_BATCHES = {
-    "--profile=combined": 1200,
-    "--profile=remote --time=2m": 1200,
-    "--profile=self-fencing --time=4m": 1200,
-    "--profile=storm": 3200,
+    "--profile=combined": 600,
+    "--profile=combined --bursts=50": 600,
+    "--profile=remote --time=2m": 800,
+    "--profile=remote --time=2m --bursts=50": 400,
+    "--profile=self-fencing --time=4m": 800,
+    "--profile=self-fencing --time=4m --bursts=50": 400,
+    "--profile=storm": 2600,
+    "--profile=storm --bursts=50": 600,
     "--profile=failover --time=3m": 1120,
     "--profile=endurance --time=12h": 80,
 }
