@@ -65,22 +65,6 @@ public sealed class ExcuseCountTests
     }
 
     [Fact]
-    public void A_host_whose_manager_stays_away_needs_no_excuse_but_one_that_is_fenced_at_once_does()
-    {
-        Assert.Equal("excuses: 0", FenceAfterKill(ManagerMutation.None));
-        Assert.Equal("excuses: 1 (manager-away 1)", FenceAfterKill(ManagerMutation.KilledManagerNotAwaited));
-
-        static string FenceAfterKill(ManagerMutation mutation)
-        {
-            var (cluster, owner) = StartService(mutation);
-            owner.KillManager();
-            cluster.RunUntil(() => owner.Boot == 2, "a fencing", limitMs: 60_000);
-            Assert.Empty(cluster.Violations);
-            return cluster.Excused.ToString();
-        }
-    }
-
-    [Fact]
     public void A_split_of_two_nodes_counts_its_loser()
     {
         var drawn = CombinedSetup.Draw(new Prng(1, stream: 1), nodes: 0, TimeSpan.Zero, [CombinedFeature.TwoNode]);
@@ -96,7 +80,6 @@ public sealed class ExcuseCountTests
     // When the fault behind one of these is fixed, its excuse and its line go.
     [Theory]
     [InlineData(546714987560228UL, "--profile=self-fencing --time=4m", "excuses: 5 (paused-with-watchdog 3, resumed-with-vote 2)")]
-    [InlineData(1561265621767952UL, "--profile=combined", "excuses: 1 (manager-late-while-ring-forms 1)")]
     [InlineData(2272736321379855UL, "--profile=combined", "excuses: 1 (unchanged-request-undone 1)")]
     [Suite(Suite.Long)]
     public void A_seed_for_which_a_rule_was_loosened_counts_that_excuse(ulong seed, string options, string expected) =>
@@ -188,12 +171,12 @@ public sealed class ExcuseCountTests
         Assert.Contains(Excuses.UncheckedRing.Name, lines[0], StringComparison.Ordinal);
     }
 
-    private static (SimCluster Cluster, SimNode Owner) StartService(ManagerMutation mutation = ManagerMutation.None)
+    private static (SimCluster Cluster, SimNode Owner) StartService()
     {
         var plans = new ServicePlans();
         plans.AddDevice(3, isUnfencing: false);
         plans.AddSingle("db");
-        var cluster = new SimCluster(3, plans.ToXml(3)) { Mutation = mutation };
+        var cluster = new SimCluster(3, plans.ToXml(3));
         cluster.StartAll();
         cluster.RunUntil(() => cluster.Where("db").Count == 1 && cluster.IsIdle(), "the service", limitMs: 60_000);
         cluster.Add(new HealthyNodeChecker());

@@ -33,8 +33,9 @@ internal static class Excuses
 
     public static Excuse EarlierFault { get; } = Define(
         "earlier-fault", "cluster", "HEALTHY-1, HEALTHY-2, NEED-1",
-        "A host that works again is fenced, reset or emptied. It had a fault since the last recovery.",
-        new StatedReason("A fencing can arrive after the host's return. Too wide: nothing checks that it was ordered for that fault."));
+        "A host that works again goes down by a fencing or a watchdog that its fault had set off. Or a copy from before its"
+        + " return is stopped.",
+        new StatedReason("A fencing can arrive after the host's return, and a failed stop or a lost quorum still has to be acted on."));
 
     public static Excuse SplitOfTwo { get; } = Define(
         "split-of-two", "cluster", "HEALTHY-1, NEED-1",
@@ -43,9 +44,8 @@ internal static class Excuses
 
     public static Excuse SplitLostByLowerId { get; } = Define(
         "split-lost-by-lower-id", "cluster", "HEALTHY-1, NEED-1",
-        "Of two nodes in a split, the one with the lower id is fenced, reset or emptied.",
-        new StatedReason(
-            "A slow or failing device can reverse the race. Too wide: the lower id should win, and nothing checks why it has lost."));
+        "Of two nodes in a split, the one with the lower id is fenced, reset or emptied. Something kept it from fencing at once.",
+        new StatedReason("A failing device, a missing manager, a maintenance or an earlier fencing can reverse the race."));
 
     public static Excuse StalledManager { get; } = Define(
         "stalled-manager", "cluster", "HEALTHY-1, NEED-1",
@@ -54,8 +54,8 @@ internal static class Excuses
 
     public static Excuse HangingManager { get; } = Define(
         "hanging-manager", "cluster", "HEALTHY-1, NEED-1",
-        "A host is fenced or emptied after its manager has hung.",
-        new StatedReason("The others cannot know what such a manager does. Too wide: a hang of any length counts."));
+        "A host is fenced or emptied after its manager has hung for 15.8 s.",
+        new StatedReason("The others cannot know what such a manager does. They wait 10 s for its answer, and 8 s for a new one."));
 
     public static Excuse HangingPeers { get; } = Define(
         "hanging-peers", "cluster", "HEALTHY-1, NEED-1",
@@ -64,15 +64,8 @@ internal static class Excuses
 
     public static Excuse ManagerAway { get; } = Define(
         "manager-away", "cluster", "HEALTHY-1, NEED-1",
-        "A host is fenced, reset or emptied less than 7.2 s after its manager has ended, or after a new one has started.",
-        new StatedReason(
-            "The host's own watchdog may not wait. Too wide: the others should wait 8 s, but NEED-1 asks for 2.5 s, and HEALTHY-1 for"
-            + " none."));
-
-    public static Excuse ManagerLateWhileRingForms { get; } = Define(
-        "manager-late-while-ring-forms", "cluster", "NEED-1",
-        "A new manager still waits for the ring 7.2 s after the old one's end. Its host, or a remote node, goes down or is emptied.",
-        new KnownFaultRow("manager-late-while-ring-forms"));
+        "A host resets itself after its manager has been away for 2.5 s.",
+        new StatedReason("The host's own watchdog does not wait for a new manager as the other nodes do."));
 
     public static Excuse SbdWithoutDisks { get; } = Define(
         "sbd-without-disks", "cluster", "HEALTHY-1, NEED-1",
@@ -82,8 +75,8 @@ internal static class Excuses
 
     public static Excuse StoppedNodeFenced { get; } = Define(
         "stopped-node-fenced", "cluster", "HEALTHY-1, NEED-1",
-        "A node that has stopped in order is fenced.",
-        new StatedReason("A manager that has not seen the stop must fence the node. Too wide: it also passes if the stop was seen."));
+        "A node that has stopped in order is fenced, and a running manager has not seen the stop.",
+        new StatedReason("That manager cannot know that the node runs nothing."));
 
     public static Excuse RemoteOwnerLost { get; } = Define(
         "remote-owner-lost", "cluster", "HEALTHY-2, NEED-1",
@@ -98,15 +91,14 @@ internal static class Excuses
 
     public static Excuse NoOwnerLeft { get; } = Define(
         "no-owner-left", "cluster", "HEALTHY-2, NEED-1",
-        "A healthy remote host or guest goes down or is emptied. Every member has failed, lost quorum or been told to leave.",
-        new StatedReason(
-            "No member may hold the connection. Too wide: it lasts until the recovery, and NEED-1 also adds up faults at different "
-            + "times."));
+        "A healthy remote host or guest goes down or is emptied. At one moment, every member had failed, lost quorum or been"
+        + " told to leave.",
+        new StatedReason("No member could hold the connection."));
 
     public static Excuse RemoteAgentFailed { get; } = Define(
         "remote-agent-failed", "cluster", "HEALTHY-2",
-        "A remote host or guest goes down after an action other than a stop has failed on it.",
-        new StatedReason("A failed action can make the cluster recover the node. Too wide: any failure counts."));
+        "A remote host in maintenance is fenced after an action has failed on it, and it has lost its owner.",
+        new StatedReason("The failed service must be stopped, and no member connects to a node in maintenance."));
 
     public static Excuse RemoteStillBanned { get; } = Define(
         "remote-still-banned", "cluster", "HEALTHY-2",
@@ -115,8 +107,8 @@ internal static class Excuses
 
     public static Excuse GuestBesideStandby { get; } = Define(
         "guest-beside-standby", "cluster", "HEALTHY-2",
-        "A guest is stopped after a member that did not run it was put into standby.",
-        new StatedReason("Its machine may have been on its way to that member. Too wide: it covers all guests."));
+        "A guest is stopped after the target of its machine's migration was put into standby.",
+        new StatedReason("A machine that is half migrated to that member can only be restarted."));
 
     public static Excuse LostMigrationResult { get; } = Define(
         "lost-migration-result", "cluster", "NEED-1",

@@ -124,6 +124,10 @@ internal sealed class SimCluster
         return checker;
     }
 
+    /// <summary>Returns the one recorder of a kind that several checkers use, and adds it if it is missing.</summary>
+    public T Share<T>()
+        where T : ManagerChecker, new() => _checkers.OfType<T>().FirstOrDefault() ?? Add(new T());
+
     /// <summary>Adds a remote host or a guest, which is made with its number.</summary>
     public SimRemoteHost AddRemote(Func<uint, SimRemoteHost> make)
     {

@@ -49,6 +49,7 @@ internal sealed class SimDevices(SimCluster cluster)
     public bool RevivesHosts { get; set; } = true;
 
     private readonly Dictionary<(uint Node, int Run, string Device), long> _busyUntil = [];
+    private readonly HashSet<string> _operations = new(StringComparer.Ordinal);
     private int _failures;
 
     /// <summary>Devices at work.</summary>
@@ -56,6 +57,11 @@ internal sealed class SimDevices(SimCluster cluster)
 
     public void Find(SimNode node, FindDevices find)
     {
+        if (_operations.Add(find.FenceId) && find.Action != "on" && cluster.FindHost(find.Target) is { } target)
+        {
+            cluster.Notify(checker => checker.FencingOrdered(target));
+        }
+
         if (cluster.Mutation == ManagerMutation.FencingGivesUp && _failures >= 10) return;
         List<DeviceOffer> offers = [.. node.Devices
             .Where(device => device.Parameters.GetValueOrDefault("pcmk_host_list", find.Target).Split(',').Contains(find.Target))

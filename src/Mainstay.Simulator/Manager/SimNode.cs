@@ -58,9 +58,6 @@ internal sealed partial class SimNode : SimHost
     /// <summary>When the manager last went on after it had hung.</summary>
     public long? HangEndedAtMs { get; private set; }
 
-    /// <summary>When the last manager's process ended.</summary>
-    public long ManagerEndedAtMs { get; private set; }
-
     public int Component { get; set; }
 
     /// <summary>The number of processors that the next manager finds.</summary>
@@ -261,6 +258,7 @@ internal sealed partial class SimNode : SimHost
         _cluster.Note($"MOVE {Name}");
         IsHung = false;
         HangEndedAtMs = _cluster.Now;
+        _cluster.Notify(static checker => checker.ConditionChanged());
         Wake(Run, _wakeAt);
     }
 
@@ -390,7 +388,6 @@ internal sealed partial class SimNode : SimHost
 
     private void StopProcess()
     {
-        if (IsRunning) ManagerEndedAtMs = _cluster.Now;
         Watchdog.ManagerGone();
         _core = null;
         EndRecording();

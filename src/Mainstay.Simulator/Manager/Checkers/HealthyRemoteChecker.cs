@@ -5,98 +5,97 @@ namespace Mainstay.Simulator.Manager.Checkers;
 
 /// <summary>
 /// HEALTHY-2: a healthy remote host is not fenced or reset, and a healthy guest is not restarted, merely because its owner was lost,
-/// restarted or replaced. A host is excused until the cluster has recovered if it had a fault of its own, or if one of its agents has
-/// failed. A guest is also excused if its carrier had to give it up. All are excused once the cluster has been without quorum,
-/// or without a member that may hold a connection.
+/// restarted or replaced. A host may go down for a fault of its own, and a guest also if its carrier has to give it up.
+/// All may go down while no member may hold a connection.
 /// </summary>
-internal sealed class HealthyRemoteChecker : ManagerChecker
+internal sealed class HealthyRemoteChecker : RemoteRecorder
 {
-    private readonly HostLedger _troubled = new();
+    private readonly HashSet<string> _inStandby = new(StringComparer.Ordinal);
 
-    /// <summary>The members that may hold no connection: they are in standby, or are to be fenced for a failed stop.</summary>
-    private readonly HashSet<string> _unfit = new(StringComparer.Ordinal);
+    /// <summary>The hosts whose connections a failed start from an earlier episode still bans from a member.</summary>
+    private readonly HashSet<SimHost> _banned = [];
 
-    /// <summary>The excuses end, except where a start of the connection has failed and still bans it from a member.</summary>
+    /// <summary>The hosts on which an action has failed.</summary>
+    private readonly HashSet<SimHost> _withFailures = [];
+
+    /// <summary>The member to which each machine was last told to migrate.</summary>
+    private readonly Dictionary<string, string> _destinations = new(StringComparer.Ordinal);
+
     public override void Recovered()
     {
         var attributes = Cluster[1].Core.GetAttributes();
-        var banned = Cluster.Remotes.FindAll(host =>
-            _troubled.Contains(host) && attributes.Any(attribute => attribute.Name == $"fail-count-{host.Name}#start_0"));
-        _troubled.Clear();
-        banned.ForEach(host => _troubled.Note(host, Excuses.RemoteStillBanned));
-        _unfit.Clear();
-    }
-
-    public override void FaultDrawn(ManagerFault kind) => _troubled.Review(Cluster);
-
-    public override void ConditionChanged()
-    {
-        var canConnect = Cluster.Nodes.Exists(node => node.IsInGroup && Cluster.Ring.IsQuorate(node) && !_unfit.Contains(node.Name));
-        foreach (var host in Cluster.Remotes)
-        {
-            if (host.Carrier is { } carrier && !Cluster.Ring.IsQuorate(carrier)) _troubled.NoteFaultUntilBoot(host);
-            if (!canConnect) _troubled.Note(host, Excuses.NoOwnerLeft);
-        }
+        _banned.UnionWith(Cluster.Remotes.Where(Ledger.Contains));
+        _banned.RemoveWhere(host => !attributes.Any(attribute => attribute.Name == $"fail-count-{host.Name}#start_0"));
+        base.Recovered();
+        _inStandby.Clear();
+        _withFailures.Clear();
+        _destinations.Clear();
     }
 
     public override void StandbyOrdered(string node)
     {
-        _unfit.Add(node);
-        ConditionChanged();
-        if (Cluster.FindHost(node) is not SimNode member) return;
-        foreach (var guest in Cluster.Remotes.Where(host => host.Machine is not null))
-        {
-            if (guest.Carrier == member) _troubled.NoteFaultUntilBoot(guest);
-            else _troubled.Note(guest, Excuses.GuestBesideStandby);
-        }
+        _inStandby.Add(node);
+        Look();
     }
-
-    public override void Struck(SimRemoteHost host) => _troubled.NoteFaultUntilBoot(host);
 
     public override void Crashed(SimService service) => FailGuestIn(service.Id);
 
     public override void PoweredOff(SimHost node)
     {
-        if (node is SimRemoteHost { Machine: not null }) _troubled.NoteFaultUntilBoot(node);
+        if (node is SimRemoteHost { Machine: not null }) Ledger.NoteFaultUntilBoot(node);
+        Look();
     }
 
     public override void Ended(AgentRun run)
     {
         var isAnswer = run.Action.Name == "monitor" && run.ExitCode is 7 or 8;
         if (run.ExitCode == 0 || isAnswer) return;
-        _troubled.Note(run.Node, Excuses.RemoteAgentFailed);
+        _withFailures.Add(run.Node);
         FailGuestIn(run.Action.ResourceId);
-        if (run.Action.Name != "stop") return;
-        _troubled.NoteFaultUntilBoot(run.Node);
-        _unfit.Add(run.Node.Name);
-        ConditionChanged();
+        base.Ended(run);
     }
 
     public override void Submitted(SimHost node, RunAction action)
     {
+        if (action.Name == "migrate_to") _destinations[action.ResourceId] = action.Parameters["CRM_meta_migrate_target"];
         if (action.Name != "stop") return;
         var guest = Cluster.Remotes.Find(host => host.Machine == action.ResourceId && host.Carrier == node);
-        if (guest is not null) Check(guest, "stopped");
+        if (guest is null || _inStandby.Contains(node.Name)) return;
+        var isTurnedAway = _destinations.TryGetValue(action.ResourceId, out var destination) && _inStandby.Contains(destination);
+        Check(guest, "stopped", isTurnedAway ? Excuses.GuestBesideStandby : null);
     }
 
-    /// <summary>No member connects to a node in maintenance, and its promise still holds (docs/concepts/remote-nodes.md).</summary>
-    public override void Resetting(SimHost node)
+    /// <summary>The promise of a node in maintenance still holds (docs/concepts/remote-nodes.md).</summary>
+    public override void Resetting(SimHost node) => Check(node, "reset", IsStranded(node) ? Excuses.RemoteOwnerLost : null);
+
+    public override void Switching(SimHost target) =>
+        Check(target, "fenced", _withFailures.Contains(target) && IsStranded(target) ? Excuses.RemoteAgentFailed : null);
+
+    protected override void Observe()
     {
-        var states = Cluster.Nodes.Where(member => member.IsRunning).Select(member => member.Core.State);
-        var hasNoOwner = states.Any(state => state?.FindRemote(node.Name)?.Remote is { IsInMaintenance: true, Owner: 0 });
-        if (hasNoOwner) _troubled.Note(node, Excuses.RemoteOwnerLost);
-        Check(node, "reset");
+        base.Observe();
+        foreach (var host in Cluster.Remotes)
+        {
+            if (host.Carrier is { } carrier && !Cluster.Ring.IsQuorate(carrier)) Ledger.NoteFaultUntilBoot(host);
+        }
     }
 
-    public override void Switching(SimHost target) => Check(target, "fenced");
+    /// <summary>Whether a node in maintenance has lost its owner. No member connects to it then.</summary>
+    private bool IsStranded(SimHost host) => Cluster.Nodes.Exists(member =>
+        member.IsRunning && member.Core.State?.FindRemote(host.Name)?.Remote is { IsInMaintenance: true, Owner: 0 });
 
     private void FailGuestIn(string machine)
     {
-        foreach (var guest in Cluster.Remotes.Where(host => host.Machine == machine)) _troubled.NoteFaultUntilBoot(guest);
+        foreach (var guest in Cluster.Remotes.Where(host => host.Machine == machine)) Fail(guest);
     }
 
-    private void Check(SimHost host, string fate)
+    private void Check(SimHost host, string fate, Excuse? excuse)
     {
-        if (host is SimRemoteHost) Judge(_troubled.GroundsOf(Cluster, host), "HEALTHY-2", $"{host.Name} is {fate} although it is healthy");
+        if (host is not SimRemoteHost) return;
+        Look();
+        var grounds = excuse is null ? Grounds.None : Grounds.Excused(excuse);
+        grounds = grounds.Or(Ledger.GroundsToFence(host));
+        if (_banned.Contains(host)) grounds = grounds.Or(Grounds.Excused(Excuses.RemoteStillBanned));
+        Judge(grounds, "HEALTHY-2", $"{host.Name} is {fate} although it is healthy");
     }
 }

@@ -1,17 +1,24 @@
-using Mainstay.Manager.Core;
 using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Manager.Checkers;
 
-/// <summary>The hosts that a checker allows to go down until the cluster has recovered, each with the best grounds for it.</summary>
-internal sealed class HostLedger
+/// <summary>
+/// The grounds on which each host may go down. They end when the host works again. After that, they allow only what they have set
+/// in motion: a fencing that was ordered, a watchdog that was running out, and the stop of a copy that has lived through them.
+/// </summary>
+/// <param name="cluster">The cluster.</param>
+/// <param name="works">Whether a host works, and the cluster has had the chance to notice that.</param>
+internal sealed class HostLedger(SimCluster cluster, Func<SimHost, bool> works)
 {
-    /// <summary>The others wait 8 s for a new manager to join. This leaves room for a clock that is fast by a tenth.</summary>
-    public const int ManagerJoinMs = 7200;
+    /// <summary>A plan from just before a host's return can still be on its way through the ring.</summary>
+    private const int PlanLagMs = 1000;
 
     private readonly Dictionary<SimHost, Entry> _entries = [];
 
-    /// <summary>An entry replaces one of the same or a lower weight.</summary>
+    /// <summary>The grounds that each host had when its latest fencing was ordered.</summary>
+    private readonly Dictionary<SimHost, Grounds> _orders = [];
+
+    /// <summary>An entry replaces one that has ended, or one of the same or a lower weight.</summary>
     private enum Weight
     {
         GeneralExcuse,
@@ -20,17 +27,26 @@ internal sealed class HostLedger
         FaultUntilBoot,
     }
 
+    /// <summary>Whether any host has grounds that have not ended.</summary>
+    public bool HasOpenEntries => _entries.Values.Any(entry => entry.EndedAtMs is null);
+
+    /// <summary>Whether the host has had grounds since the last recovery.</summary>
     public bool Contains(SimHost host) => _entries.ContainsKey(host);
 
-    public void Clear() => _entries.Clear();
+    public bool IsOpen(SimHost host) => _entries.GetValueOrDefault(host) is { EndedAtMs: null };
+
+    public void Clear()
+    {
+        _entries.Clear();
+        _orders.Clear();
+    }
 
     /// <summary>Notes a fault that can pass, such as a loss of quorum, or an excuse.</summary>
     public void Note(SimHost host, Grounds grounds)
     {
         if (!grounds.Exist) return;
         if (grounds.Excuse is not { } excuse) Put(host, Weight.Fault, grounds);
-        else if (excuse == Excuses.NoOwnerLeft || excuse == Excuses.RemoteStillBanned) Put(host, Weight.GeneralExcuse, grounds);
-        else Put(host, Weight.Excuse, grounds);
+        else Put(host, excuse == Excuses.NoOwnerLeft ? Weight.GeneralExcuse : Weight.Excuse, grounds);
     }
 
     public void Note(SimHost host, Excuse excuse) => Note(host, Grounds.Excused(excuse));
@@ -38,43 +54,44 @@ internal sealed class HostLedger
     /// <summary>Notes a fault that counts until the host has booted again, such as a failed stop.</summary>
     public void NoteFaultUntilBoot(SimHost host) => Put(host, Weight.FaultUntilBoot, Grounds.Required);
 
-    /// <summary>Turns the faults of the hosts that work again into an excuse, so that they do not hide later excuses.</summary>
-    public void Review(SimCluster cluster)
+    public void NoteFencingOrder(SimHost host) => _orders[host] = Within(host, PlanLagMs);
+
+    /// <summary>Ends the grounds of the hosts that work again.</summary>
+    public void Review()
     {
-        foreach (var host in _entries.Keys.ToList()) Review(cluster, host);
+        foreach (var host in cluster.Hosts.Where(IsOpen))
+        {
+            var entry = _entries[host];
+            var mayBeOver = entry.Weight != Weight.FaultUntilBoot || host.Boot > entry.Boot;
+            if (mayBeOver && works(host)) _entries[host] = entry with { EndedAtMs = cluster.Now };
+        }
     }
 
-    /// <summary>The grounds on which a host may now be fenced or emptied, or reset itself.</summary>
-    public Grounds GroundsOf(SimCluster cluster, SimHost host, bool isReset = false)
-    {
-        if (!Contains(host)) return Grounds.None;
-        Review(cluster, host);
-        var grounds = _entries[host].Grounds;
-        if (grounds.Excuse == Excuses.StalledManager && !isReset) return Grounds.Excused(Excuses.HangingManager);
-        var isGivenUp = host is SimNode { IsRunning: false } member && cluster.Now - member.ManagerEndedAtMs >= ManagerJoinMs;
-        return grounds.Excuse == Excuses.ManagerAway && isGivenUp ? Grounds.Required : grounds;
-    }
+    public Grounds GroundsToFence(SimHost host) => Within(host, PlanLagMs).Or(Afterwards(_orders.GetValueOrDefault(host)));
 
-    private static bool Works(SimCluster cluster, SimHost host) => host switch
-    {
-        SimNode { IsRunning: true, Core.Mode: ReplicaMode.Member } member => !HealthyNodeChecker.TroubleOf(cluster, member).Exist,
-        SimRemoteHost { IsRunning: true } remote => remote.Owners.Count > 0,
-        _ => false,
-    };
+    /// <param name="host">The host.</param>
+    /// <param name="watchdogMs">The longest time from the last feeding of its watchdog to the reset.</param>
+    public Grounds GroundsToReset(SimHost host, long watchdogMs) => GroundsToFence(host).Or(Within(host, PlanLagMs + watchdogMs));
 
-    private void Review(SimCluster cluster, SimHost host)
+    /// <param name="host">The host.</param>
+    /// <param name="startedAtMs">When the copy was started that is now to be stopped.</param>
+    public Grounds GroundsToEmpty(SimHost host, long startedAtMs) => Within(host, PlanLagMs + cluster.Now - startedAtMs);
+
+    private static Grounds Afterwards(Grounds grounds) => grounds == Grounds.Required ? Grounds.Excused(Excuses.EarlierFault) : grounds;
+
+    /// <summary>The grounds that the host has, or has had within the given time.</summary>
+    private Grounds Within(SimHost host, long ms)
     {
-        var entry = _entries[host];
-        var mayBeOver = entry.Weight == Weight.Fault || (entry.Weight == Weight.FaultUntilBoot && host.Boot > entry.Boot);
-        if (!mayBeOver || !Works(cluster, host)) return;
-        _entries[host] = new Entry(Weight.GeneralExcuse, Grounds.Excused(Excuses.EarlierFault), host.Boot);
+        if (!_entries.TryGetValue(host, out var entry)) return Grounds.None;
+        if (entry.EndedAtMs is not { } endedAtMs) return entry.Grounds;
+        return cluster.Now - endedAtMs <= ms ? Afterwards(entry.Grounds) : Grounds.None;
     }
 
     private void Put(SimHost host, Weight weight, Grounds grounds)
     {
-        if (_entries.TryGetValue(host, out var entry) && entry.Weight > weight) return;
-        _entries[host] = new Entry(weight, grounds, host.Boot);
+        if (IsOpen(host) && _entries[host].Weight > weight) return;
+        _entries[host] = new Entry(weight, grounds, host.Boot, EndedAtMs: null);
     }
 
-    private sealed record Entry(Weight Weight, Grounds Grounds, int Boot);
+    private sealed record Entry(Weight Weight, Grounds Grounds, int Boot, long? EndedAtMs);
 }

@@ -23,6 +23,9 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
 
     private readonly HashSet<(string Service, SimHost Host)> _started = [];
 
+    /// <summary>When each copy was last started or has arrived.</summary>
+    private readonly Dictionary<(string Service, SimHost Host), long> _beginnings = [];
+
     /// <summary>The last <c>migrate_to</c> of each service whose <c>migrate_from</c> has not begun.</summary>
     private readonly Dictionary<string, AgentRun> _departures = new(StringComparer.Ordinal);
 
@@ -67,6 +70,7 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
     {
         var (id, host) = (run.Action.ResourceId, run.Node);
         if (run.Action.Name == "start") _started.Add((id, host));
+        if (run.Action.Name is "start" or "migrate_from") _beginnings[(id, host)] = Cluster.Now;
         if (run.Action.Name == "migrate_to") _departures[id] = run;
         if (run.Action.Name == "migrate_from") _departures.Remove(id);
         if (run.Action.Name is not ("stop" or "demote" or "migrate_to") || !host.Agents.IsActive(id)) return;
@@ -101,7 +105,7 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
         var grounds = Grounds.None;
         if (_lostMigrations.Contains(service)) grounds = Grounds.Excused(Excuses.LostMigrationResult);
         if (_hinderedLeaders.Contains((service, host))) grounds = grounds.Or(Grounds.Excused(Excuses.DependentCannotStart));
-        grounds = grounds.Or(hosts.GroundsToEmpty(host));
+        grounds = grounds.Or(hosts.GroundsToEmpty(host, _beginnings.GetValueOrDefault((service, host))));
         if (plans.Leaders.TryGetValue(service, out var leader)) grounds = grounds.Or(GroundsToStop(leader, host));
 
         // A guest is fenced by a stop of its machine. Its services and its address go down with that machine.

@@ -14,7 +14,11 @@ internal abstract class ManagerChecker
     protected SimCluster Cluster { get; private set; } = null!;
 
     /// <summary>Begins to watch.</summary>
-    public void Join(SimCluster cluster) => Cluster = cluster;
+    public void Join(SimCluster cluster)
+    {
+        Cluster = cluster;
+        Joined();
+    }
 
     /// <summary>A manager has given an action to its agents.</summary>
     public virtual void Submitted(SimHost node, RunAction action)
@@ -58,6 +62,11 @@ internal abstract class ManagerChecker
 
     /// <summary>A manager's process has ended; its agents may go on.</summary>
     public virtual void ManagerGone(SimHost node)
+    {
+    }
+
+    /// <summary>The cluster has begun an operation that is to take a host down.</summary>
+    public virtual void FencingOrdered(SimHost target)
     {
     }
 
@@ -148,6 +157,11 @@ internal abstract class ManagerChecker
 
     /// <summary>A ring has formed, or a host or a manager has stopped working.</summary>
     public virtual void ConditionChanged()
+    {
+    }
+
+    /// <summary>The checker knows its cluster. The checkers that it adds now get each event before it.</summary>
+    protected virtual void Joined()
     {
     }
 

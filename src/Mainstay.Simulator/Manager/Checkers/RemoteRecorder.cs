@@ -1,0 +1,34 @@
+using Mainstay.Simulator.Excusing;
+
+namespace Mainstay.Simulator.Manager.Checkers;
+
+/// <summary>Records why a remote host or a guest may go down, as far as HEALTHY-2 and NEED-1 agree on it.</summary>
+internal abstract class RemoteRecorder : HostRecorder
+{
+    protected MemberTroubles Members { get; private set; } = null!;
+
+    protected override bool IsAmiss => base.IsAmiss || (Cluster.Remotes.Count > 0 && Members.IsAnyAmiss);
+
+    public override void Struck(SimRemoteHost host) => Fail(host);
+
+    public override void StandbyOrdered(string node) => Look();
+
+    public override void ShutdownOrdered(SimHost node) => Look();
+
+    public override void Ended(AgentRun run)
+    {
+        if (run.Action.Name != "stop" || run.ExitCode == 0) return;
+        if (run.Node is SimRemoteHost) Ledger.NoteFaultUntilBoot(run.Node);
+        Look();
+    }
+
+    protected override void Joined() => Members = Cluster.Share<MemberTroubles>();
+
+    protected override void Observe()
+    {
+        if (!Cluster.Nodes.Exists(Members.MayOwn)) Cluster.Remotes.ForEach(host => Ledger.Note(host, Excuses.NoOwnerLeft));
+    }
+
+    protected override bool Works(SimHost host) =>
+        host is SimRemoteHost { IsRunning: true } remote && remote.Owners.Exists(Members.MayOwn) && !Cluster.Ring.IsSilent;
+}
