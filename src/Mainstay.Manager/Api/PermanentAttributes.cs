@@ -36,8 +36,15 @@ internal static class PermanentAttributes
                 "attribute-node-unconfigured", $"There is no node '{wanted:id}' in the configuration."));
         }
 
-        var present = node.Elements("instance_attributes").Elements("nvpair").FirstOrDefault(pair => pair.Value("name") == update.Name);
+        var pairs = PlainPairs(document, node, update.Name);
+        var present = pairs.FirstOrDefault();
         var pairId = present?.Id() ?? UnusedId(document, XmlId($"nodes-{id}-{update.Name}"));
+        if (update.Value is null && pairs.Count > 1)
+        {
+            var ids = string.Join(" or ", pairs.Select(pair => $"@id='{pair.Id()}'"));
+            return new CibChange { Operation = "delete", XPath = $"//nodes//nvpair[{ids}]", All = true, Client = update.Client };
+        }
+
         if (update.Value is null)
         {
             return new CibChange
@@ -70,6 +77,16 @@ internal static class PermanentAttributes
             Client = update.Client,
             Xml = CibWriter.Print(element, CibPrintStyle.Compact),
         };
+    }
+
+    /// <summary>A node's own pairs of a name, by precedence. Those under a rule count only if it has no other.</summary>
+    private static List<XElement> PlainPairs(CibDocument document, XElement node, string name)
+    {
+        var settings = new EffectiveResource(node, IdIndex.OnDemand(document.Configuration ?? document.Root))
+            .Settings(EffectiveResource.ParameterSet)
+            .Where(setting => setting.Name == name && setting.IsWrittenIn(node))
+            .ToLookup(setting => setting.IsConditional, setting => setting.Entry);
+        return [.. settings.Contains(false) ? settings[false] : settings[true].Take(1)];
     }
 
     /// <summary>Different names, such as <c>a:b</c> and <c>a.b</c>, can lead to the same id.</summary>
