@@ -28,6 +28,7 @@ public sealed record CheckPolicy
         "fence-node-misspelt", "fence-map-invalid", "fence-action-misspelt", "level-pattern-invalid", "level-duplicate",
         "order-loop", "colocation-with-itself", "constraint-needs-promotable", "constraint-duplicate",
         "acl-xpath-invalid", "shared-setting-changed",
+        "value-overridden", "value-dormant", "setting-inherited", "switch-without-effect",
         "unit-unchecked", "parameter-value-invalid", "password-empty", "alert-program-missing",
         "operation-cannot-recur", "monitor-not-recurring", "timeout-below-advice", "interval-origin-invalid",
         "on-fail-ignored-for-stop", "on-fail-demote-ignored",

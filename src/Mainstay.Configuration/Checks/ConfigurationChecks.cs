@@ -33,6 +33,7 @@ public static class ConfigurationChecks
         reports.AddRange(policy.Judge(CheckUniqueness(previous, next, changes.Where(agentChanges.Contains))));
         reports.AddRange(policy.Judge(WholeChecks.Check(previous, next)));
         if (before is not null && SharedSettings.CheckChange(before, draft) is { } shared) reports.AddRange(policy.Judge([shared]));
+        reports.AddRange(policy.Judge(new WishChecks(host.Clock.GetLocalNow()).Check(draft)));
         return [.. reports.DistinctBy(report => (report, report.Message.ValueOf("id")))];
 
         void Run(ObjectChange change, Func<CheckedCib, XElement, IEnumerable<Report>> check)

@@ -19,6 +19,9 @@ public sealed class HostFacts(IAgentCatalog catalog)
     /// </summary>
     public bool TrustsPaths { get; init; }
 
+    /// <summary>The clock by which rules are evaluated.</summary>
+    public TimeProvider Clock { get; init; } = TimeProvider.System;
+
     /// <summary>Whether systemd can be asked about its units.</summary>
     public bool HasSystemd => Standards.Contains("systemd", StringComparer.Ordinal);
 

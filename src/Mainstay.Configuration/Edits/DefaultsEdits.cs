@@ -6,6 +6,8 @@ namespace Mainstay.Configuration.Edits;
 /// <summary>Edits the sets in the sections <c>rsc_defaults</c> and <c>op_defaults</c>.</summary>
 public static class DefaultsEdits
 {
+    private const string Meta = "meta_attributes";
+
     /// <summary>The id of a set for which the user has named none.</summary>
     public static string UsualSetId(string section) => $"{section}-meta_attributes";
 
@@ -35,7 +37,14 @@ public static class DefaultsEdits
                 + $"{OptionNames.Quoted(owner.Elements("meta_attributes").Select(m => m.Id())):sets}");
         }
 
-        NvSetEditor.Set(owner, "meta_attributes", values, draft.Ids, UsualSetId(section));
+        if (NvSetEditor.Find(owner, Meta) is not { } only || only.Element("rule") is null)
+        {
+            NvSetEditor.Set(owner, Meta, values, draft.Ids, UsualSetId(section));
+            return;
+        }
+
+        UpdateSet(draft, only, values);
+        NoteWishes(owner, values);
     }
 
     /// <summary>Adds a set.</summary>
@@ -56,6 +65,7 @@ public static class DefaultsEdits
         }
 
         CibTree.Section(draft.Cib, section).Add(set);
+        if (wanted.Rule is null) NoteWishes(set.Parent!, wanted.Values);
     }
 
     /// <summary>Sets values in a set. An empty value removes its name.</summary>
@@ -68,8 +78,16 @@ public static class DefaultsEdits
             else if (present.Count > 0) present.ForEach(pair => pair.SetAttributeValue("value", value));
             else set.Add(NvSetEditor.Pair(set.Id(), name, value, draft.Ids));
         }
+
+        // Who names a set with a rule knows that its values do not always apply.
+        if (set.Element("rule") is null) NoteWishes(set.Parent!, values);
     }
 
     /// <summary>Removes a set.</summary>
     public static void DeleteSet(ICibDraft draft, string section, string id) => Find(draft, section, id).Remove();
+
+    private static void NoteWishes(XElement section, IEnumerable<KeyValuePair<string, string>> values)
+    {
+        foreach (var (name, value) in values) new ValueWish(Meta, name, value.Length == 0 ? null : value).NoteOn(section);
+    }
 }

@@ -11,7 +11,8 @@ namespace Mainstay.Configuration.Edits;
 /// <param name="IsUtilization">Whether the node's utilization is meant instead of its attributes.</param>
 public sealed record NvScope(string Section, NamedNode? Node = null, bool IsUtilization = false)
 {
-    private string SetKind => Section switch
+    /// <summary>The name of the sets' element.</summary>
+    public string SetKind => Section switch
     {
         "crm_config" => "cluster_property_set",
         "op_defaults" or "rsc_defaults" => "meta_attributes",
@@ -29,7 +30,10 @@ public sealed record NvScope(string Section, NamedNode? Node = null, bool IsUtil
 
     /// <summary>All pairs of this place, in document order.</summary>
     public IEnumerable<NvPair> Pairs(CibDocument cib) =>
-        Owners(cib).Elements(SetKind).Elements("nvpair").Select(NvPair.Of);
+        Owners(cib.Xml).Elements(SetKind).Elements("nvpair").Where(pair => pair.Attribute("id-ref") is null).Select(NvPair.Of);
+
+    /// <summary>The element of the configuration that has the sets, or null.</summary>
+    public XElement? Owner(XDocument cib) => Section == "status" ? null : Owners(cib).FirstOrDefault();
 
     /// <summary>A pair that this place does not have yet. An id that is null gets its default.</summary>
     public NvPair NewPair(string name, string value, string? setId, string? pairId)
@@ -58,9 +62,9 @@ public sealed record NvScope(string Section, NamedNode? Node = null, bool IsUtil
         };
     }
 
-    private IEnumerable<XElement> Owners(CibDocument cib)
+    private IEnumerable<XElement> Owners(XDocument cib)
     {
-        if (cib.Section(Section) is not { } section) return [];
+        if ((Section == "status" ? cib.Root?.Element(Section) : CibTree.FindSection(cib, Section)) is not { } section) return [];
         return Section switch
         {
             "nodes" => section.Elements("node").Where(IsOfNode),

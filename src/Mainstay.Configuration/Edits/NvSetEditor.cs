@@ -15,8 +15,8 @@ public static class NvSetEditor
         owner.Elements(kind).Elements("nvpair").FirstOrDefault(p => p.Text("name") == name)?.Text("value");
 
     /// <summary>
-    /// Sets pairs in the first block of that kind; an empty value removes the name (spec/cli-pcs.md section 2). The block is made where
-    /// there is something to set.
+    /// Sets pairs where they take effect, which is usually the first block of that kind. An empty value removes the name from all
+    /// blocks (spec/cli-pcs.md section 2). Each pair is noted as a <see cref="ValueWish"/>, so the checks read it back.
     /// </summary>
     /// <param name="owner">The element that holds the block.</param>
     /// <param name="kind">Name of the block's element.</param>
@@ -32,33 +32,8 @@ public static class NvSetEditor
     {
         foreach (var (name, value) in pairs)
         {
-            var isDone = value.Length == 0
-                ? SharedSettings.TryRemove(owner, kind, name, ids)
-                : SharedSettings.TrySet(owner, kind, name, value, ids.Take) is not null;
-            if (isDone) continue;
-
-            var block = Find(owner, kind);
-            var existing = block?.Elements("nvpair").Where(p => p.Text("name") == name).ToList() ?? [];
-            if (value.Length == 0)
-            {
-                existing.ForEach(p => p.Remove());
-                continue;
-            }
-
-            if (existing.Count > 0)
-            {
-                existing[0].SetAttributeValue("value", value);
-                existing.Skip(1).ToList().ForEach(p => p.Remove());
-                continue;
-            }
-
-            if (block is null)
-            {
-                block = new XElement(kind, new XAttribute("id", ids.Take(blockId ?? $"{owner.Id()}-{kind}")));
-                owner.Add(block);
-            }
-
-            block.Add(Pair(block.Id(), name, value, ids));
+            Write(owner, kind, name, value, ids, blockId);
+            new ValueWish(kind, name, value.Length == 0 ? null : value).NoteOn(owner);
         }
     }
 
@@ -93,4 +68,36 @@ public static class NvSetEditor
         block.Elements("nvpair")
             .Where(p => p.Text("name") is not null)
             .Select(p => KeyValuePair.Create(p.Text("name")!, p.Text("value") ?? ""));
+
+    /// <summary>As <see cref="Set"/>, for a step of an edit that notes its wish itself.</summary>
+    internal static void Write(XElement owner, string kind, string name, string value, IdPool ids, string? blockId = null)
+    {
+        var isDone = value.Length == 0
+            ? SharedSettings.TryRemove(owner, kind, name, ids)
+            : SharedSettings.TrySet(owner, kind, name, value, ids.Take) is not null;
+        if (isDone) return;
+
+        var block = Find(owner, kind);
+        var existing = block?.Elements("nvpair").Where(p => p.Text("name") == name).ToList() ?? [];
+        if (value.Length == 0)
+        {
+            existing.Remove();
+            return;
+        }
+
+        if (existing.Count > 0)
+        {
+            existing[0].SetAttributeValue("value", value);
+            existing.Skip(1).Remove();
+            return;
+        }
+
+        if (block is null)
+        {
+            block = new XElement(kind, new XAttribute("id", ids.Take(blockId ?? $"{owner.Id()}-{kind}")));
+            owner.Add(block);
+        }
+
+        block.Add(Pair(block.Id(), name, value, ids));
+    }
 }

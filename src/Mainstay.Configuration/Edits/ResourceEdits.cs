@@ -15,25 +15,19 @@ public static class ResourceEdits
 
     /// <summary>Sets parameters of the agent.</summary>
     public static void SetParameters(ICibDraft draft, XElement primitive, IReadOnlyDictionary<string, string> values) =>
-        Set(draft, primitive, "instance_attributes", [.. values]);
+        NvSetEditor.Set(primitive, "instance_attributes", values, draft.Ids);
 
-    /// <summary>Sets meta attributes.</summary>
-    public static void SetMeta(ICibDraft draft, XElement resource, IEnumerable<KeyValuePair<string, string>> values) =>
-        Set(draft, resource, "meta_attributes", [.. values]);
+    /// <summary>Sets meta attributes. A hold of a container also reaches the members that have a value of their own.</summary>
+    public static void SetMeta(ICibDraft draft, XElement resource, IEnumerable<KeyValuePair<string, string>> values)
+    {
+        foreach (var (name, value) in values)
+        {
+            NvSetEditor.Set(resource, "meta_attributes", [new(name, value)], draft.Ids);
+            ResourceStateEdits.ExtendToMembers(resource, name, value, draft.Ids);
+        }
+    }
 
     /// <summary>Sets how much of a node's capacity the resource uses.</summary>
     public static void SetUtilization(ICibDraft draft, XElement resource, IReadOnlyDictionary<string, string> values) =>
-        Set(draft, resource, "utilization", [.. values]);
-
-    private static void Set(ICibDraft draft, XElement resource, string kind, List<KeyValuePair<string, string>> values)
-    {
-        NvSetEditor.Set(resource, kind, values, draft.Ids);
-        foreach (var (name, _) in values.Where(pair => pair.Value.Length == 0))
-        {
-            if (SharedSettings.Named(resource, kind, name) is [var remaining, ..] && !remaining.IsWrittenIn(resource))
-            {
-                draft.Emit(SharedSettings.Inherited(resource, name, remaining.Source).AsWarning());
-            }
-        }
-    }
+        NvSetEditor.Set(resource, "utilization", values, draft.Ids);
 }

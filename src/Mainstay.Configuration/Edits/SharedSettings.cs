@@ -1,16 +1,17 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Configuration.Checks;
-using CibBoolean = Mainstay.Cib.CibBoolean;
 using EffectiveResource = Mainstay.Cib.EffectiveResource;
 using ResourceSetting = Mainstay.Cib.ResourceSetting;
+using Score = Mainstay.Cib.Score;
 
 namespace Mainstay.Configuration.Edits;
 
 /// <summary>
-/// Decides where an edit of one resource goes if templates or references are involved. An inherited value is overridden in
-/// the resource. A value that others take from the resource changes for them too, with a warning. The exceptions are
-/// secrets and the switches that stop or unmanage a resource, which never reach another one.
+/// Decides where the edit of a value goes if its owner has several sets, rules, a template or references. An inherited value is
+/// overridden in the owner. A value that others take from the owner changes for them too, with a warning. The exceptions are
+/// secrets and the <see cref="HoldSwitches"/>, which never reach another owner. A value under a rule stays as it is, and only a
+/// secret or a hold takes precedence over it.
 /// </summary>
 public static class SharedSettings
 {
@@ -21,37 +22,39 @@ public static class SharedSettings
     public static bool IsExclusive(XElement resource, ResourceSetting setting) =>
         setting.IsWrittenIn(resource) && !IsShared(setting.Entry) && !IsShared(setting.Set);
 
-    /// <summary>A resource's settings of one name, in the order of their precedence.</summary>
-    public static List<ResourceSetting> Named(XElement resource, string kind, string name) =>
-        [.. resource.Effective().Settings(kind).Where(setting => setting.Name == name)];
+    /// <summary>The settings of one name, in the order of their precedence. The owner is any element that has sets.</summary>
+    public static List<ResourceSetting> Named(XElement owner, string kind, string name) =>
+        [.. owner.Effective().Settings(kind).Where(setting => setting.Name == name).OrderByDescending(setting => IsMain(setting.Set))];
 
-    /// <summary>The place at which a value takes effect for a resource. It is null if nothing is shared, so any set will do.</summary>
-    /// <param name="resource">The resource. It is not changed.</param>
+    /// <summary>The sets of an owner, in the order of their precedence.</summary>
+    public static List<XElement> Sets(XElement owner, string kind) => [.. owner.Effective().Sets(kind).OrderByDescending(IsMain)];
+
+    /// <summary>The place at which a value takes effect for an owner. It is null if the owner's first set will do.</summary>
+    /// <param name="owner">The element that has the sets. It is not changed.</param>
     /// <param name="kind">The kind of set.</param>
     /// <param name="name">The name.</param>
     /// <param name="value">The new value.</param>
-    /// <param name="takeId">Reserves a free id like the given one. The default looks only at the resource's document.</param>
-    public static NvPair? Place(XElement resource, string kind, string name, string value, Func<string, string>? takeId = null)
+    /// <param name="takeId">Reserves a free id like the given one. The default looks only at the owner's document.</param>
+    public static NvPair? Place(XElement owner, string kind, string name, string value, Func<string, string>? takeId = null)
     {
-        var mustBeExclusive = IsSwitch(kind, name) || value == SecretFiles.Marker;
-        if (!IsInvolved(resource, kind, name, mustBeExclusive)) return null;
-        var settings = Named(resource, kind, name);
-        var winner = settings.Find(setting => mustBeExclusive || !setting.IsConditional);
-        if (winner is { IsConditional: false } && (mustBeExclusive ? IsExclusive(resource, winner) : winner.IsWrittenIn(resource)))
+        var isSwitch = HoldSwitches.IsSwitch(owner, kind, name);
+        var mustBeExclusive = isSwitch || value == SecretFiles.Marker;
+        if (!IsInvolved(owner, kind, name, mustBeExclusive)) return null;
+        var overridesRules = value == SecretFiles.Marker || (isSwitch && HoldSwitches.HoldOf(name, value) is not null);
+        var settings = Named(owner, kind, name);
+        var winner = settings.Find(setting => overridesRules || !setting.IsConditional);
+        if (winner is { IsConditional: false } && (mustBeExclusive ? IsExclusive(owner, winner) : winner.IsWrittenIn(owner)))
         {
             return NvPair.Of(winner.Entry) with { Value = value };
         }
 
-        // A new set comes last, and so takes precedence over all sets of the same score. A default keeps its score, so
-        // that it stays below the rules that override it.
-        takeId ??= new IdPool(resource.Document!).Take;
-        var top = winner is not null && winner != settings[0] ? winner.Set : resource.Effective().Sets(kind)[0];
-        var isUsable = top.Parent == resource && top != winner?.Set && top.Element("rule") is null && !IsShared(top);
-        var setId = isUsable ? top.Id() : takeId($"{resource.Id()}-{kind}");
-        return new NvPair(takeId(NvPair.NewId(setId, name)), setId, name, value) { SetScore = top.Text("score") };
+        takeId ??= new IdPool(owner.Document!).Take;
+        var (set, score) = ChooseSet(owner, kind, settings, winner);
+        var setId = set?.Id() ?? takeId($"{Stem(owner)}-{kind}");
+        return new NvPair(takeId(NvPair.NewId(setId, name)), setId, name, value) { SetScore = score };
     }
 
-    /// <summary>Writes a value at its <see cref="Place"/>, and returns the pair. Returns null if nothing is shared.</summary>
+    /// <summary>Writes a value at its <see cref="Place"/>, and returns the pair. Returns null if there is no such place.</summary>
     public static XElement? TrySet(XElement resource, string kind, string name, string value, Func<string, string>? takeId = null)
     {
         if (Place(resource, kind, name, value, takeId) is not { } place) return null;
@@ -81,23 +84,33 @@ public static class SharedSettings
         $"'{resource.Id():id}' takes '{name:name}' from '{OwnerId(source):source}': remove it there, or override it in "
         + $"'{resource.Id():_}'");
 
-    /// <summary>Removes a resource's own values of a name. Returns false, and does nothing, if nothing is shared.</summary>
-    internal static bool TryRemove(XElement resource, string kind, string name, IdPool ids)
+    /// <summary>Removes the values of a name that apply to this owner alone and have no rule.</summary>
+    public static void RemoveExclusive(XElement owner, string kind, string name) => Named(owner, kind, name)
+        .Where(setting => !setting.IsConditional && IsExclusive(owner, setting))
+        .Select(setting => setting.Entry)
+        .Remove();
+
+    /// <summary>What users call an element that has sets.</summary>
+    internal static string NameOf(XElement owner) => owner.Text("uname") ?? owner.Text("id") ?? owner.Name.LocalName;
+
+    /// <summary>Removes an owner's own values of a name. Returns false, and does nothing, if only its first set can have one.</summary>
+    internal static bool TryRemove(XElement owner, string kind, string name, IdPool ids)
     {
-        var isSwitch = IsSwitch(kind, name);
-        if (!IsInvolved(resource, kind, name, isSwitch)) return false;
-        Named(resource, kind, name)
-            .Where(setting => setting.Set.Parent == resource && !setting.IsConditional)
+        var isSwitch = HoldSwitches.IsSwitch(owner, kind, name);
+        if (!IsInvolved(owner, kind, name, isSwitch)) return false;
+        Named(owner, kind, name)
+            .Where(setting => setting.Set.Parent == owner && !setting.IsConditional)
             .Where(setting => !isSwitch || !(IsShared(setting.Entry) || IsShared(setting.Set)))
             .Select(setting => setting.Entry)
             .Remove();
 
-        var remaining = Named(resource, kind, name).Find(setting => !setting.IsConditional);
-        if (isSwitch && ReleaseOf(name, remaining?.Value) is { } release) TrySet(resource, kind, name, release, ids.Take);
+        var remaining = Named(owner, kind, name).Find(setting => !setting.IsConditional);
+        var isHeld = isSwitch && HoldSwitches.HoldOf(name, remaining?.Value) is not null;
+        if (isHeld) TrySet(owner, kind, name, HoldSwitches.ReleaseOf(name), ids.Take);
         return true;
     }
 
-    /// <summary>The warning about the shared parts of resources that differ from those of an earlier configuration.</summary>
+    /// <summary>The warning about the shared parts of resources and nodes that differ from those of an earlier configuration.</summary>
     internal static Report? CheckChange(XDocument before, XDocument after)
     {
         var earlier = DraftIndex.Of(CibTree.Configuration(before));
@@ -106,37 +119,53 @@ public static class SharedSettings
             from references in earlier.References
             let reference = references.First()
             let part = present.Ids.Resolve(reference)
-            where part is not null && part.Ancestors("resources").Any() && !XNode.DeepEquals(part, earlier.Ids.Resolve(reference))
+            where part is not null && part.Ancestors().Any(section => section.Name.LocalName is "resources" or "nodes")
+            where !XNode.DeepEquals(part, earlier.Ids.Resolve(reference))
             select part);
     }
 
     private static bool IsShared(XElement part) => ReferencesTo(part).Any();
 
-    private static bool IsSwitch(string kind, string name) =>
-        kind == EffectiveResource.MetaSet && name is "target-role" or "is-managed" or "maintenance";
+    private static bool IsMain(XElement set) => set.Name == PropertyEdits.SetKind && set.Id() == PropertyEdits.SetId;
 
-    private static bool IsInvolved(XElement resource, string kind, string name, bool mustBeExclusive)
+    private static bool IsInvolved(XElement owner, string kind, string name, bool mustBeExclusive)
     {
-        if (!CibTree.IsResource(resource) || resource.Document is null) return false;
-        if (Named(resource, kind, name).Exists(setting => !setting.IsWrittenIn(resource))) return true;
+        if (owner.Document is null) return false;
+        var settings = Named(owner, kind, name);
+        if (settings.Exists(setting => setting.IsConditional || !setting.IsWrittenIn(owner))) return true;
+        if (NvSetEditor.Find(owner, kind)?.Element("rule") is not null) return true;
 
-        // An earlier override may have left the resource with several sets, of which the first is not the one that counts.
-        var sets = resource.Elements(kind).ToList();
-        if (sets.Count > 1 && resource.Effective().HasReferences) return resource.Effective().Sets(kind).Count > 0;
+        // Among several sets, the first is not the one that counts.
+        var sets = owner.Elements(kind).ToList();
+        if (sets.Count > 1 && (settings.Count > 0 || owner.Effective().HasReferences)) return Sets(owner, kind).Count > 0;
         return (mustBeExclusive || sets.Count > 1) && sets.DescendantsAndSelf().Any(IsShared);
     }
 
-    private static string? ReleaseOf(string name, string? value) => name switch
+    /// <summary>The set for a new pair that has to override <paramref name="winner"/>, or else the score of a new set.</summary>
+    private static (XElement? Set, string? Score) ChooseSet(
+        XElement owner, string kind, List<ResourceSetting> settings, ResourceSetting? winner)
     {
-        "target-role" when value?.ToUpperInvariant() is "STOPPED" or "UNPROMOTED" or "SLAVE" => "Started",
-        "is-managed" when CibBoolean.Parse(value) == false => "true",
-        "maintenance" when CibBoolean.IsTrue(value) => "false",
-        _ => null,
-    };
+        var sets = Sets(owner, kind);
+        if (settings.Count == 0) return (sets.Find(IsUsable), null);
 
-    private static string OwnerId(XElement part)
-    {
-        var owner = part.Ancestors().FirstOrDefault(outer => CibTree.IsResource(outer) || outer.Name == "template") ?? part.Parent!;
-        return owner.Text("uname") ?? owner.Text("id") ?? owner.Name.LocalName;
+        // The owner has the name only under rules, so the new value is the one for all other cases.
+        if (winner is null && settings.FindLast(setting => setting.Set.Parent == owner) is { } lowest)
+        {
+            var lower = sets.SkipWhile(set => set != lowest.Set).FirstOrDefault(IsUsable);
+            return (lower, lower is null ? new Score(Score.Parse(lowest.Set.Text("score")).Value - 1L).ToString() : null);
+        }
+
+        // A new set comes last, and so takes precedence over all sets of the same score. A default keeps its score, so
+        // that it stays below the rules that override it.
+        var top = winner is not null && winner != settings[0] ? winner.Set : sets[0];
+        return (top != winner?.Set && IsUsable(top) ? top : null, top.Text("score"));
+
+        bool IsUsable(XElement set) => set.Parent == owner && set.Element("rule") is null && !IsShared(set);
     }
+
+    private static string Stem(XElement owner) => owner.Name == "node" ? NodeEdits.UsualSetId(owner) : NameOf(owner);
+
+    private static string OwnerId(XElement part) =>
+        NameOf(part.Ancestors().FirstOrDefault(outer => CibTree.IsResource(outer) || outer.Name.LocalName is "template" or "node")
+            ?? part.Parent!);
 }

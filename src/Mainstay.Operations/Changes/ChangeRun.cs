@@ -235,6 +235,14 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
     {
         if (request.TakeBackAfter is { } seconds)
         {
+            if (TransientSwitches.Removed(edit.Before, edit.After) is [var (node, name), ..])
+            {
+                throw Invalid(Message.Of(
+                    "trial-ends-transient",
+                    $"this change removes the transient attribute '{name:name}' of {node:node}, which cannot be rolled back: "
+                    + $"make it without a time to confirm"));
+            }
+
             return edit with { Trial = new TrialLedger(session).Write(edit.Before, edit.After, seconds, _script.Reports) };
         }
 

@@ -77,13 +77,7 @@ internal sealed class ResourceHolds(XDocument before, XDocument after)
         return [Report.Info("apply-keeps-holds", $"These settings stay unless the definitions name another value: {kept:settings}")];
     }
 
-    private static bool IsHold(string name, string? value) => name switch
-    {
-        "maintenance" => CibBoolean.Parse(value) == true,
-        "is-managed" => CibBoolean.Parse(value) == false,
-        "target-role" => value?.ToUpperInvariant() is "STOPPED" or "UNPROMOTED" or "SLAVE",
-        _ => false,
-    };
+    private static bool IsHold(string name, string? value) => name != "standby" && HoldSwitches.HoldOf(name, value) is not null;
 
     /// <summary>The names of all holds of these objects, including referenced and overridden ones.</summary>
     private static HashSet<string> HeldNames(IEnumerable<XElement> owners) => owners

@@ -64,6 +64,7 @@ public sealed class StopBeforeRemoval(ApiSession session, bool isForced)
             .Where(element => ids.Contains(element.Id(), StringComparer.Ordinal)).ToList())
         {
             NvSetEditor.Set(resource, "meta_attributes", [new("target-role", "Stopped")], pool);
+            ResourceStateEdits.ExtendToMembers(resource, "target-role", "Stopped", pool);
         }
 
         return copy;

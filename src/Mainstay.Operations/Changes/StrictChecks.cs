@@ -24,7 +24,7 @@ internal static class StrictChecks
 
         SchemaFit.Apply(before, draft);
         var policy = isForced ? CheckPolicy.Strict.Forced() : CheckPolicy.Strict;
-        var host = new HostFacts(InstalledAgents.Open(session.Context));
+        var host = new HostFacts(InstalledAgents.Open(session.Context)) { Clock = session.Context.Clock };
         List<Report> reports =
         [
             .. ConfigurationChecks.Check(before, draft, host, policy),

@@ -11,6 +11,7 @@ public sealed class CibEditor
 {
     private readonly CibSource _source;
     private readonly OperationContext _context;
+    private readonly List<CibRequest> _sent = [];
 
     private CibEditor(CibSource source, CibDocument document, OperationContext context)
     {
@@ -65,6 +66,35 @@ public sealed class CibEditor
     public void Replace(string section, XElement element) =>
         Apply(new CibRequest(CibOperationKind.Replace) { Scope = section, Input = element });
 
+    /// <summary>
+    /// The <see cref="SharedSettings.Place"/> of a value. As in Pacemaker's tools, an owner's only value of a name changes where
+    /// it stands if its rule holds.
+    /// </summary>
+    public NvPair? Place(XElement owner, string kind, string name, string value)
+    {
+        var isRuleInForce = SharedSettings.Named(owner, kind, name) is [{ IsConditional: true } only]
+            && SharedSettings.IsExclusive(owner, only)
+            && new ValuesInEffect(_context.Now).Find(owner, kind, name, inherits: false).Contains(only);
+        return isRuleInForce ? null : SharedSettings.Place(owner, kind, name, value);
+    }
+
+    /// <summary>Reads an edited value back, and warns of each setting that still overrides it.</summary>
+    /// <param name="findOwner">Finds the element that has the sets.</param>
+    /// <param name="wish">What the edits were to achieve.</param>
+    public void ReadBack(Func<XDocument, XElement?> findOwner, ValueWish wish)
+    {
+        // Agents set their values often, and nobody reads their warnings.
+        if (AgentCaller.IsCalling(_context) || Edited() is not { } cib || findOwner(cib.Xml) is not { } owner) return;
+        foreach (var warning in new WishChecks(_context.Now).Check(owner, wish)) _context.Emit(warning);
+    }
+
+    // A second read could be refused, because an edit may take its maker's rights away.
+    private CibDocument? Edited()
+    {
+        if (_sent.Count == 0) return Document;
+        return CibOperations.ApplyAll(Document, _sent) is { IsOk: true } result ? result.Document : null;
+    }
+
     private void Apply(CibRequest request)
     {
         var result = _source.Apply(Document, request, _context.Environment("CIB_user"));
@@ -77,5 +107,6 @@ public sealed class CibEditor
 
         foreach (var problem in result.Problems) _context.Emit(CibReports.Warning(problem));
         Document = result.Document;
+        if (_source.IsLive) _sent.Add(request);
     }
 }

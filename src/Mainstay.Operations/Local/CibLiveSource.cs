@@ -47,7 +47,17 @@ public sealed class CibLiveSource(OperationContext context, string? user) : CibS
         ParseForPlanning(LocalManager.Ask(context, static (client, token) => client.GetBriefCibAsync(token)));
 
     /// <inheritdoc/>
-    public override void Write(XDocument original, XDocument changed) => Replace(original, changed, isDryRun: false);
+    public override void Write(XDocument original, XDocument changed)
+    {
+        Replace(original, changed, isDryRun: false);
+
+        // The manager keeps the transient attributes apart from the configuration.
+        foreach (var (node, name) in TransientSwitches.Removed(original, changed))
+        {
+            var removal = new AttributeUpdate { Name = name, Node = node, Value = null, Client = context.InvokedName };
+            LocalManager.Tell(context, (client, token) => client.SetAttributeAsync(removal, token));
+        }
+    }
 
     /// <summary>Has the manager check a change as it would check its write.</summary>
     public void Try(XDocument original, XDocument changed) => Replace(original, changed, isDryRun: true);

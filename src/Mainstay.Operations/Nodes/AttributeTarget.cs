@@ -27,6 +27,9 @@ public sealed record AttributeTarget
     /// <summary>Whether the utilization of the node is meant instead of its attributes.</summary>
     public bool IsUtilization { get; init; }
 
+    /// <summary>Whether a name in several sets means the value in effect. Otherwise the caller has to choose one by its id.</summary>
+    public bool MeansEffective { get; init; }
+
     /// <summary>Compiles a regular expression that the user has given.</summary>
     /// <exception cref="CommandFailure">The text is not a regular expression.</exception>
     public static Regex ReadPattern(string pattern)

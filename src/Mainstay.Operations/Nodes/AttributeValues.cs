@@ -49,6 +49,17 @@ public static class AttributeValues
         var editor = Open(context, target);
         var scope = target.Scope(editor.Document);
         var pairs = FindUnambiguous(context, editor, target);
+        var owner = target is { SetId: null, PairId: null } ? scope.Owner(editor.Document.Xml) : null;
+        if (owner is not null && target.Name is { } wanted)
+        {
+            if (editor.Place(owner, scope.SetKind, wanted, value) is { } place) pairs = [place];
+            if (owner.Name == "crm_config" && PropertyEdits.OverridingName(owner, wanted) is { } newName)
+            {
+                Update(context, target with { Name = newName, MeansEffective = true }, value);
+                editor = Open(context, target);
+            }
+        }
+
         if (pairs.Count == 0)
         {
             if (target.Name is null) throw NothingMatches();
@@ -56,6 +67,7 @@ public static class AttributeValues
         }
 
         foreach (var pair in pairs) editor.Merge(target.Section, scope.ToMerge(pair with { Value = value }));
+        ReadBack(editor, scope, pairs.Select(pair => pair.Name), value);
     }
 
     /// <summary>Deletes the selected values, and reports each that was in the CIB. There may be none.</summary>
@@ -71,7 +83,9 @@ public static class AttributeValues
 
         var editor = Open(context, target);
         var kind = target.Section is "nodes" or "status" ? "attribute" : "option";
-        foreach (var pair in FindUnambiguous(context, editor, target))
+        var scope = target.Scope(editor.Document);
+        var pairs = FindUnambiguous(context, editor, target);
+        foreach (var pair in pairs)
         {
             editor.Delete(target.Section, "nvpair", pair.Id);
 
@@ -80,6 +94,16 @@ public static class AttributeValues
             context.Emit(Report.Info(
                 "attribute-value-deleted",
                 $"Deleted {target.Section:section} {kind:_}: id={id:id} name={pair.Name:name}"));
+        }
+
+        ReadBack(editor, scope, target.Name is { } name ? [name] : pairs.Select(pair => pair.Name), value: null);
+    }
+
+    private static void ReadBack(CibEditor editor, NvScope scope, IEnumerable<string> names, string? value)
+    {
+        foreach (var name in names.Distinct(StringComparer.Ordinal))
+        {
+            editor.ReadBack(scope.Owner, new ValueWish(scope.SetKind, name, value));
         }
     }
 
@@ -108,7 +132,7 @@ public static class AttributeValues
     private static List<NvPair> FindUnambiguous(OperationContext context, CibEditor editor, AttributeTarget target)
     {
         var found = target.Find(editor.Document);
-        if (found.Count < 2 || target.Pattern is not null) return found;
+        if (found.Count < 2 || target.Pattern is not null || target.MeansEffective) return found;
         context.Emit(DuplicateValues.Describe(target.Name, found));
         throw CommandFailure.Of(
             "native-attribute-ambiguous",

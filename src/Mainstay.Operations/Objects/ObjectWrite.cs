@@ -139,7 +139,8 @@ internal sealed class ObjectWrite<T>(
         MaskedValues.Restore(before, after);
         if (XNode.DeepEquals(CibTree.Configuration(before), CibTree.Configuration(after)))
         {
-            return new(before, after, new WriteResult(WriteOutcome.Unchanged, _isDryRun, VersionIn(before), "", [], [], []));
+            var overridden = StrictChecks.Accept([.. new WishChecks(session.Context.Now).Check(after)]);
+            return new(before, after, new WriteResult(WriteOutcome.Unchanged, _isDryRun, VersionIn(before), "", [], [], overridden));
         }
 
         var reports = StrictChecks.Check(session, before, after, _isForced);

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Xml.Linq;
 
 namespace Mainstay.Operations.Objects;
@@ -19,9 +18,8 @@ internal sealed class PairSets(XElement owner, string kind)
     /// </summary>
     public IEnumerable<XElement> Effective => Pairs.DistinctBy(NameOf, StringComparer.Ordinal);
 
-    private IEnumerable<XElement> Sets => (CibTree.IsResource(owner) ? owner.Effective().Sets(kind) : owner.Elements(kind))
-        .Where(set => set.Parent == owner && set.Attribute("id-ref") is null && set.Element("rule") is null)
-        .OrderByDescending(set => set.Id() == PropertyEdits.SetId).ThenByDescending(ScoreOf);
+    private IEnumerable<XElement> Sets =>
+        SharedSettings.Sets(owner, kind).Where(set => set.Parent == owner && set.Element("rule") is null);
 
     private IEnumerable<XElement> Pairs => Sets.Elements("nvpair").Where(pair => pair.Attribute("id-ref") is null);
 
@@ -55,11 +53,21 @@ internal sealed class PairSets(XElement owner, string kind)
         {
             if (value is null) throw DefinitionShape.HasNull(name);
             var pair = present.GetValueOrDefault(name);
-            if (pair is not null && ValueOf(pair) == value) continue;
-            SetValue(SharedSettings.TrySet(owner, kind, name, value, draft.Ids.Take) ?? pair ?? Add(draft, name), value);
+            if (pair is null || ValueOf(pair) != value) Set(draft, name, value);
         }
 
         foreach (var name in present.Keys.Where(name => values?.ContainsKey(name) != true)) Remove(name);
+    }
+
+    /// <summary>Sets a value where it takes effect.</summary>
+    public void Set(ObjectDraft draft, string name, string value)
+    {
+        RequireName(name);
+        var pair = SharedSettings.TrySet(owner, kind, name, value, draft.Ids.Take)
+            ?? Pairs.FirstOrDefault(present => NameOf(present) == name)
+            ?? Add(draft, name);
+        SetValue(pair, value);
+        new ValueWish(kind, name, value).NoteOn(owner);
     }
 
     /// <summary>Gives a pair a value.</summary>
@@ -71,11 +79,7 @@ internal sealed class PairSets(XElement owner, string kind)
     /// <summary>Adds a pair with an empty value.</summary>
     public XElement Add(ObjectDraft draft, string name)
     {
-        if (string.IsNullOrWhiteSpace(name))
-        {
-            throw DefinitionShape.Invalid(Message.Of("definition-name-empty", "a value has an empty name"));
-        }
-
+        RequireName(name);
         var set = Sets.FirstOrDefault();
         if (set is null)
         {
@@ -97,15 +101,16 @@ internal sealed class PairSets(XElement owner, string kind)
             pair.Remove();
             if (!set.Nodes().Any() && !IsReferredTo(set)) set.Remove();
         }
+
+        new ValueWish(kind, name, Value: null).NoteOn(owner);
+    }
+
+    private static void RequireName(string name)
+    {
+        if (!string.IsNullOrWhiteSpace(name)) return;
+        throw DefinitionShape.Invalid(Message.Of("definition-name-empty", "a value has an empty name"));
     }
 
     private static bool IsReferredTo(XElement set) => CibTree.Configuration(set.Document!).Descendants()
         .Any(element => element.Text("id-ref") == set.Id() || element.Text("reference") == set.Id());
-
-    private static long ScoreOf(XElement set) => set.Text("score") switch
-    {
-        "INFINITY" or "+INFINITY" => long.MaxValue,
-        "-INFINITY" => long.MinValue,
-        var text => long.TryParse(text, CultureInfo.InvariantCulture, out var score) ? score : 0,
-    };
 }

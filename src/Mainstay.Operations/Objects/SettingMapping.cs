@@ -52,7 +52,10 @@ internal sealed class SettingMapping(string section, Func<XElement, PairSets> se
     public override void Update(ObjectDraft draft, XElement element, SettingDefinition definition)
     {
         if (PairSets.ValueOf(element) != definition.Value) RefuseReadOnly(element);
-        PairSets.SetValue(element, definition.Value);
+        setsOf(CibTree.Section(draft.Cib, section)).Set(draft, NameOf(element), definition.Value);
+
+        // A new pair may have had to go into another set.
+        if (element.Text("value") == "" && definition.Value.Length > 0) element.Remove();
     }
 
     /// <inheritdoc/>

@@ -34,7 +34,10 @@ internal static class RoutineEdits
     public static void SetAttribute(XDocument cib, string node, string name, string value)
     {
         if (CibTree.Nodes(cib).FirstOrDefault(element => element.Text("uname") == node) is not { } owner) return;
-        Set(cib, owner, AttributeSet, $"nodes-{owner.Id()}", new(name, value));
+
+        // A transient standby is the administrator's, so only a new value overrides it.
+        if (value.Length > 0) NodeEdits.SetAttribute(cib, new IdPool(cib), owner, name, value);
+        else Set(cib, owner, AttributeSet, NodeEdits.UsualSetId(owner), new(name, value));
     }
 
     /// <summary>Ends the standby that the routine has set. A standby of the administrator's stays.</summary>
@@ -64,23 +67,10 @@ internal static class RoutineEdits
         return schema?.CompareTo(Cib.CibSchema.Find("pacemaker-3.7")!) < 0 ? "Master" : "Promoted";
     }
 
-    // The pair is changed in whichever block it stands, so that no second value competes with it.
     private static void Set(XDocument cib, XElement owner, string kind, string id, KeyValuePair<string, string> pair)
     {
-        var present = owner.Elements(kind).Elements("nvpair").FirstOrDefault(entry => entry.Text("name") == pair.Key);
-        if (present is null)
-        {
-            NvSetEditor.Set(owner, kind, [pair], new IdPool(cib), id);
-        }
-        else if (pair.Value.Length > 0)
-        {
-            present.SetAttributeValue("value", pair.Value);
-        }
-        else
-        {
-            var block = present.Parent!;
-            present.Remove();
-            if (!block.HasElements && block.Id() == id) block.Remove();
-        }
+        var filled = owner.Elements(kind).Where(block => block.Id() == id && block.HasElements).ToList();
+        NvSetEditor.Set(owner, kind, [pair], new IdPool(cib), id);
+        filled.Where(block => !block.HasElements).Remove();
     }
 }

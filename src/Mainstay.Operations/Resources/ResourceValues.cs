@@ -33,12 +33,14 @@ public static class ResourceValues
         }
 
         var changes = new List<ChangedValue>();
-        foreach (var resource in ValueOwners.ToSet(selection, target))
+        var owners = ValueOwners.ToSet(selection, target);
+        foreach (var resource in owners)
         {
             changes.Add(SetPair(selection, resource, target, value));
             WarnOfSlips(selection.Context, resource, target, value);
         }
 
+        ReadBack(selection, owners, target, value);
         return changes;
     }
 
@@ -69,14 +71,33 @@ public static class ResourceValues
 
         foreach (var owner in owners)
         {
-            // An override is deleted before the shared value that it hides.
-            var own = target.FindElements(owner).OrderBy(element => SharedSettings.WarnOfUsers(element, element.Parent!) is not null);
-            if (own.Select(NvPair.Of).FirstOrDefault() is not { } pair) continue;
-            selection.Editor.Delete(Section, "nvpair", pair.Id);
-            WarnOfUsers(selection.Context, owner, pair);
-            selection.Context.Emit(Report.Info(
-                "resource-value-deleted",
-                $"Deleted '{CibTree.Id(owner):resource}' option: id={pair.Id:id} name={pair.Name:name}"));
+            foreach (var pair in ToDelete(owner, target))
+            {
+                selection.Editor.Delete(Section, "nvpair", pair.Id);
+                WarnOfUsers(selection.Context, owner, pair);
+                selection.Context.Emit(Report.Info(
+                    "resource-value-deleted",
+                    $"Deleted '{CibTree.Id(owner):resource}' option: id={pair.Id:id} name={pair.Name:name}"));
+            }
+        }
+
+        ReadBack(selection, owners, target, value: null);
+    }
+
+    // All plain values go, so that no hidden one takes over. A shared value or one under a rule goes only if there is no other.
+    private static List<NvPair> ToDelete(XElement owner, ResourceValueTarget target)
+    {
+        var own = target.FindElements(owner).ToList();
+        var plain = own.FindAll(pair => pair.Parent!.Element("rule") is null && SharedSettings.WarnOfUsers(pair, pair.Parent) is null);
+        return [.. (plain.Count > 0 ? plain : own.Take(1)).Select(NvPair.Of)];
+    }
+
+    // The check of a container includes its members.
+    private static void ReadBack(ResourceSelection selection, List<XElement> owners, ResourceValueTarget target, string? value)
+    {
+        foreach (var id in owners.Where(owner => !owner.Ancestors().Any(owners.Contains)).Select(CibTree.Id))
+        {
+            selection.Editor.ReadBack(cib => CibTree.FindResource(cib, id), new ValueWish(target.SetKind, target.Name, value));
         }
     }
 
@@ -116,7 +137,7 @@ public static class ResourceValues
         ResourceSelection selection, XElement resource, ResourceValueTarget target, string value)
     {
         var id = CibTree.Id(resource);
-        var place = target is { SetId: null, PairId: null } ? SharedSettings.Place(resource, target.SetKind, target.Name, value) : null;
+        var place = target is { SetId: null, PairId: null } ? selection.Editor.Place(resource, target.SetKind, target.Name, value) : null;
         var present = target.Find(resource).Find(own => place is null || own.Id == place.Id);
         var setId = (place ?? present)?.SetId ?? target.SetId ?? $"{id}-{target.SetKind}";
         var pairId = (place ?? present)?.Id ?? target.PairId ?? NvPair.NewId(setId, target.Name);

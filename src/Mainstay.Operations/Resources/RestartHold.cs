@@ -21,6 +21,11 @@ internal sealed class RestartHold(CibLiveSource cluster, ResourceSelection selec
 
     private XElement Outermost => CibTree.Outermost(Resource);
 
+    // A member's own role would override that of its container.
+    private IEnumerable<XElement> Holders => Resource.Descendants()
+        .Where(member => CibTree.IsResource(member) && ResourceStateEdits.Resists(member, TargetRole, Stopped))
+        .Prepend(Resource);
+
     private bool IsBan => node is not null && CibTree.IsClone(Outermost);
 
     private string BanId => Ban(Outermost.Id(), node!).Id();
@@ -42,7 +47,11 @@ internal sealed class RestartHold(CibLiveSource cluster, ResourceSelection selec
             return;
         }
 
-        SetRole(SharedSettings.Place(Resource, Meta, TargetRole, Stopped) ?? Roles(Resource).FirstOrDefault() ?? NewRole(), Stopped);
+        foreach (var holder in Holders)
+        {
+            var pair = SharedSettings.Place(holder, Meta, TargetRole, Stopped) ?? Roles(holder).FirstOrDefault() ?? NewRole();
+            SetRole(holder, pair, Stopped);
+        }
     }
 
     /// <summary>Takes the stop back. A role that somebody else has changed meanwhile stays.</summary>
@@ -56,14 +65,9 @@ internal sealed class RestartHold(CibLiveSource cluster, ResourceSelection selec
             return;
         }
 
-        if (CibTree.FindResource(cib, Resource.Id()) is not { } present) return;
-        foreach (var pair in Roles(present).Where(pair => pair.Value == Stopped))
+        foreach (var holder in Holders.Reverse())
         {
-            var formerRole = Roles(Resource).FirstOrDefault(former => former.Id == pair.Id)?.Value;
-            if (formerRole == Stopped) continue;
-            var role = finalRole ?? formerRole;
-            if (string.IsNullOrEmpty(role)) Delete("resources", "nvpair", pair.Id);
-            else SetRole(pair, role);
+            if (CibTree.FindResource(cib, holder.Id()) is { } present) Restore(holder, present, finalRole);
         }
     }
 
@@ -79,6 +83,18 @@ internal sealed class RestartHold(CibLiveSource cluster, ResourceSelection selec
     private static IEnumerable<NvPair> Roles(XElement resource) =>
         resource.Elements(Meta).Elements("nvpair").Where(pair => pair.Text("name") == TargetRole).Select(NvPair.Of);
 
+    private void Restore(XElement holder, XElement present, string? finalRole)
+    {
+        foreach (var pair in Roles(present).Where(pair => pair.Value == Stopped))
+        {
+            var formerRole = Roles(holder).FirstOrDefault(former => former.Id == pair.Id)?.Value;
+            if (formerRole == Stopped) continue;
+            var role = finalRole ?? formerRole;
+            if (string.IsNullOrEmpty(role)) Delete("resources", "nvpair", pair.Id);
+            else SetRole(holder, pair, role);
+        }
+    }
+
     private NvPair NewRole()
     {
         var ids = new IdPool(selection.Cib);
@@ -88,8 +104,8 @@ internal sealed class RestartHold(CibLiveSource cluster, ResourceSelection selec
         return new NvPair(ids.Take($"{setId}-{TargetRole}"), setId, TargetRole, "");
     }
 
-    private void SetRole(NvPair pair, string role) =>
-        Send(CibOperation.Modify, "resources", (pair with { Value = role }).ToResource(Resource, Meta));
+    private void SetRole(XElement holder, NvPair pair, string role) =>
+        Send(CibOperation.Modify, "resources", (pair with { Value = role }).ToResource(holder, Meta));
 
     private void Delete(string section, string name, string id) =>
         Send(CibOperation.Delete, section, new XElement(name, new XAttribute("id", id)));

@@ -63,6 +63,11 @@ internal sealed class SecretParameter(CibEditor editor, XElement resource, strin
     public void Delete()
     {
         RequireExclusive();
-        if (_setting is not null) editor.Delete("resources", "nvpair", _setting.Entry.Id());
+
+        // A hidden value in another set would take the place of the secret.
+        var own = SharedSettings.Named(resource, SetKind, name)
+            .Where(setting => setting == _setting || (!setting.IsConditional && SharedSettings.IsExclusive(resource, setting)));
+        foreach (var setting in own.ToList()) editor.Delete("resources", "nvpair", setting.Entry.Id());
+        editor.ReadBack(cib => CibTree.FindResource(cib, resource.Id()), new ValueWish(SetKind, name, Value: null));
     }
 }

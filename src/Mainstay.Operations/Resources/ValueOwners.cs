@@ -30,11 +30,11 @@ internal static class ValueOwners
     private static bool ConcernsRelatives(ResourceValueTarget target) =>
         target is { Kind: ResourceValueKind.Meta, IsForced: false };
 
-    // A member's own value outweighs that of its group, so it has to change with the group's.
+    // A member's own value outweighs that of its container, so it has to change with the container's.
     private static List<XElement> WithMembers(XElement resource, ResourceValueTarget target)
     {
-        if (resource.Name != "group" || !ConcernsRelatives(target)) return [resource];
-        return [.. resource.Elements("primitive").Where(target.IsSetOn), resource];
+        if (!ConcernsRelatives(target)) return [resource];
+        return [.. resource.Descendants().Where(CibTree.IsResource).Where(target.IsSetOn), resource];
     }
 
     // A meta attribute belongs to the clone, unless the resource in the clone has it already.

@@ -23,10 +23,22 @@ public sealed class OverriddenPropertyTests : IDisposable
     [Theory]
     [InlineData("pcs property set stonith-enabled=true")]
     [InlineData("crm configure property stonith-enabled=true")]
-    public void Pcs_and_crm_warn(string line)
+    [InlineData("crm_attribute -n stonith-enabled -v true")]
+    public void Commands_set_the_new_name_too(string line)
     {
         _api.Do(line.Split(' '));
-        Assert.Contains(Finding, _api.Error);
+        Assert.DoesNotContain("fencing-enabled", _api.Error);
+        Assert.Equal("true", (string?)_api.Read("properties/fencing-enabled")["value"]);
+    }
+
+    [Theory]
+    [InlineData("pcs property set stonith-enabled=")]
+    [InlineData("crm_attribute -n stonith-enabled -D")]
+    public void The_removal_of_one_name_says_that_the_other_applies(string line)
+    {
+        _api.Do(line.Split(' '));
+        Assert.Contains("'fencing-enabled=false' still applies", _api.Error);
+        Assert.Contains("mainstay property unset fencing-enabled", _api.Error);
     }
 
     [Fact]

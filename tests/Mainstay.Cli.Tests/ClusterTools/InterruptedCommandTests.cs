@@ -107,7 +107,8 @@ public sealed class InterruptedCommandTests : IDisposable
     {
         Run("pcs resource restart shop");
 
-        Assert.Equal(["shop=Stopped web=Started", "web=Started"], _writtenRoles);
+        // The member's own role would keep it running.
+        Assert.Equal(["shop=Stopped web=Started", "shop=Stopped web=Stopped", "shop=Stopped web=Started", "web=Started"], _writtenRoles);
     }
 
     [Fact]

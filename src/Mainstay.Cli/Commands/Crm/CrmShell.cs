@@ -63,6 +63,9 @@ internal sealed class CrmShell(ToolContext context, GivenOptions options) : IDis
     /// <summary>Whether there are changes that have not been committed.</summary>
     public bool HasChanges => _draft is { IsChanged: true };
 
+    /// <summary>Whether a command has read the configuration since the last commit.</summary>
+    public bool HasDraft => _draft is not null;
+
     /// <summary>Whether commands come from a file or a pipe.</summary>
     public bool IsScript { get; set; }
 

@@ -256,6 +256,7 @@ internal sealed class Interpreter(CrmShell shell)
             try
             {
                 if (ends && shell.HasChanges) Conclude();
+                else if (ends && shell.HasDraft) DraftChecks.WarnOfOverridden(shell);
             }
             catch (CommandFailure) when (!IsPrompting)
             {

@@ -52,19 +52,31 @@ internal sealed class CrmStandbyTool : ClusterTool
             Node = node,
             Name = Attribute,
             PairId = options["id"],
+            MeansEffective = true,
         });
-        if (options["update"] is { } value) AttributeValues.Update(output.Context, targets[0], value);
+        if (options["update"] is { } value) Update(output, targets, value);
         else if (options.Has("delete")) Delete(output, targets);
         else Query(output, targets, options.Has("quiet"));
         return output.Finish(NativeExit.Ok);
     }
 
-    // Only the first attribute that exists is deleted. Without a lifetime, the permanent one comes first.
+    // Without a lifetime, a transient attribute must not override the new value.
+    private static void Update(NativeOutput output, AttributeTarget[] targets, string value)
+    {
+        var contrary = targets.Skip(1)
+            .Where(target => AttributeValues.Read(output.Context, target).Any(pair => IsOn(pair.Value) != IsOn(value)))
+            .ToList();
+        contrary.ForEach(target => AttributeValues.Delete(output.Context, target));
+        AttributeValues.Update(output.Context, targets[0], value);
+    }
+
+    // The transient attribute goes first, so that no warning names it.
     private static void Delete(NativeOutput output, AttributeTarget[] targets)
     {
-        var first = Array.Find(targets, target => AttributeValues.Read(output.Context, target).Count > 0);
-        if (first is not null) AttributeValues.Delete(output.Context, first);
+        foreach (var target in Enumerable.Reverse(targets)) AttributeValues.Delete(output.Context, target);
     }
+
+    private static bool IsOn(string value) => HoldSwitches.HoldOf(Attribute, value) is not null;
 
     private static void Query(NativeOutput output, AttributeTarget[] targets, bool isQuiet)
     {

@@ -15,6 +15,7 @@ internal sealed class PcsSession : ICibDraft, IDisposable
 {
     private readonly Lazy<CibSource> _store;
     private readonly HashSet<Report> _warnings = [];
+    private readonly List<Report> _missedPurposes = [];
     private XDocument? _original;
     private XDocument? _cib;
     private IdPool? _ids;
@@ -99,7 +100,7 @@ internal sealed class PcsSession : ICibDraft, IDisposable
     public IAgentCatalog Agents => _agents ??= InstalledAgents.Open(Context);
 
     /// <summary>What the checks know of this host.</summary>
-    public HostFacts Host => field ??= new HostFacts(Agents) { TrustsPaths = true };
+    public HostFacts Host => field ??= new HostFacts(Agents) { TrustsPaths = true, Clock = Context.Clock };
 
     /// <summary>This host and the others.</summary>
     public Peers Peers => Hosts.Peers;
@@ -122,6 +123,7 @@ internal sealed class PcsSession : ICibDraft, IDisposable
     public void Push(CheckPolicy? policy = null)
     {
         Write(policy);
+        if (_missedPurposes.Count > 0) throw new CommandFailure([.. _missedPurposes]);
         if (!Options.Has("dry-run")) WaitIfAsked();
     }
 
@@ -222,7 +224,12 @@ internal sealed class PcsSession : ICibDraft, IDisposable
             policy = policy.With(Treatment.Warning, "constraint-node-unknown");
         }
 
-        Conclude(ConfigurationChecks.Check(_original, draft, Host, Options.Force ? policy.Forced() : policy));
+        // One node or resource that a rule holds back must not keep the command from freeing the others.
+        var findings = ConfigurationChecks.Check(_original, draft, Host, Options.Force ? policy.Forced() : policy)
+            .ToLookup(WishChecks.IsFailure);
+        _missedPurposes.Clear();
+        _missedPurposes.AddRange(findings[true].Select(finding => finding with { Severity = ReportSeverity.Error }));
+        Conclude(findings[false]);
     }
 
     /// <summary>Treats findings about words that never reach the draft as those of the draft are treated.</summary>

@@ -16,6 +16,7 @@ internal static class Commit
 
         if (!shell.Draft.IsChanged)
         {
+            DraftChecks.WarnOfOverridden(shell);
             shell.Reporter.Info(Report.Info("commit-empty", "apparently there is nothing to commit"));
             shell.Reporter.Info(Report.Info("commit-empty-advice", "try changing something first"));
             return;
@@ -45,8 +46,9 @@ internal static class Commit
     /// <summary>Writes the draft as <see cref="Write"/> does, but never waits for the cluster.</summary>
     public static void WriteTo(CrmShell shell, CibSource source)
     {
-        DraftChecks.Warn(shell);
+        var missedPurposes = DraftChecks.Warn(shell);
         Store(shell, source, isForced: false, replaces: false);
+        if (missedPurposes.Count > 0) throw new CommandFailure(missedPurposes);
     }
 
     private static void Override(CrmShell shell, bool isForced)
@@ -78,12 +80,14 @@ internal static class Commit
             shell.Reporter.Remark(loss.Report);
         }
 
-        if (draft.IsChanged) source.Rewrite(NextAfter);
+        var endedSwitches = TransientSwitches.Removed(draft.Original, draft.Cib);
+        if (draft.IsChanged || endedSwitches.Count > 0) source.Rewrite(NextAfter);
         shell.DropDraft();
 
         XDocument NextAfter(XDocument present)
         {
             var next = Joined(draft, present, isForced, replaces);
+            foreach (var (node, name) in endedSwitches) TransientSwitches.Remove(next, node, name);
             SchemaFit.Apply(present, next);
             var invalid = SchemaFit.CheckChange(present, next);
             return invalid.Count == 0 ? next : throw new CommandFailure([.. invalid, nothingCommitted]);

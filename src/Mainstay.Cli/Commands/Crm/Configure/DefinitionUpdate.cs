@@ -15,6 +15,7 @@ internal static class DefinitionUpdate
             var definitions = TextCommands.Read(shell, BytesOf(text), InputFile.Title(InputFile.StandardInput), isXml, isUsersFile: true);
             TextCommands.Take(shell, definitions, isAdding: true, scope: []);
             if (shell.HasChanges) Commit.WriteStrictly(shell);
+            else DraftChecks.WarnOfOverridden(shell);
         });
         return !shell.Reporter.HasFailed;
     }

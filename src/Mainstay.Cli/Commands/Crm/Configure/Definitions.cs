@@ -30,7 +30,9 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
                 shell.Reporter.Error(Report.Error("member-left-out", $"{problem.Message:problem}: it is left out"));
             }
 
+            var values = new AddedValues(element);
             Put(element, isAdding: true);
+            values.PutIntoEffect(draft);
         }
 
         NodeSection.MarkNewRemotes(draft.Original, draft.Cib);
@@ -61,11 +63,13 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
 
         var gone = scope.Where(old => !keys.Contains(CrmObject.Key(old))).ToList();
         Release(fitted.ConvertAll(given => given.Element), gone);
+        var added = new List<AddedValues>();
         var seen = new HashSet<string>(StringComparer.Ordinal);
         foreach (var (place, element) in fitted.OrderBy(given => CrmObject.Rank(given.Element)))
         {
             try
             {
+                added.Add(new AddedValues(element));
                 Put(element, !seen.Add(CrmObject.Key(element)) || isAdding, id => !keys.Contains(id));
             }
             catch (CommandFailure failure)
@@ -74,6 +78,7 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
             }
         }
 
+        if (isAdding) AddedValues.PutIntoEffect(draft, added);
         new Removal(shell, draft).Delete(gone.Where(old => old.Document is not null), id => keys.Contains(id));
         NodeSection.MarkNewRemotes(draft.Original, draft.Cib);
     }
@@ -210,7 +215,8 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
             foreach (var attribute in element.Attributes()) old.SetAttributeValue(attribute.Name, attribute.Value);
             foreach (var set in element.Elements().Where(_ => old.Name == "node"))
             {
-                var same = old.Elements(set.Name).FirstOrDefault(present => RuleOf(present) == RuleOf(set));
+                var same = old.Elements(set.Name)
+                    .FirstOrDefault(present => present.Text("id-ref") == set.Text("id-ref") && RuleOf(present) == RuleOf(set));
                 if (same is null) old.Add(set);
                 else AddPairs(same, set);
             }

@@ -52,7 +52,12 @@ internal sealed class Draft
     public bool HasNewSchema => CibSchema.Find(Cib.Root!.Text("validate-with")) is { Major: >= 4 };
 
     /// <summary>Another draft in the same state, for a change that is made whole or not at all.</summary>
-    public Draft Copy() => new(Original, new XDocument(Cib));
+    public Draft Copy()
+    {
+        var copy = new XDocument(Cib);
+        ValueWish.Copy(Cib, copy);
+        return new Draft(Original, copy);
+    }
 
     /// <summary>The object of a name; a node also by its host name.</summary>
     public XElement? Find(string name) => _objects.GetValueOrDefault(name) ?? _objects.GetValueOrDefault("acl_target:" + name)

@@ -20,10 +20,18 @@ internal static class DraftChecks
     }
 
     /// <summary>Warns of what the draft adds, for a change that crmsh would write without a check.</summary>
-    public static void Warn(CrmShell shell)
+    /// <returns>The errors with which the command fails after its write, because it has missed its purpose.</returns>
+    public static List<Report> Warn(CrmShell shell)
     {
-        var findings = Check(shell, shell.Draft.Original, CrmPolicy.Unchecked);
-        foreach (var finding in findings.Distinct()) shell.Reporter.Remark(finding);
+        var findings = Check(shell, shell.Draft.Original, CrmPolicy.Unchecked).Distinct().ToLookup(WishChecks.IsFailure);
+        foreach (var finding in findings[false]) shell.Reporter.Remark(finding);
+        return [.. findings[true].Select(finding => finding with { Severity = ReportSeverity.Error })];
+    }
+
+    /// <summary>Warns of the values that a draft without changes repeats, and that others override.</summary>
+    public static void WarnOfOverridden(CrmShell shell)
+    {
+        foreach (var finding in new WishChecks(shell.Context.Now).Check(shell.Draft.Cib)) shell.Reporter.Remark(finding);
     }
 
     /// <summary>

@@ -139,7 +139,7 @@ internal static class EditCommands
         if (pairs.OrderBy(pair => pair.Ancestors("op").Any())
             .FirstOrDefault(pair => pair.Text("name") == string.Join('.', rest)) is { } found)
         {
-            found.SetAttributeValue("value", args[1]);
+            Replace(shell.Draft, element, found, args[1]);
             return;
         }
 
@@ -147,7 +147,9 @@ internal static class EditCommands
         foreach (var kind in (string[])[PairSyntax.Parameters, PairSyntax.Meta, "utilization"])
         {
             if (SharedSettings.Named(element, kind, path).Count == 0) continue;
-            if (SharedSettings.TrySet(element, kind, path, args[1], shell.Draft.Ids.Take) is not null) return;
+            if (SharedSettings.TrySet(element, kind, path, args[1], shell.Draft.Ids.Take) is null) continue;
+            new ValueWish(kind, path, args[1]).NoteOn(element);
+            return;
         }
 
         if (element.Effective().Operations.Any(operation => operation.Text("name") == rest[0]))
@@ -177,6 +179,16 @@ internal static class EditCommands
 
         var inner = operation.Descendants("nvpair").FirstOrDefault(pair => pair.Text("name") == rest[^1]);
         (inner ?? operation).SetAttributeValue(inner is null ? rest[^1] : "value", args[1]);
+    }
+
+    // The path names either a set, whose own pair changes, or an object, whose value in effect changes.
+    private static void Replace(Draft draft, XElement named, XElement pair, string value)
+    {
+        var (set, name) = (pair.Parent!, pair.Text("name")!);
+        var (owner, kind) = (set.Parent!, set.Name.LocalName);
+        var isPlain = set != named && SharedSettings.Named(owner, kind, name).Exists(setting => !setting.IsConditional);
+        if (!isPlain || SharedSettings.TrySet(owner, kind, name, value, draft.Ids.Take) is null) pair.SetAttributeValue("value", value);
+        if (isPlain || set.Element("rule") is null) new ValueWish(kind, name, value).NoteOn(owner);
     }
 
     /// <summary><c>delete [--force] ID...</c>: those that exist go, also where another does not.</summary>

@@ -13,7 +13,7 @@ internal static class Pairs
     public static IEnumerable<XElement> Named(XElement owner, string kind, string name) =>
         owner.Elements(kind).Elements("nvpair").Where(pair => pair.Text("name") == name);
 
-    /// <summary>Sets a value wherever the name has one, else in the first set that always holds.</summary>
+    /// <summary>Sets a value where it takes effect, and in the other sets without a rule that have the name.</summary>
     /// <param name="owner">The element with the sets.</param>
     /// <param name="kind">The sets' element.</param>
     /// <param name="name">The name.</param>
@@ -21,9 +21,17 @@ internal static class Pairs
     /// <param name="setId">The id of a set that has to be made, where it is not the usual one.</param>
     public static void Set(XElement owner, string kind, string name, string value, Func<string>? setId = null)
     {
-        var present = Named(owner, kind, name).ToList();
-        present.ForEach(pair => pair.SetAttributeValue("value", value));
-        if (present.Exists(pair => pair.Parent!.Element("rule") is null)) return;
+        new ValueWish(kind, name, value).NoteOn(owner);
+        var present = SharedSettings.Named(owner, kind, name)
+            .FindAll(setting => !setting.IsConditional && SharedSettings.IsExclusive(owner, setting));
+        present.ForEach(setting => setting.Entry.SetAttributeValue("value", value));
+        if (SharedSettings.TrySet(owner, kind, name, value) is not null) return;
+        if (Named(owner, kind, name).FirstOrDefault() is { } pair)
+        {
+            pair.SetAttributeValue("value", value);
+            return;
+        }
+
         var set = owner.Elements(kind)
             .FirstOrDefault(candidate => candidate.Attribute("id-ref") is null && candidate.Element("rule") is null);
         if (set is null)
@@ -38,12 +46,10 @@ internal static class Pairs
     /// <summary>Removes a name, and the sets that it leaves empty.</summary>
     public static void Remove(XElement owner, string kind, string name)
     {
-        foreach (var pair in Named(owner, kind, name).ToList())
-        {
-            var set = pair.Parent!;
-            pair.Remove();
-            if (!set.HasElements) set.Remove();
-        }
+        if (owner.Document is not { } cib) return;
+        var filled = owner.Elements(kind).Where(set => set.HasElements && !SharedSettings.ReferencesTo(set).Any()).ToList();
+        NvSetEditor.Set(owner, kind, [new(name, "")], new IdPool(cib));
+        filled.Where(set => !set.HasElements).Remove();
     }
 
     /// <summary>Offers to remove a value from objects that would outweigh a new one above them.</summary>

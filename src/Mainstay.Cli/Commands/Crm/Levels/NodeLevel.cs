@@ -112,20 +112,17 @@ internal static class NodeLevel
     // The new attribute is set before the other kind is removed, so that the node takes no resources in between.
     private static void BeginStandby(CrmShell shell, string[] args)
     {
-        var draft = shell.Draft;
         var nodes = FindNodes(shell, args is [.. var names, "reboot" or "forever"] ? names : args);
         if (args is [.., "reboot"])
         {
             foreach (var node in nodes) SetTransientStandby(shell, node);
-            WritePermanentStandby(shell, nodes, isOn: false);
+            RemovePermanentStandby(shell, nodes);
         }
         else
         {
-            WritePermanentStandby(shell, nodes, isOn: true);
-            RemoveTransientStandby(shell, draft, nodes);
+            Switch(shell, nodes, Standby, "on", node => PartIds.Stem(node.Id()) + "-instance_attributes");
         }
 
-        shell.AwaitCluster();
         foreach (var node in nodes)
         {
             shell.Reporter.Info(Report.Info("crm-node-standby", $"standby node {node.Text("uname"):node}"));
@@ -134,27 +131,40 @@ internal static class NodeLevel
 
     private static void EndStandby(CrmShell shell, string[] args)
     {
-        var draft = shell.Draft;
         var nodes = FindNodes(shell, args);
-        WritePermanentStandby(shell, nodes, isOn: false);
-        RemoveTransientStandby(shell, draft, nodes);
-        shell.AwaitCluster();
+        Switch(shell, nodes, Standby, value: null, NodeEdits.UsualSetId);
         foreach (var node in nodes)
         {
             shell.Reporter.Info(Report.Info("crm-node-online", $"online node {node.Text("uname"):node}"));
         }
     }
 
-    private static void WritePermanentStandby(CrmShell shell, List<XElement> nodes, bool isOn)
+    /// <summary>Sets or removes the permanent value of a switch, and removes the transient one, which would override it.</summary>
+    private static void Switch(CrmShell shell, List<XElement> nodes, string name, string? value, Func<XElement, string> newSetId)
     {
         var draft = shell.Draft;
         foreach (var node in nodes)
         {
-            if (isOn) draft.Change(node, () => Pairs.Set(node, PairSyntax.Parameters, Standby, "on", NewSetId));
-            else draft.Change(node, () => Pairs.Remove(node, PairSyntax.Parameters, Standby));
+            draft.Change(node, () =>
+            {
+                if (value is null) Pairs.Remove(node, PairSyntax.Parameters, name);
+                else Pairs.Set(node, PairSyntax.Parameters, name, value, () => draft.Ids.Take(newSetId(node)));
+            });
             NodeSection.Keep(draft.Cib, node);
+            TransientSwitches.Remove(draft.Cib, node.Text("uname") ?? "", name);
+            new ValueWish(PairSyntax.Parameters, name, value) { IsPurpose = true }.NoteOn(node);
+        }
 
-            string NewSetId() => draft.Ids.Take(PartIds.Stem(node.Id()) + "-instance_attributes");
+        Commit.Write(shell);
+    }
+
+    // The transient standby has just been set, so there is no permanent value to read back.
+    private static void RemovePermanentStandby(CrmShell shell, List<XElement> nodes)
+    {
+        foreach (var node in nodes)
+        {
+            shell.Draft.Change(node, () => Pairs.Remove(node, PairSyntax.Parameters, Standby));
+            node.RemoveAnnotations<ValueWish>();
         }
 
         Commit.Write(shell);
@@ -162,19 +172,6 @@ internal static class NodeLevel
 
     private static void SetTransientStandby(CrmShell shell, XElement node) => NativeWording.Attribute.RunQuietly(
         shell.Context, context => AttributeValues.Update(context, TransientStandby(context, node), "on"));
-
-    private static void RemoveTransientStandby(CrmShell shell, Draft draft, List<XElement> nodes)
-    {
-        var idsInStandby = draft.Cib.Descendants("transient_attributes")
-            .Where(attributes => Pairs.Named(attributes, PairSyntax.Parameters, Standby).Any())
-            .Select(attributes => attributes.Parent!.Id())
-            .ToList();
-        foreach (var node in nodes.Where(node => idsInStandby.Contains(node.Id())))
-        {
-            NativeWording.Attribute.RunQuietly(
-                shell.Context, context => AttributeValues.Delete(context, TransientStandby(context, node)));
-        }
-    }
 
     private static AttributeTarget TransientStandby(OperationContext context, XElement node) =>
         new() { Section = "status", Node = NodeNames.Target(context, node.Text("uname")), Name = Standby };
@@ -184,16 +181,7 @@ internal static class NodeLevel
         var draft = shell.Draft;
         var nodes = FindNodes(shell, args);
         if (isOn) Pairs.OfferRemoval(shell, Pairs.Resources(draft), "maintenance");
-        var value = isOn ? "true" : "off";
-        foreach (var node in nodes)
-        {
-            draft.Change(node, () => Pairs.Set(node, PairSyntax.Parameters, "maintenance", value, NewSetId));
-            NodeSection.Keep(draft.Cib, node);
-
-            string NewSetId() => draft.Ids.Take("nodes-" + node.Id());
-        }
-
-        Commit.Write(shell);
+        Switch(shell, nodes, "maintenance", isOn ? "true" : "off", node => "nodes-" + node.Id());
     }
 
     private static void Fence(CrmShell shell, string[] args)

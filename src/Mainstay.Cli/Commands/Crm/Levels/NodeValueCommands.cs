@@ -44,7 +44,7 @@ internal static class NodeValueCommands
         void Call(string name, Action<NativeOutput, AttributeTarget> work)
         {
             var node = NodeNames.Target(shell.Context, args[0]);
-            var target = place with { Node = node, Name = name.Length > 0 ? name : null };
+            var target = place with { Node = node, Name = name.Length > 0 ? name : null, MeansEffective = true };
             shell.Context.Out.Write(NativeWording.Attribute.Capture(shell.Context, output => work(output, target)));
             shell.AwaitCluster();
         }

@@ -112,15 +112,14 @@ internal static class ResourceSwitches
                 {
                     // A member with a value of its own no longer follows its group, so it gets one only if it inherits another.
                     RemoveExclusive(member, name);
-                    if (CanDiffer(member, name, value)) TrySetShared(member);
+                    if (CanDiffer(member, name, value)) SharedSettings.TrySet(member, PairSyntax.Meta, name, value);
                 });
             }
 
-            if (!TrySetShared(resource)) Pairs.Set(resource, PairSyntax.Meta, name, value);
+            Pairs.Set(resource, PairSyntax.Meta, name, value);
+            new ValueWish(PairSyntax.Meta, name, value) { IsPurpose = true }.NoteOn(resource);
             draft.Ids.Complete(resource);
         }
-
-        bool TrySetShared(XElement owner) => SharedSettings.TrySet(owner, PairSyntax.Meta, name, value, draft.Ids.Take) is not null;
     }
 
     private static void RemoveExclusive(XElement member, string name)

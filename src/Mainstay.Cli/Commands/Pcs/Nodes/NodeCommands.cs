@@ -62,7 +62,7 @@ internal static class NodeCommands
 
         foreach (var node in Nodes(session, names))
         {
-            NodeEdits.SetAttributes(session, node, [new(attribute, value)]);
+            NodeEdits.Switch(session, node, attribute, value);
         }
 
         session.Push();

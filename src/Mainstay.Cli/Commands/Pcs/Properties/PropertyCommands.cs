@@ -138,7 +138,8 @@ internal static class PropertyCommands
         var pairs = PcsArguments.Pairs(args);
         session.Judge(pairs.Keys.Select(PropertyChecks.CheckWritable).OfType<Report>());
 
-        foreach (var (name, value) in pairs)
+        // An old name also sets the new one, unless this command removes the new one.
+        foreach (var (name, value) in pairs.OrderBy(pair => pair.Value.Length > 0))
         {
             PropertyEdits.Set(session, name, value);
         }
