@@ -63,6 +63,13 @@ public sealed partial class RingCore
         Drain(now, outbox);
     }
 
+    /// <summary>Lets the expected votes leave out those of the quorum device, or ends that (<c>runtime.waive_quorum_device</c>).</summary>
+    public void WaiveDevice(Instant now, bool isWaived, RingOutbox outbox)
+    {
+        _votes.WaiveDevice(isWaived);
+        Drain(now, outbox);
+    }
+
     /// <summary>
     /// Registers a quorum device. If the request is accepted, <see cref="RingOutputKind.DeviceRegistered"/> reports the
     /// outcome later. If the device is already registered here, no output follows and <paramref name="isPending"/> is

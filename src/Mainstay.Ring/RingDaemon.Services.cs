@@ -57,6 +57,10 @@ internal sealed partial class RingDaemon
                 _log.Notice("waiting for all nodes is cancelled on request");
                 _node.CancelWaitForAll(now, _outbox);
                 break;
+            case "runtime.waive_quorum_device" when value.Type == CmapValueType.UInt8:
+                _node.Map.Withdraw(key);
+                _node.WaiveDevice(now, value.Number > 0, _outbox);
+                break;
             case "runtime.force_gather":
                 _node.Map.Publish(key, MapValue.Of("no"));
                 if (value.Type == CmapValueType.None || value == MapValue.Of("no")) break;

@@ -5,7 +5,7 @@ using Mainstay.Totem;
 namespace Mainstay.Ring.Core.Tests;
 
 /// <summary>The quorum device's interface (spec/quorum.md sections 5 to 7).</summary>
-public sealed class QuorumDeviceTests
+public sealed partial class QuorumDeviceTests
 {
     private const int Daemon = 9;
     private const string Device = "Qdevice";

@@ -24,6 +24,9 @@ internal enum VoteFlags : uint
     DeviceCastsVote = 64,
     DeviceMasterWins = 128,
     ExtraInfo = 256,
+
+    /// <summary>Mainstay's own flag: the sender's partition does not expect the votes of the quorum device.</summary>
+    DeviceWaived = 1 << 16,
 }
 
 /// <summary>nodeinfo: votes of a node, or of the quorum device (node id 0).</summary>

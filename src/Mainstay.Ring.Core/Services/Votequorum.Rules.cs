@@ -25,8 +25,9 @@ internal sealed partial class Votequorum
         var allowDecrease = false;
         var byNodes = false;
 
-        // This node's own message may be older than the device's last poll, and must not restore a withdrawn vote.
-        node.Flags = node == _self ? (info.Flags & ~DeviceFlags) | (node.Flags & DeviceFlags) : info.Flags;
+        // This node's own message may be older than the device's last poll, and must not restore a withdrawn vote or waiver.
+        const VoteFlags Local = DeviceFlags | VoteFlags.DeviceWaived;
+        node.Flags = node == _self ? (info.Flags & ~Local) | (node.Flags & Local) : info.Flags;
         node.Votes = info.Votes;
         node.State = VoteNodeState.Member;
         if (info.Flags.HasFlag(VoteFlags.Leaving))
@@ -118,7 +119,10 @@ internal sealed partial class Votequorum
 
     private void Recalculate(bool allowDecrease, bool byCurrentNodes)
     {
-        uint votes = DeviceVotes, members = DeviceVotes > 0 ? 1u : 0u;
+        var endsWaiver = TryEndWaiver();
+        var isWaived = IsDeviceWaived;
+        var votes = isWaived ? 0 : DeviceVotes;
+        var members = votes > 0 ? 1u : 0u;
         foreach (var node in Members())
         {
             votes += node.Votes;
@@ -140,7 +144,9 @@ internal sealed partial class Votequorum
         }
 
         var before = (Quorum, TotalVotes);
-        Quorum = CalculateQuorum(allowDecrease, members, out var total);
+
+        // A waived vote that comes and goes again must not leave a higher quorum behind.
+        Quorum = CalculateQuorum(allowDecrease || isWaived, members, out var total);
         TotalVotes = total;
         if (members > 0)
         {
@@ -149,6 +155,7 @@ internal sealed partial class Votequorum
 
         if (before != (Quorum, TotalVotes)) HasChanged = true;
         DecideQuorum(total);
+        if (endsWaiver) SendNodeInfo();
     }
 
     private void DecideQuorum(uint total)
