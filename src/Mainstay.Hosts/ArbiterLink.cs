@@ -12,6 +12,12 @@ public static class ArbiterLink
     /// <summary>The request that the device's control socket answers with a truth value.</summary>
     public const string ConnectedRequest = "connected";
 
+    /// <summary>The request whether the arbiter has decided for another side of a split. The answer is a truth value.</summary>
+    public const string OutvotedRequest = "outvoted";
+
+    /// <summary>The key of the ring's map that waives the device's votes with 1, and ends that with 0.</summary>
+    public const string WaiverKey = "runtime.waive_quorum_device";
+
     /// <summary>The request that the arbiter's control socket answers with one percent-encoded cluster name on each line.</summary>
     public const string ClustersRequest = "clusters";
 
@@ -40,6 +46,19 @@ public static class ArbiterLink
         catch (Exception error) when (error is SocketException or IOException or ArgumentException)
         {
             return null;
+        }
+    }
+
+    /// <summary>Whether the arbiter is known to have decided for another side. Only Mainstay's device of 0.5.0 or later can tell.</summary>
+    public static bool IsOutvoted(HostPaths paths)
+    {
+        try
+        {
+            return Ask(paths, OutvotedRequest) is ["OK", "true"];
+        }
+        catch (Exception error) when (error is SocketException or IOException or ArgumentException)
+        {
+            return false;
         }
     }
 

@@ -96,6 +96,7 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
             {
                 ["status", ..] => _text.Status(words.Contains("verbose"), Now),
                 [ArbiterLink.ConnectedRequest] => core.IsConnected ? "true\n" : "false\n",
+                [ArbiterLink.OutvotedRequest] => core.IsOutvoted ? "true\n" : "false\n",
                 _ => null,
             };
         }
@@ -170,6 +171,7 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
             case VoterOutput.Send send: _connection?.Send(send.Bytes); break;
             case VoterOutput.Secure: _wantsTls = true; break;
             case VoterOutput.Log line: await Console.Error.WriteLineAsync(LogLine.Of(line)); break;
+            case VoterOutput.Concede: await ring.Map.SetAsync(ArbiterLink.WaiverKey, RingMapValue.Of((byte)0), ending); break;
             case VoterOutput.RunHeuristics run:
                 await _heuristics.CancelAsync();
                 _heuristics = new CancellationTokenSource(TimeSpan.FromMilliseconds(run.TimeoutMs));

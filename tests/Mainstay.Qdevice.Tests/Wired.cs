@@ -14,6 +14,9 @@ internal sealed class Wired
 
     public HashSet<Voter> Silent { get; } = [];
 
+    /// <summary>The nodes that have told their rings that another side has the vote, once for each time.</summary>
+    public List<uint> Conceded { get; } = [];
+
     public long Now { get; private set; }
 
     /// <summary>The nodes that vote.</summary>
@@ -63,6 +66,7 @@ internal sealed class Wired
             foreach (var output in outputs)
             {
                 if (output is VoterOutput.Send send) Arbiter.HandleMessage(Now, id, send.Bytes);
+                if (output is VoterOutput.Concede) Conceded.Add(voter.Settings.NodeId);
                 if (output is VoterOutput.Close) Arbiter.HandleClosed(Now, id, null);
                 if (output is VoterOutput.RunHeuristics run) voter.HandleHeuristics(Now, run.Run, voter.Settings.Commands is ["true"]);
                 if (output is not VoterOutput.Connect) continue;

@@ -174,6 +174,7 @@ public sealed partial class Voter
         var keeps = settings.Algorithm is QnetAlgorithm.TwoNodeLms or QnetAlgorithm.Test
             || (settings.Algorithm == QnetAlgorithm.Lms && settings.WaitsForAll && IsQuorate);
         Vote(keeps && Casts == true);
+        IsOutvoted = false;
         Outbox.Add(new VoterOutput.Close());
         if (reason != Problem)
         {

@@ -12,6 +12,7 @@ public sealed partial class Voter(VoterSettings settings)
     private long _now;
     private long _pollAt = Never;
     private long _heuristicsAt = Never;
+    private long _concedeAt = Never;
     private long _run;
 
     // The current membership has not been sent on this connection, so the arbiter's votes refer to an older one.
@@ -39,11 +40,14 @@ public sealed partial class Voter(VoterSettings settings)
     /// <summary>Whether the device casts its vote. It is null while the device waits for the arbiter.</summary>
     public bool? Casts { get; private set; } = false;
 
+    /// <summary>Whether the arbiter's last word on the present ring was that another side of a split gets the vote.</summary>
+    public bool IsOutvoted { get; private set; }
+
     /// <summary>The latest heuristics result, overall and for each kind of run.</summary>
     public (QnetHeuristics Last, QnetHeuristics Regular, QnetHeuristics Membership, QnetHeuristics Connect) Heuristics { get; private set; }
 
     /// <summary>When <see cref="HandleTime"/> is due.</summary>
-    public long NextDeadline => Math.Min(Math.Min(_pollAt, _heuristicsAt), Math.Min(_sessionAt, _echoAt));
+    public long NextDeadline => Math.Min(Math.Min(_pollAt, _heuristicsAt), Math.Min(Math.Min(_sessionAt, _echoAt), _concedeAt));
 
     /// <summary>The ring has new members, and may be waiting for the vote. The first call starts the device.</summary>
     public void HandleMembership(long now, QnetRing ring, IReadOnlyList<uint> members)
@@ -52,6 +56,7 @@ public sealed partial class Voter(VoterSettings settings)
         if (Members.Count > 0 && ring.Sequence <= Ring.Sequence) return;
         if (Members.Count == 0) _sessionAt = now;
         (Ring, Members, _isQuorumOfRing, _owesMembership) = (ring, members, false, true);
+        NoteOutvoted(false);
         Vote(IsConnected ? null : false);
         if (IsConnected) Examine(settings.HeuristicsSyncTimeoutMs);
     }
@@ -88,6 +93,20 @@ public sealed partial class Voter(VoterSettings settings)
         KeepSession();
         if (now >= _pollAt) Vote(Casts ?? false);
         if (now >= _heuristicsAt) Examine(settings.HeuristicsTimeoutMs);
+        if (now < _concedeAt) return;
+        _concedeAt = Never;
+        Outbox.Add(new VoterOutput.Concede());
+    }
+
+    /// <summary>
+    /// A node that starts is a ring of its own for a moment, and can get the vote in that time. So this side concedes only if the
+    /// rings have not merged soon after.
+    /// </summary>
+    private void NoteOutvoted(bool isOutvoted)
+    {
+        if (!isOutvoted) _concedeAt = Never;
+        else if (!IsOutvoted) _concedeAt = Math.Min(_concedeAt, _now + (settings.TimeoutMs / 2));
+        IsOutvoted = isOutvoted;
     }
 
     /// <summary>
@@ -113,6 +132,9 @@ public sealed partial class Voter(VoterSettings settings)
                     IsWarning: !casts));
             }
 
+            // ffsplit refuses less than half of the nodes even if there is no other side.
+            var isEligible = settings.Algorithm != QnetAlgorithm.FiftyFifty || 2 * Members.Count >= Latest.Nodes.Count;
+            NoteOutvoted(!casts && isEligible);
             Vote(casts);
         }
         else if (Casts == true)
