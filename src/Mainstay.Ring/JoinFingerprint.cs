@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
+using Mainstay.Knet;
 using Mainstay.Ring.Core.Configuration;
 
 namespace Mainstay.Ring;
@@ -33,4 +34,10 @@ internal static class JoinFingerprint
         var text = string.Join('\n', settings.Order(StringComparer.Ordinal));
         return BinaryPrimitives.ReadUInt32BigEndian(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
     }
+
+    /// <summary>The first 32 bits of the key's SHA-256 digest. It is null without a key, and for one that may have been cut.</summary>
+    public static long? OfKey(RingConfiguration configuration) =>
+        configuration.Knet?.Settings.Crypto.Key is { Length: > 0 and < KnetLimits.KeySizeMax } key
+            ? BinaryPrimitives.ReadUInt32BigEndian(SHA256.HashData(key.Span))
+            : null;
 }

@@ -135,6 +135,7 @@ internal sealed partial class RingDaemon : IDaemonRequests, IDisposable
         RingViews.AddDetection(counters, _node, Now());
         _link.AddCounters(counters);
         counters["config.fingerprint"] = JoinFingerprint.Of(_configuration);
+        if (JoinFingerprint.OfKey(_configuration) is { } key) counters["config.key_fingerprint"] = key;
         counters["loop.loopback_dropped"] = _loopback.Dropped;
         _meter.AddCounters(counters);
         counters["ipc.clients"] = _clients.Count + _libraries.Count;

@@ -60,6 +60,12 @@ public sealed record RingSummary
 
     /// <summary>The links to the other nodes.</summary>
     public IReadOnlyList<RingSummaryLink> Links { get; set; } = [];
+
+    /// <summary>The nodes that the ring does not let in for a while.</summary>
+    public IReadOnlyList<RingSummaryHoldOut>? HeldOut { get; init; }
+
+    /// <summary>The daemon's counters, which include the fingerprints of its settings.</summary>
+    public IReadOnlyDictionary<string, long>? Counters { get; init; }
 }
 
 /// <summary>The votes of a ring.</summary>
@@ -70,6 +76,9 @@ public sealed record RingSummaryVotes(bool Quorate, int Votes, int Quorum);
 
 /// <summary>A configured node. It is online if it is a member of the ring.</summary>
 public sealed record RingSummaryNode(uint Id, string Name, bool Online, int Votes);
+
+/// <summary>A node that the ring holds out.</summary>
+public sealed record RingSummaryHoldOut(uint Id);
 
 /// <summary>A numbered link to another node.</summary>
 public sealed record RingSummaryLink(string Node, int Link, bool Connected);

@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using Mainstay.Api;
 using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Health.Rules;
@@ -24,7 +23,9 @@ internal sealed class MemberComparison(HostSession session, Checkup checkup, Cor
     {
         JudgeHosts();
         CompareFiles();
-        foreach (var ring in AwaitOneRing()) CheckRing(ring);
+        var rings = AwaitOneRing();
+        foreach (var ring in rings) CheckVotes(ring);
+        ExplainSplit([.. rings.Where(ring => MissingFrom(ring.Value).Count > 0)]);
         return _findings;
     }
 
@@ -45,8 +46,7 @@ internal sealed class MemberComparison(HostSession session, Checkup checkup, Cor
     private void CompareFiles()
     {
         var remedy = Message.Of("checkup-remedy-sync", "run 'cluster sync' on the node that has the right files");
-        var key = HostFile.Read(session.Paths.RingKey);
-        var keyDigest = key is null ? null : Convert.ToHexStringLower(SHA256.HashData(key));
+        var keyDigest = RingFingerprints.DigestOfKeyFile(session.Paths);
         foreach (var host in checkup.Reports)
         {
             if (host is { IsFree: true, RunsMainstay: true })
@@ -85,22 +85,56 @@ internal sealed class MemberComparison(HostSession session, Checkup checkup, Cor
         return rings;
     }
 
-    private void CheckRing(PeerAnswer<QuorumReport?> ring)
+    private void CheckVotes(PeerAnswer<QuorumReport?> ring)
     {
         if (ring.Failure is { } failure) _findings.Add(MemberRules.RingUnknown(failure.Detail) with { Node = ring.Name });
         if (ring.Value is not { } votes) return;
-        if (MissingFrom(votes) is { Count: > 0 } missing)
-        {
-            checkup.Add(ring.Name, "firewall", Message.Of(
-                "checkup-ring-apart",
-                $"its ring lacks {OptionNames.Quoted(missing):nodes}, although the cluster runs there: open UDP 5405 and up; "
-                + $"'corosync-cfgtool -s' there shows the links"));
-        }
-
         if (LacksDeviceVote(votes) || HasLostArbiter(ring.Name))
         {
             _findings.Add(MemberRules.DeviceVoteMissing([ring.Name]) with { Node = ring.Name });
         }
+    }
+
+    // The firewall is only a guess, so it gives way to a cause that is known.
+    private void ExplainSplit(List<PeerAnswer<QuorumReport?>> apart)
+    {
+        var setups = apart.ConvertAll(ring => SetupOf(ring.Name, ring.Value!));
+        var mismatch = RingMismatch.Find(setups, RingFingerprints.UsesKeyFile(conf, session.Paths));
+        var hasCause = checkup.Problems.Exists(problem => problem.Layer is "name" or "address" && _running.Contains(problem.Host));
+        foreach (var ring in apart)
+        {
+            var nodes = OptionNames.Quoted(MissingFrom(ring.Value));
+            if (mismatch is not null)
+            {
+                checkup.Add(ring.Name, mismatch.StaleKeyNodes.Count > 0 ? "key" : "configuration", Message.Of(
+                    "checkup-ring-mismatch",
+                    $"its ring lacks {nodes:nodes}. {mismatch.Describe():cause} Run '{mismatch.Remedy():command}'."));
+            }
+            else if (hasCause)
+            {
+                checkup.Add(ring.Name, "link", Message.Of(
+                    "checkup-ring-apart-by-address", $"its ring lacks {nodes:nodes}: correct the names and addresses first"));
+            }
+            else if (apart.Exists(other => other.Value!.HoldsNodesOut))
+            {
+                checkup.Add(ring.Name, "link", Message.Of(
+                    "checkup-ring-holds-out",
+                    $"its ring lacks {nodes:nodes}, because a node that has disturbed the ring is held out: see 'mainstay ring status'"));
+            }
+            else
+            {
+                checkup.Add(ring.Name, "firewall", Message.Of(
+                    "checkup-ring-apart",
+                    $"its ring lacks {nodes:nodes}, although the cluster runs there: open UDP 5405 and up; "
+                    + $"'corosync-cfgtool -s' there shows the links"));
+            }
+        }
+    }
+
+    private RingSetup SetupOf(string name, QuorumReport ring)
+    {
+        var host = checkup.Reports.First(report => report.Name == name);
+        return new RingSetup(ring, host.Conf, host.Facts?.Key);
     }
 
     private List<string> MissingFrom(QuorumReport? ring) =>

@@ -13,6 +13,12 @@ public sealed record QuorumReport(string Node, int Spare, Dictionary<string, int
     /// <summary>Whether the ring has quorum.</summary>
     public bool IsQuorate => Spare >= 0;
 
+    /// <summary>Whether the ring keeps a node out that has disturbed it repeatedly.</summary>
+    public bool HoldsNodesOut { get; init; }
+
+    /// <summary>Identifies the settings with which the host's ring daemon runs.</summary>
+    public RingFingerprints Fingerprints { get; init; }
+
     /// <summary>Asks a host. The result is null if the host says that its ring does not run, or counts no votes.</summary>
     /// <exception cref="HostException">The host does not answer, or its answer is unreadable.</exception>
     public static QuorumReport? Ask(Peers peers, string host)
@@ -33,7 +39,12 @@ public sealed record QuorumReport(string Node, int Spare, Dictionary<string, int
         if (ring.Quorum is not { Quorum: > 0 } totals) return null;
         var votes = new Dictionary<string, int>(StringComparer.Ordinal);
         foreach (var node in ring.Nodes.Where(node => node.Online)) votes[node.Name] = node.Votes;
-        return Of(ring.Nodes.FirstOrDefault(node => node.Id == ring.LocalNodeId)?.Name ?? host, totals, votes);
+        var name = ring.Nodes.FirstOrDefault(node => node.Id == ring.LocalNodeId)?.Name ?? host;
+        return Of(name, totals, votes) with
+        {
+            Fingerprints = RingFingerprints.Of(ring.Counters),
+            HoldsNodesOut = ring.HeldOut is { Count: > 0 },
+        };
     }
 
     private static QuorumReport Of(string node, RingSummaryVotes totals, Dictionary<string, int> votes)

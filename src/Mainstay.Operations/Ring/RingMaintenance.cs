@@ -91,8 +91,7 @@ public sealed class RingMaintenance(HostSession session)
     {
         var change = RingChange.OfCluster(session);
         var peers = session.Peers;
-        var totem = change.Conf.Require("totem");
-        if (totem["key"] is not null || (totem["keyfile"] ?? session.Paths.RingKey) != session.Paths.RingKey)
+        if (!RingFingerprints.UsesKeyFile(change.Conf, session.Paths))
         {
             throw CommandFailure.Of(
                 "ring-key-elsewhere",
@@ -128,6 +127,30 @@ public sealed class RingMaintenance(HostSession session)
             throw CommandFailure.Of("cluster-not-running-here", "the cluster is not running on this node");
         }
 
+        ReloadOtherRings();
         session.Emit(Report.Info("ring-reloaded", "Corosync reloaded"));
+    }
+
+    // A daemon that still runs with an earlier key is outside this host's ring, and so has missed the reload.
+    private void ReloadOtherRings()
+    {
+        var peers = session.Peers;
+        if (Peers.Try(session.Paths.Name, name => QuorumReport.Ask(peers, name)).Value is not { } own) return;
+        var absent = peers.Members.Except(own.Votes.Keys, StringComparer.Ordinal).ToList();
+        var outside = OutsideMember.Find(session.Context, absent, session.Options.RequestTimeout);
+        if (outside.Count == 0) return;
+        var nodes = outside.ConvertAll(member => member.Node);
+        RingChange.Reload(peers, nodes);
+
+        // If the settings were equal before, something else keeps the rings apart, and no reload can be expected to end that.
+        var mismatched = outside.Where(member => member.Mismatch is not null).Select(member => member.Node).ToList();
+        if (mismatched.Count == 0) return;
+        var hasMerged = session.Context.Waiter.Until(ClusterJoin.MergeTime(session.ReadRing()) * 2, () =>
+            Peers.Try(session.Paths.Name, name => QuorumReport.Ask(peers, name)).Value is { } ring
+            && mismatched.TrueForAll(ring.Votes.ContainsKey));
+        if (hasMerged) return;
+        session.Emit(Report.Warning(
+            "ring-reloaded-still-apart",
+            $"{OptionNames.Quoted(mismatched):nodes} did not join the ring of this node: 'mainstay doctor' looks for the reason"));
     }
 }

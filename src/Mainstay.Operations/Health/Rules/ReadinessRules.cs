@@ -1,6 +1,8 @@
 using Mainstay.Api;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Health.Readiness;
+using Mainstay.Operations.Health.Readiness.Probes;
+using Mainstay.Operations.Quorum;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 
@@ -42,6 +44,7 @@ internal sealed class ReadinessRules(ClusterFacts cluster, HealthSurvey? survey)
         .Where(issue => cluster.State.FindNode(issue.Node) is { Online: true })
         .Where(issue => issue.Resource is null || _instances.Contains(issue.Resource))
         .Where(issue => !WithoutAgent.Contains((issue.Resource, issue.Node)))
+        .Select(issue => NeedsOnlyReload(issue) ? issue with { Command = RingMismatch.Reload } : issue)
         .Select(FindingOf);
 
     /// <summary>One entry for each service and node.</summary>
@@ -129,6 +132,10 @@ internal sealed class ReadinessRules(ClusterFacts cluster, HealthSurvey? survey)
         _ => ("readiness-unknown", issue.Kind == ReadinessIssueKind.NotAsked ? Notice : Unknown, Message.Of(
             "health-node-readiness-unknown", $"The readiness of {issue.Node:node} is unknown: {issue.Reason:reason}")),
     };
+
+    // A reload would split the ring if the members had different files.
+    private bool NeedsOnlyReload(ReadinessIssue issue) => issue.Reason.Code == BootProbe.StaleKey
+        && survey?.Hosts.Select(host => host.Inspection?.RingDigest).Distinct(StringComparer.Ordinal).ToList() is [not null];
 
     private IEnumerable<Prerequisite> MissingOn(InspectedHost host) =>
         cluster.Prerequisites.Where(needed => PrerequisiteRules.IsMissing(needed, host));

@@ -155,8 +155,8 @@ internal static class ClusterRingDeclarations
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ActsOnCluster,
         Description = """
-            Each running node reads its own file, so run `cluster sync` first if you edited the file by hand. The
-            cluster must run on this host.
+            Each running node reads its own file and key, so run `cluster sync` first if you edited the file by hand.
+            That includes nodes outside this host's ring, if their node agents answer. The cluster must run on this host.
             """,
         Examples = [new("cluster reload corosync")],
     };

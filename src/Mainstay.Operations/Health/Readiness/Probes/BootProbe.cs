@@ -1,4 +1,5 @@
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Quorum;
 using Mainstay.Ring.Client;
 
 namespace Mainstay.Operations.Health.Readiness.Probes;
@@ -6,6 +7,9 @@ namespace Mainstay.Operations.Health.Readiness.Probes;
 /// <summary>Checks that this host would come back from a reboot, and that it can run the programs of the alerts.</summary>
 internal sealed class BootProbe(ServiceCheck probe)
 {
+    /// <summary>The code of the reason that the running ring has another key than the file.</summary>
+    public const string StaleKey = "ready-ring-key-stale";
+
     private const string CheckRingFiles = "mainstay-ring --check";
 
     private ProbeTools Tools => probe.Tools;
@@ -79,23 +83,28 @@ internal sealed class BootProbe(ServiceCheck probe)
         {
             var reason = ProbeTools.ReasonOf(result);
             Note("ring", CheckRingFiles, Message.Of("ready-ring-refuses", $"the ring daemon would not start: {reason:reason}"));
+            return;
         }
-        else if (ReadRunningFingerprintAsync().GetAwaiter().GetResult() is { } running && $"{running}" != result.Output.Trim())
-        {
-            Note("ring", "mainstay doctor", Message.Of(
-                "ready-ring-differs",
-                "its files give the ring other nodes, addresses, ports or keys than the running ring has"));
-        }
+
+        var running = ReadRunningFingerprintsAsync().GetAwaiter().GetResult();
+        if (running.Settings is not { } settings || $"{settings}" == result.Output.Trim()) return;
+        Note("ring", "mainstay doctor", HasStaleKey(running)
+            ? Message.Of("ready-ring-key-stale", "its ring runs with another key than the key file has")
+            : Message.Of("ready-ring-differs", "its files give the ring other nodes, addresses, ports or keys than the running ring has"));
     }
 
-    /// <summary>Returns null for the daemon of an earlier release, which is a finding of its own.</summary>
-    private async Task<long?> ReadRunningFingerprintAsync()
+    private bool HasStaleKey(RingFingerprints running) => Tools.Paths.ReadConf() is { } conf
+        && RingFingerprints.UsesKeyFile(conf, Tools.Paths)
+        && running.HasOtherKeyThan(RingFingerprints.DigestOfKeyFile(Tools.Paths));
+
+    /// <summary>The daemon of an earlier release has none, which is a finding of its own.</summary>
+    private async Task<RingFingerprints> ReadRunningFingerprintsAsync()
     {
         try
         {
             await using var ring = await RingClient.ConnectAsync(LocalRing.SocketPath(Tools.Context, option: null), Tools.Ended);
             var status = await ring.GetStatusAsync(Tools.Ended);
-            return status.Counters.TryGetValue("config.fingerprint", out var fingerprint) ? fingerprint : null;
+            return RingFingerprints.Of(status.Counters);
         }
         catch (RingException error)
         {
