@@ -105,7 +105,7 @@ public sealed class SafetyVerdictTests : RenderingTests
     [Theory]
     [InlineData(false, 2, "quorum expected-votes 1")]
     [InlineData(true, 1, "quorum unblock")]
-    [InlineData(true, 2, "quorum unblock, quorum expected-votes 1")]
+    [InlineData(true, 2, "quorum unblock")]
     public async Task The_way_out_of_a_lost_quorum_fits_the_ring(bool waitsForAll, uint needed, string commands)
     {
         await BeginAsync();

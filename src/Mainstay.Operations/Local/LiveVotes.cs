@@ -39,6 +39,9 @@ public static class LiveVotes
     /// <summary>Whether this host's quorum device has the algorithm <c>lms</c>.</summary>
     public static bool UsesLms(OperationContext context) => DeviceOf(context)?.Find("net")?["algorithm"] == "lms";
 
+    /// <summary>The host of the arbiter in this host's corosync.conf, or null.</summary>
+    public static string? ArbiterHost(OperationContext context) => DeviceOf(context)?.Find("net")?["host"];
+
     private static CorosyncConf? DeviceOf(OperationContext context)
     {
         try

@@ -20,6 +20,13 @@ public sealed class RingQuestions(HostSession session)
         }
     }
 
+    /// <summary>Makes a request, and waits until the daemon has accepted it.</summary>
+    public void Tell(Func<RingClient, Task> request) => Ask(async ring =>
+    {
+        await request(ring);
+        return true;
+    });
+
     /// <summary>Asks, and waits for the answer.</summary>
     public T Ask<T>(Func<RingClient, Task<T>> question)
     {

@@ -224,16 +224,11 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
             throw new ApiException(ApiCodes.InvalidRequest, reason);
         }
 
-        var steps = new List<ChangeStep>();
-        if (ring.IsWaitingForAll) steps.Add(ChangeStep.Of("quorum unblock").With("yes"));
-        if (steps.Count == 0 || ring.Votes < ring.VotesNeeded)
-        {
-            steps.Add(ChangeStep.Of("quorum expected-votes", $"{ring.Votes}"));
-        }
-
+        var confirms = ring.IsWaitingForAll || ring.Voters.Any(voter => voter.IsDevice);
+        var step = confirms ? ChangeStep.Of("quorum unblock").With("yes") : ChangeStep.Of("quorum expected-votes", $"{ring.Votes}");
         var absent = Words.Names(missing, shownMax: int.MaxValue);
-        var fences = !ring.IsWaitingForAll && State.Nodes.Any(node => node.State == "unclean");
-        return ChangeForm.Dangerous(T("Continue with {0} alone", Words.Names(present)), [.. steps]) with
+        var fences = !confirms && State.Nodes.Any(node => node.State == "unclean");
+        return ChangeForm.Dangerous(T("Continue with {0} alone", Words.Names(present)), [step]) with
         {
             Warning = T("If a missing node still runs, services can run twice, and data can be corrupted."),
             VouchedNodes = missing,

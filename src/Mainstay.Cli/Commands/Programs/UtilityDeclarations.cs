@@ -53,8 +53,9 @@ internal static class UtilityDeclarations
         Permission = CommandPermission.LocalOnly,
         Effect = CommandEffect.ActsOnCluster,
         Description = """
-            Works like `quorum expected-votes`. Make sure that the missing nodes are off, or both sides of a split can
-            have quorum and corrupt shared data.
+            Works like `corosync-quorumtool -e`: it checks nothing, and the votes of a quorum device stay expected. To
+            get quorum back, prefer `quorum expected-votes`. Make sure that the missing nodes are off, or both sides of
+            a split can have quorum and corrupt shared data.
             """,
         Options = [s_socket],
         Examples = [new("ring expected 1")],

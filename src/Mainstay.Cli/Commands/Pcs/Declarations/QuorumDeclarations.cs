@@ -47,18 +47,24 @@ internal static class QuorumDeclarations
         Examples = [new("quorum status")],
     };
 
-    private static PcsCommand ExpectedVotes => new("quorum expected-votes", "VOTES", QuorumStatus.ExpectedVotes)
+    private static CommandOption IgnoreOtherSide =>
+        Flag("force", "Go on although a missing node runs the cluster, or the arbiter has given it the vote.");
+
+    private static PcsCommand ExpectedVotes => new("quorum expected-votes", "VOTES", QuorumWaysOut.ExpectedVotes)
     {
         Summary = "Change the number of votes that the running cluster expects",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ActsOnCluster,
+        Plan = QuorumWaysOut.PlanExpectedVotes,
         Description = """
-            A lower number gives the remaining nodes quorum after others have failed. The command does not change
-            corosync.conf.
+            Give the number of votes that are present. The remaining nodes then get quorum, also without the vote of a
+            quorum device, and fence the missing nodes. The command fails if the quorum does not come. It does not
+            change corosync.conf, and the number rises again when nodes or the arbiter return.
 
             Make sure that the missing nodes are off. If they still run behind a broken network, both sides can have
-            quorum and fence each other or corrupt shared data.
+            quorum and fence each other or corrupt shared data. The command refuses if it knows that they run.
             """,
+        Options = [IgnoreOtherSide],
         Examples = [new("quorum expected-votes 1")],
     };
 
@@ -83,21 +89,23 @@ internal static class QuorumDeclarations
         Examples = [new("quorum update wait_for_all=1")],
     };
 
-    private static PcsCommand Unblock => new("quorum unblock", "[--yes]", QuorumStatus.Unblock)
+    private static PcsCommand Unblock => new("quorum unblock", "[--yes]", QuorumWaysOut.Unblock)
     {
         Summary = "Stop waiting for nodes that are off",
         Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ActsOnCluster,
-        Plan = PreviewPlans.UntilQuestion(QuorumStatus.Unblock),
+        Plan = PreviewPlans.UntilQuestion(QuorumWaysOut.Unblock),
         Description = """
-            With `wait_for_all`, which two-node clusters have by default, a starting cluster has no quorum until it has
-            seen all nodes. This command ends the wait, and tells the cluster that all missing nodes are fenced. Nothing
-            checks that.
+            Tells the cluster that all missing nodes are fenced, and gives quorum to the remaining ones, which then
+            start the services. Use it when one of two nodes starts alone, or has lost both its peer and the arbiter.
+            The command fails if the quorum does not come. The quorum device and the fencing stay configured, and the
+            votes return to normal when nodes or the arbiter return.
 
             Make sure that every missing node is powered off or cut off from shared storage. If one still runs, its
-            services start a second time and can corrupt their data.
+            services start a second time and can corrupt their data. The command refuses if it knows that one runs, but
+            it cannot tell a node that is off from one behind a broken network.
             """,
-        Options = [Yes],
+        Options = [Yes, IgnoreOtherSide],
         Examples = [new("quorum unblock")],
     };
 

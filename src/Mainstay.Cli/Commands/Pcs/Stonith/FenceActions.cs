@@ -97,6 +97,12 @@ internal static class FenceActions
     {
         NodeFencing.ConfirmOff(session.Context, confirmation.Node, session.Context.InvokedName);
         session.Emit(Report.Info("fence-confirmed", $"Node: {confirmation.Node:node} confirmed fenced"));
+        if (!LocalManager.Ask(session.Context, static (client, token) => client.GetStatusAsync(token)).HaveQuorum)
+        {
+            session.Emit(Report.Warning(
+                "fence-confirmed-without-quorum", "a confirmation gives no quorum, and this partition has none: see 'mainstay health'"));
+        }
+
         return 0;
     }
 }
