@@ -99,7 +99,7 @@ public sealed class FewManagersTests
         cluster[2].PowerOff();
         cluster.RunFor(1000);
         var refusal = Assert.IsType<Refused>(Change(cluster, 3, "third"));
-        Assert.Contains("quorum expected-votes", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("'mainstay health' names the cause", refusal.Message, StringComparison.Ordinal);
     }
 
     [Theory]

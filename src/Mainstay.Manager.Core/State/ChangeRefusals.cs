@@ -6,8 +6,7 @@ internal static class ChangeRefusals
     public static Refused NoQuorum { get; } = new(AnswerCodes.NoQuorum, Message.Of(
         "change-without-quorum",
         "The partition has no quorum: configuration changes are refused. Start more nodes with 'mainstay cluster start --all'. "
-        + "If the missing nodes are off and will stay off, run 'mainstay quorum unblock' in a cluster that waits for all nodes, "
-        + "and otherwise 'mainstay quorum expected-votes' with the number of votes present."));
+        + "'mainstay health' names the cause and the other ways out."));
 
     public static Refused TooFewManagers { get; } = new(AnswerCodes.NoQuorum, Message.Of(
         "change-lacks-managers",

@@ -4,6 +4,7 @@ using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Quorum;
 
 namespace Mainstay.Operations.Diagnosis;
 
@@ -79,6 +80,9 @@ public sealed class ClusterDoctor(HostSession session)
     private static bool ConcernsHosts(HealthFinding finding, Checkup checkup) => finding switch
     {
         { Severity: HealthSeverity.Notice } => false,
+
+        // The comparison of the members has looked at the split from both sides.
+        { Code: PartitionRules.OutsideRing } => false,
         { Area: HealthArea.Cluster or HealthArea.Node or HealthArea.Service or HealthArea.Resilience } => false,
 
         // For a host that does not answer at all, the checkup has already named the cause.
@@ -105,7 +109,8 @@ public sealed class ClusterDoctor(HostSession session)
         var text = finding.Evidence.Count == 0
             ? finding.Summary
             : Message.Of("health-finding-with-evidence", $"{finding.Summary:summary} ({evidence:evidence})");
-        var lacksRemedy = finding.Area is HealthArea.Clock or HealthArea.Disk or HealthArea.Version;
+        var lacksRemedy = finding.Area is HealthArea.Clock or HealthArea.Disk or HealthArea.Version
+            || finding.Command == RingMismatch.Reload;
         return lacksRemedy ? Message.Of("doctor-finding-with-command", $"{text:finding} Run '{finding.Command:command}'.") : text;
     }
 }

@@ -66,6 +66,11 @@ public sealed class ClusterFacts(CibDocument cib, long time)
     internal List<ClusterNode> Members =>
         field ??= [.. State.Nodes.Where(node => node is { Kind: NodeKind.Cluster, Online: true, Unclean: false })];
 
+    /// <summary>The cluster nodes that are not on this node's ring; none if the ring is unknown.</summary>
+    internal List<string> MissingFromRing => Ring.Votes is { } votes
+        ? [.. State.Nodes.Where(node => node.Kind == NodeKind.Cluster && !votes.Members.ContainsKey(node.Name)).Select(node => node.Name)]
+        : [];
+
     /// <summary>Whether the facts were read on a remote or guest node, which has no ring and cannot ask the members' agents.</summary>
     internal bool IsSeenFromRemoteNode => Status is { } status && State.FindNode(status.Node) is { IsRemoteOrGuest: true };
 

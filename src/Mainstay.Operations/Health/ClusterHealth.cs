@@ -3,6 +3,7 @@ using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Quorum;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Health;
@@ -73,6 +74,9 @@ public static class ClusterHealth
 
     private static HealthSurvey Survey(OperationContext context, ClusterFacts cluster, DeviceCheckScope devices)
     {
+        // A host that is off takes the whole time limit, so the missing nodes are asked beside the inspections.
+        var missing = cluster.IsLimitedByAcls ? [] : cluster.MissingFromRing;
+        var asking = Task.Run(() => OutsideMember.Find(context, missing));
         var hosts = Inspect(context, cluster, devices);
         var readiness = ReadinessSurvey.Of(context, cluster, includesHosts: true).Run(cluster, hosts);
 
@@ -85,7 +89,8 @@ public static class ClusterHealth
         }
 
         var lastRuns = cluster.IsLimitedByAcls ? [] : LastRun.ReadAll(HostPaths.Of(context.Environment), cluster.Time);
-        return HealthSurvey.Of(cluster, hosts, readiness) with { LastRuns = lastRuns };
+        var outside = asking.GetAwaiter().GetResult();
+        return HealthSurvey.Of(cluster, hosts, readiness) with { LastRuns = lastRuns, Outside = outside.Count > 0 ? outside : null };
     }
 
     private static HealthReport OfRunningCluster(OperationContext context, Func<HealthReport> judge)

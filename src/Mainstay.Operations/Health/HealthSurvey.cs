@@ -2,6 +2,7 @@ using Mainstay.Api;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Health.Rules;
+using Mainstay.Operations.Quorum;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Health;
@@ -22,6 +23,9 @@ public sealed record HealthSurvey(
 
     /// <summary>Whether the nodes could run their services. It is null if they were not asked.</summary>
     public ClusterReadiness? Readiness { get; init; }
+
+    /// <summary>The nodes that were missing from the ring, and yet ran the cluster. It is null if there were none.</summary>
+    public IReadOnlyList<OutsideMember>? Outside { get; init; }
 
     /// <summary>The findings about monitors and timeouts, which need the whole operation history.</summary>
     public IReadOnlyList<HealthFinding>? Operations { get; init; }
@@ -57,7 +61,7 @@ public sealed record HealthSurvey(
     /// <summary>Whether the survey needs no repetition before its <see cref="RefreshAge"/>.</summary>
     internal bool IsSettled(ClusterFacts cluster)
     {
-        if (WasClusterBusy) return false;
+        if (WasClusterBusy || Outside is not null) return false;
 
         // The death of a routine's driver changes nothing in the cluster, so only an inspection finds it.
         if (UnfinishedWorkRules.DriverOf(cluster) is not null) return false;

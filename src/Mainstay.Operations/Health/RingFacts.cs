@@ -1,5 +1,6 @@
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Quorum;
 using Mainstay.Ring.Client;
 using Mainstay.Scheduler;
 
@@ -19,6 +20,9 @@ public sealed record RingFacts(PresentVotes? Votes, IReadOnlyList<BrokenLink>? B
     /// <summary>The nodes that this daemon holds out.</summary>
     public IReadOnlyList<RingHoldOut> HeldOut { get; init; } = [];
 
+    /// <summary>Why a node without quorum lacks the arbiter's vote. It is null in all other cases.</summary>
+    public MissingArbiter? Arbiter { get; init; }
+
     /// <summary>Asks the daemon.</summary>
     public static RingFacts Read(OperationContext context) => ReadAsync(context).GetAwaiter().GetResult();
 
@@ -31,10 +35,11 @@ public sealed record RingFacts(PresentVotes? Votes, IReadOnlyList<BrokenLink>? B
             await using var ring = await RingClient.ConnectAsync(LocalRing.SocketPath(context, option: null), timeout.Token);
             var facts = await QuorumFacts.ReadAsync(ring, timeout.Token);
             votes = await LiveVotes.CountAsync(context, ring, facts, timeout.Token);
+            var arbiter = facts.Quorum.IsQuorate ? null : MissingArbiter.Find(context, facts);
 
             // A silent quorum device may have used up the first limit.
             using var linkTimeout = new CancellationTokenSource(s_timeout);
-            return await AddLinksAsync(ring, facts, votes, linkTimeout.Token);
+            return await AddLinksAsync(ring, facts, votes, linkTimeout.Token) with { Arbiter = arbiter };
         }
         catch (Exception error)
             when (error is RingException or IOException or UnauthorizedAccessException or OperationCanceledException)

@@ -5,6 +5,7 @@ using Mainstay.Client;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Health.Rules;
+using Mainstay.Operations.Quorum;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Tests.Health;
@@ -50,6 +51,10 @@ internal sealed class SampleCluster
 
     public bool HasQuorumDevice { get; set; }
 
+    public MissingArbiter? Arbiter { get; set; }
+
+    public List<OutsideMember> Outside { get; } = [];
+
     public List<BrokenLink> BrokenLinks { get; } = [];
 
     public List<FencingEvent> Fencing { get; } = [];
@@ -63,12 +68,15 @@ internal sealed class SampleCluster
     public ClusterFacts SeenFrom(string node) => new(CibDocument.FromRoot(new XElement(Cib)), Now)
     {
         Status = new ManagerStatus { Node = node, Replica = "member", CibVersion = "0.1.0", FencingProblems = FencingProblems },
-        Ring = new RingFacts(Votes, BrokenLinks, null),
+        Ring = new RingFacts(Votes, BrokenLinks, null) { Arbiter = Arbiter },
         HasQuorumDevice = HasQuorumDevice,
         Fencing = Fencing,
     };
 
-    public HealthMemory Survey() => HealthMemory.Empty with { Survey = HealthSurvey.Of(Facts, [.. Hosts.Values]) };
+    public HealthMemory Survey() => HealthMemory.Empty with
+    {
+        Survey = HealthSurvey.Of(Facts, [.. Hosts.Values]) with { Outside = Outside.Count > 0 ? Outside : null },
+    };
 
     public HealthReport Check() => HealthRules.Evaluate(Facts, Survey());
 

@@ -9,21 +9,6 @@ internal static class ClusterRules
 {
     public static IEnumerable<HealthFinding> Find(ClusterFacts cluster)
     {
-        if (!cluster.State.HasQuorum)
-        {
-            var summary = Message.Of(
-                "problem-no-quorum", "This partition has no quorum: start more nodes, or fix their links.");
-            var wayOn = Message.Of(
-                "health-quorum-way-on",
-                "If the missing nodes are off and will stay off, run 'mainstay quorum unblock' in a cluster that waits for all nodes, "
-                + "and otherwise 'mainstay quorum expected-votes' with the number of votes present.");
-            yield return new HealthFinding("no-quorum", Critical, HealthArea.Cluster, summary)
-            {
-                Evidence = [.. RingRules.Describe(cluster.Ring.Votes), wayOn],
-                Command = "mainstay cluster start --all",
-            };
-        }
-
         if (cluster.Status is { Replica: not "member" } status)
         {
             var summary = Message.Of(

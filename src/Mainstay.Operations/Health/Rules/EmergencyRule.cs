@@ -4,7 +4,7 @@ using Mainstay.Scheduler;
 namespace Mainstay.Operations.Health.Rules;
 
 /// <summary>Picks the root cause among the critical findings, and names its consequence and the ways out.</summary>
-internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFinding> findings)
+internal sealed class EmergencyRule(ClusterFacts cluster, PartitionRules partition, IReadOnlyList<HealthFinding> findings)
 {
     /// <summary>Each of these can cause those after it.</summary>
     private static readonly string[] s_causes =
@@ -34,7 +34,7 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
         if (root is null) return null;
         var (cause, ways) = root.Code switch
         {
-            "no-quorum" => (DescribeLostQuorum(root), WaysToQuorum()),
+            "no-quorum" => (partition.DescribeLostQuorum() ?? root.Summary, partition.WaysToQuorum()),
             "fencing-fails" when root.Subject != "on" => (DescribeFailedFencing(root.Node!), WaysToFence(root.Node!)),
 
             // A confirmation would overtake a fencing that is about to succeed.
@@ -127,7 +127,7 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
         if (RankOf(root) == s_causes.Length) return false;
         return finding.Code switch
         {
-            "node-unclean" or "node-offline" => root.Code == "no-quorum" || finding.Node == root.Node,
+            "node-unclean" or "node-offline" or PartitionRules.OutsideRing => root.Code == "no-quorum" || finding.Node == root.Node,
             "service-down" or "service-unpromoted" => !HasOwnCause(root, finding),
             _ => finding.Area == HealthArea.Resilience,
         };
@@ -135,6 +135,11 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
 
     private Message Consequence(HealthFinding root)
     {
+        if (root.Code == "no-quorum" && partition.HasQuorumElsewhere)
+        {
+            return Message.Of("emergency-quorum-elsewhere", "The other side has quorum, so look for the services there.");
+        }
+
         var outages = _outages.ToLookup(outage => HasOwnCause(root, outage), outage => outage.Resource!);
         var services = outages[false].ToList();
         var others = outages[true].ToList();
@@ -152,30 +157,6 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
         return root.Code == "storage-fails"
             ? Message.Of("emergency-changes-fail", "No service is known to be down, but changes may wait or be refused.")
             : Message.Of("emergency-at-risk", "No service is known to be down, but the next failure may not be recovered safely.");
-    }
-
-    private List<ClusterNode> MissingMembers() =>
-        [.. cluster.State.Nodes.Where(node => node is { Kind: NodeKind.Cluster, Online: false })];
-
-    private Message DescribeLostQuorum(HealthFinding root) => MissingMembers() is { Count: > 0 } missing
-        ? Message.Of(
-            "emergency-no-quorum",
-            $"This partition has no quorum, because it cannot reach {HealthRules.Few(missing.ConvertAll(node => node.Name)):nodes}.")
-        : root.Summary;
-
-    private List<WayOut> WaysToQuorum()
-    {
-        var start = new WayOut(
-            WayOutKind.StartNode,
-            Message.Of("emergency-way-start", "Switch the missing nodes on or repair their links, and start them"),
-            "mainstay cluster start --all");
-        if (cluster.Ring.Votes is not { } votes) return [start];
-
-        // A partition that has enough votes and still no quorum waits for all nodes.
-        var present = votes.Members.Values.Sum();
-        var command = present >= votes.Needed ? "mainstay quorum unblock" : $"mainstay quorum expected-votes {present}";
-        var summary = Message.Of("emergency-way-alone", "Only if the missing nodes are off and stay off, continue without them");
-        return [start, new WayOut(WayOutKind.ContinueWithoutQuorum, summary, command) { IsDangerous = true }];
     }
 
     private Message DescribeFailedFencing(string node) => cluster.State.FindNode(node) is { Online: true }
@@ -204,6 +185,7 @@ internal sealed class EmergencyRule(ClusterFacts cluster, IReadOnlyList<HealthFi
 
     private IEnumerable<WayOut> WaysAroundFencing(string node)
     {
+        if (partition.IsKnownToRun(node)) return [partition.WayToRejoin(node)];
         if (cluster.State.FindNode(node) is not { Online: true })
         {
             var summary = Message.Of("emergency-way-confirm", $"Only if you have made sure that {node:node} is off, confirm that");

@@ -25,8 +25,10 @@ public static class HealthRules
         var fencing = new FencingRules(cluster, hosts, isInspected: isCurrent && cluster.Status is not null);
         var failover = new FailoverRules(cluster, isCurrent ? hosts : [], fencing.Nodes);
         var readiness = new ReadinessRules(cluster, survey);
+        var partition = new PartitionRules(cluster, (isCurrent ? survey!.Outside : null) ?? []);
         List<HealthFinding> findings =
         [
+            .. partition.Find(),
             .. ClusterRules.Find(cluster),
             .. SicknessRules.Find(cluster, hosts),
             .. NodeRules.Find(cluster),
@@ -47,6 +49,7 @@ public static class HealthRules
             .. HostRules.Find(cluster, hosts),
             .. RevisionRules.Find(cluster),
         ];
+        findings.RemoveAll(partition.IsGuess);
         if (isCurrent) findings.AddRange([.. survey!.Operations ?? [], .. survey.Losses]);
         if (!isCurrent || cluster.Status is null) findings.Add(NotInspected(cluster, hasSurvey: survey is not null));
 
@@ -56,7 +59,7 @@ public static class HealthRules
         return new HealthReport(verdict, sorted, fencing.Nodes, cluster.Status is null ? null : survey?.Time)
         {
             Failover = failover.Expected,
-            Emergency = new EmergencyRule(cluster, sorted).Find(),
+            Emergency = new EmergencyRule(cluster, partition, sorted).Find(),
             Readiness = [.. readiness.Views().Select(entry => DatabaseRules.Correct(entry, databases))],
             Databases = databases.Count > 0 ? databases : null,
             NotChecked = [.. readiness.NotChecked(), .. UnprovenPlugs(fencing.Nodes)],
@@ -151,8 +154,10 @@ public static class HealthRules
     // The other rules need the ring, the members' hosts, or parameters that a remote node may not be allowed to read.
     private static HealthReport OfRemoteView(ClusterFacts cluster)
     {
+        var partition = new PartitionRules(cluster, surveyed: []);
         var sorted = Sort(
         [
+            .. partition.Find(),
             .. ClusterRules.Find(cluster),
             .. NodeRules.Find(cluster),
             .. CopyRules.Find(cluster),
@@ -161,7 +166,7 @@ public static class HealthRules
         ]);
         return new HealthReport(sorted[0].Severity, sorted, Fencing: [], InspectedAt: null)
         {
-            Emergency = new EmergencyRule(cluster, sorted).Find(),
+            Emergency = new EmergencyRule(cluster, partition, sorted).Find(),
         };
     }
 

@@ -30,7 +30,18 @@ internal static class RingRules
         if (votes is null || !cluster.HasQuorumDevice) yield break;
         var withoutVote = votes.Members.Keys.Except(votes.DeviceVotesFor, StringComparer.Ordinal).ToList();
         if (withoutVote.Count == 0) yield break;
-        yield return MemberRules.DeviceVoteMissing(withoutVote) with { Evidence = Describe(votes) };
+        List<Message> evidence = [.. Describe(votes)];
+
+        // Only a waiver lets the ring expect fewer votes than its members and the device have.
+        if (votes.Expected < votes.Members.Values.Sum() + votes.DeviceVotes)
+        {
+            evidence.Add(Message.Of(
+                "health-device-waived",
+                $"An administrator has let this partition go on without the arbiter. "
+                + $"Keep {HealthRules.Few(cluster.MissingFromRing):nodes} off until the network to this node works."));
+        }
+
+        yield return MemberRules.DeviceVoteMissing(withoutVote) with { Evidence = evidence };
     }
 
     private static IEnumerable<HealthFinding> OfLinks(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts)
