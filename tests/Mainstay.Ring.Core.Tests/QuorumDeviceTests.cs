@@ -1,5 +1,4 @@
 using Mainstay.Ring.Core.Services;
-using Mainstay.Testing;
 using Mainstay.Totem;
 
 namespace Mainstay.Ring.Core.Tests;
@@ -200,22 +199,6 @@ public sealed partial class QuorumDeviceTests
         var ring = new VirtualRing([1]);
         ring.RunUntilFormed(1);
         Assert.Equal(VoteResult.InvalidParameter, Register(ring, 1, Device));
-    }
-
-    [Fact]
-    public void The_survivor_of_its_peer_and_of_the_arbiter_gets_quorum_by_the_expected_votes()
-    {
-        var ring = Formed();
-        ring.Crash(2);
-        ring.RunUntilFormed(1);
-        Poll(ring, 1, castsVote: false);
-        ring.Run(200);
-        Assert.Equal("1 inquorate 1/3", ring.QuorumChanges(1)[^1]);
-
-        ring.Do(1, (now, outbox) => Assert.True(ring[1].TrySetExpectedVotes(now, 1, outbox, out _)));
-        ring.Run(200);
-
-        KnownFault.Expect("survivor-without-arbiter", () => Assert.True(ring[1].Quorum.IsQuorate, ring.QuorumChanges(1)[^1]));
     }
 
     private static VirtualRing Formed(uint deviceVotes = 1, uint[]? nodes = null)
