@@ -105,10 +105,12 @@ internal sealed class OwnershipChecker : ManagerChecker
         var isBack = host is SimNode { IsInGroup: true } or SimRemoteHost { Owners.Count: > 0 };
         if (!isBack || !_rebooted.Contains((resource, host.Id))) return false;
         var configuration = Cluster.Nodes.Find(node => node.IsInGroup && node.Core.State is not null)?.Core.State!.Configuration;
+        var primitive = configuration?.Section("resources")?.Descendants("primitive").FirstOrDefault(element => element.Id() == resource);
+        var names = primitive?.AncestorsAndSelf().Select(element => element.Id()).ToList() ?? [];
         return (configuration?.Section("constraints")?.Elements("rsc_location") ?? []).Any(location =>
             location.Value("resource-discovery") == "never"
-            && location.Value("node") == host.Name
-            && (location.Value("rsc") == resource || location.Value("rsc") == $"{resource}-clone"));
+            && (location.Value("node") ?? host.Name) == host.Name
+            && names.Contains(location.Value("rsc")));
     }
 
     private Excuse? ExcuseOfUnknownEnd(SimHost node) => node.IsDownInTime ? Excuses.WatchdogWaitUnchecked : ExcuseOf(node);

@@ -7,11 +7,12 @@ namespace Mainstay.Simulator.Manager;
 internal sealed record BundleSetup(int Replicas, bool HasAddresses, bool IsPromotable)
 {
     public const string Id = "box";
+    public const int ReplicasMax = 2;
 
     private const string Service = "boxed";
 
     public static BundleSetup Draw(Prng random, int members) =>
-        new((int)random.Between(1, Math.Min(2, members)), HasAddresses: random.Below(2) == 0, IsPromotable: random.Below(2) == 0);
+        new((int)random.Between(1, Math.Min(ReplicasMax, members)), HasAddresses: random.Below(2) == 0, IsPromotable: random.Below(2) == 0);
 
     public void AddTo(ServicePlans plans)
     {

@@ -79,10 +79,14 @@ internal sealed class CombinedConfiguration
         {
             _configuration.Element("constraints")!.Add(XElement.Parse($"""
                 <rsc_location id="{id}-unprobed" rsc="{id}" resource-discovery="never">
-                  <rule id="{id}-unprobed-rule" score="0"><expression id="{id}-anywhere" attribute="#uname" operation="defined"/></rule>
+                  <rule id="{id}-unprobed-rule" score="0">{OutsideBundles(id)}</rule>
                 </rsc_location>
                 """));
         }
+
+        // A rule that matched the nodes of a bundle would let the service run in its containers.
+        static string OutsideBundles(string id) => string.Concat(Enumerable.Range(0, BundleSetup.ReplicasMax).Select(replica =>
+            $"""<expression id="{id}-outside-{replica}" attribute="#uname" operation="ne" value="{BundleSetup.Id}-{replica}"/>"""));
 
         static bool IsMachine(XElement top) => top.Descendants("nvpair").Any(pair => pair.Value("name") == "remote-node");
     }
