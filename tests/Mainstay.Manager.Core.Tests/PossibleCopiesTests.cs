@@ -136,21 +136,32 @@ public sealed class PossibleCopiesTests
         Assert.DoesNotContain("stop db", cluster[2].Agents.History);
     }
 
-    [Fact]
-    public void All_managers_restart_and_the_remote_daemon_names_its_copy()
+    [Theory]
+    [InlineData("remote1")]
+    [InlineData("guest1")]
+    public void All_managers_restart_and_the_remote_daemon_names_its_copy(string host)
     {
-        var setup = new RemoteSetup { Remotes = 1, Singles = 1 };
+        var setup = new RemoteSetup { Remotes = host == "remote1" ? 1 : 0, Guests = host == "guest1" ? 1 : 0, Singles = 1 };
         var cluster = StartWithRemotes(setup, setup.Compose(3));
-        cluster.AssertRunsOn("svc1", "remote1");
+        cluster.AssertRunsOn("svc1", host);
         cluster.SetDefault(cluster[1], "rsc_defaults", "resource-stickiness", "1000");
         cluster.Change(cluster[1], new CibChange { Operation = "delete", Scope = "constraints", Xml = "<rsc_location rsc='svc1'/>" });
-        cluster.Modify(cluster[1], "constraints", "<rsc_location id='n' rsc='svc1' node='remote1' score='0' resource-discovery='never'/>");
+        cluster.Modify(cluster[1], "constraints", $"<rsc_location id='n' rsc='svc1' node='{host}' score='0' resource-discovery='never'/>");
+        cluster.Prefer(cluster[1], "svc1", "node1", score: 50);
+
+        // Without any probe, nothing else delays the start.
+        foreach (var member in cluster.Nodes.Select(node => node.Name))
+        {
+            var location = $"<rsc_location id='{member}' rsc='svc1' node='{member}' score='0' resource-discovery='never'/>";
+            cluster.Modify(cluster[1], "constraints", location);
+        }
 
         cluster.Nodes.ForEach(node => node.KillManager());
         cluster.Nodes.ForEach(node => node.StartManager());
         cluster.WatchCopies("svc1", 60_000);
 
-        cluster.AssertRunsOn("svc1", "remote1");
+        cluster.AssertRunsOn("svc1", host);
+        Assert.Empty(cluster.Violations);
     }
 
     [Theory]

@@ -1,4 +1,3 @@
-using System.Xml.Linq;
 using Mainstay.Cib;
 
 namespace Mainstay.Manager.Core;
@@ -22,31 +21,15 @@ internal static class MixedClusterCopies
         var options = configuration.Section("crm_config")?.Descendants("nvpair") ?? [];
         var coordinator = options.FirstOrDefault(pair => pair.Value("name") == "dc-version")?.Value("value");
         if (coordinator is null || coordinator == BootstrapChanges.VersionOf(release)) return [];
-        var unprobed = UnprobedOn(identity.NodeName, configuration);
+
+        // A false match only leaves the check to the monitor. Clones are left out, because the role of an instance is not known.
+        var unprobed = UnprobedPlaces.Read(configuration)
+            .Where(place => place.IsOn(identity.NodeName))
+            .Where(place => !place.Primitive.Ancestors().Any(parent => parent.Is("clone") || parent.Is("bundle")))
+            .Select(place => place.Primitive.Id())
+            .ToHashSet(StringComparer.Ordinal);
         return copies.Where(copy => unprobed.Contains(copy.Resource)).Select(copy => Found(copy, identity, seconds));
     }
-
-    /// <summary>
-    /// The primitives that may run on a node without being probed there. Rules are not evaluated, because a false match only
-    /// leaves the check to the monitor. Clones are left out, because the role of an instance is not known.
-    /// </summary>
-    private static HashSet<string> UnprobedOn(string node, CibDocument configuration)
-    {
-        var named = (configuration.Section("constraints")?.Elements("rsc_location") ?? [])
-            .Where(location => string.Equals(location.Value("resource-discovery"), "never", StringComparison.OrdinalIgnoreCase))
-            .Where(location => (location.Value("node") ?? node).Equals(node, StringComparison.OrdinalIgnoreCase) && !IsBan(location))
-            .SelectMany(location => location.Descendants("resource_ref").Select(member => member.Id()).Append(location.Value("rsc")))
-            .ToHashSet(StringComparer.Ordinal);
-        var tops = configuration.Section("resources")?.Elements().Where(top => top.Is("primitive") || top.Is("group")) ?? [];
-        return tops
-            .SelectMany(top => top.DescendantsAndSelf("primitive"))
-            .Where(primitive => named.Contains(primitive.Id()) || named.Contains(primitive.Parent?.Id() ?? ""))
-            .Select(primitive => primitive.Id() ?? "")
-            .ToHashSet(StringComparer.Ordinal);
-    }
-
-    private static bool IsBan(XElement location) =>
-        location.DescendantsAndSelf().Any(part => string.Equals(part.Value("score"), "-INFINITY", StringComparison.OrdinalIgnoreCase));
 
     private static ResultCommand Found(PossibleCopy copy, ManagerIdentity identity, long seconds) => new()
     {

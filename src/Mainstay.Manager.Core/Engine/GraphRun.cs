@@ -114,6 +114,7 @@ internal sealed class GraphRun
         HasStuckSteps = _steps.Values.Any(step => step.Wait is not null);
         _openProbes = _steps.Values.Count(step => step.IsProbe);
         UnseenGuests = new UnseenGuests(_steps, state);
+        UnaskedRemotes = new UnaskedRemotes(_steps, state);
     }
 
     public TransitionGraph Graph { get; }
@@ -135,6 +136,8 @@ internal sealed class GraphRun
     public BlockedStarts BlockedStarts => field ??= new BlockedStarts(Graph.Changes, _steps.Values);
 
     public UnseenGuests UnseenGuests { get; }
+
+    public UnaskedRemotes UnaskedRemotes { get; }
 
     /// <summary>Whether any probe has not finished yet.</summary>
     public bool HasOpenProbes => _openProbes > 0;

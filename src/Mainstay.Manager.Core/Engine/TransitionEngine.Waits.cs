@@ -35,6 +35,7 @@ internal sealed partial class TransitionEngine
         if (firing.Gate.FindRival(action, nodeId) is { } rival) return Wait.ForCopy(rival, action.Task, state);
         if (ConnectionOrders.AwaitsConnection(run, step, state)) return Wait.ForConnection(action.NodeName);
         if (run.UnseenGuests.Delay(step, nodeId, state)) return Wait.ForUnseenGuest();
+        if (run.UnaskedRemotes.FindAwaited(step, nodeId, state) is { } unasked) return Wait.ForConnection(unasked);
         if (AwaitedProbes.Delay(run, step, nodeId, state)) return Wait.ForProbe(step.AwaitedProbe!);
         if (BegunMigrations.FindWait(run, step, nodeId, state) is { } migration) return migration;
 

@@ -29,20 +29,25 @@ internal sealed class UnseenGuests
     /// <summary>Whether a step must wait. It waits only for steps that wait for no other, so no cycle can arise.</summary>
     public bool Delay(Step step, uint nodeId, ReplicatedState state)
     {
-        if (_proofs.Count == 0 || step.Action is not { Task: "start" or "promote", Resource: { } agent }) return false;
-
-        // Machines, fence devices and connections never run in a guest.
-        if (_machines.Contains(agent.Id) || agent.Class == "stonith") return false;
-        if (RemoteNodeList.IsConnectionAgent(agent.Class, agent.Provider, agent.Type)) return false;
-
-        // A disabled guest stays unseen for ever, and must not delay the recovery of the services that run elsewhere.
-        var nodes = state.RingNodes.Append(state.Data.Nodes.GetValueOrDefault(nodeId));
-        if (nodes.Any(node => HasActedOn(agent.Id, node))) return false;
-
+        // A machine never runs in a guest.
+        if (_proofs.Count == 0 || _machines.Contains(step.Resource ?? "") || !MayMakeUnseenCopy(step, nodeId, state)) return false;
         if (_awaited is { IsOpen: true }) return true;
         _proofs.RemoveAll(proof => proof.State is StepState.Confirmed or StepState.Failed);
         _awaited = _proofs.FindLast(proof => proof.IsOpen);
         return _awaited is not null;
+    }
+
+    /// <summary>Whether a step starts or promotes a service that may run on a node that the cluster has not seen.</summary>
+    public static bool MayMakeUnseenCopy(Step step, uint nodeId, ReplicatedState state)
+    {
+        if (step.Action is not { Task: "start" or "promote", Resource: { } agent }) return false;
+
+        // Fence devices and connections run only on members.
+        if (agent.Class == "stonith" || RemoteNodeList.IsConnectionAgent(agent.Class, agent.Provider, agent.Type)) return false;
+
+        // A disabled node stays unseen for ever, and must not delay the recovery of the services that run elsewhere.
+        var nodes = state.RingNodes.Append(state.Data.Nodes.GetValueOrDefault(nodeId));
+        return !nodes.Any(node => HasActedOn(agent.Id, node));
     }
 
     /// <summary>Whether the cluster has done more than to probe a resource on a node.</summary>
@@ -54,7 +59,7 @@ internal sealed class UnseenGuests
         !node.History.TryGetValue(machine, out var history) || !LocalRest.IsStopped(history);
 
     /// <summary>A step behind a connection may be skipped, and a start may itself be delayed.</summary>
-    private static bool MayBeAwaited(Step step) => step.Action is { RouterNode: null, Task: not ("start" or "promote") };
+    public static bool MayBeAwaited(Step step) => step.Action is { RouterNode: null, Task: not ("start" or "promote") };
 
     private bool IsProof(Step step, ReplicatedState state)
     {
