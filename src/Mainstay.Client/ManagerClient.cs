@@ -66,6 +66,13 @@ public sealed class ManagerClient
         _http.GetTextAsync("/v1/cib?brief", cancellationToken);
 
     /// <summary>
+    /// The CIB with the edits that the coordinator makes before it plans. It must never be written back. A manager of release 0.4.0 or
+    /// earlier answers with the plain CIB, and so does any manager to a user whom access control lists limit.
+    /// </summary>
+    public Task<string> GetPredictionCibAsync(CancellationToken cancellationToken = default) =>
+        _http.GetTextAsync("/v1/cib?prediction", cancellationToken);
+
+    /// <summary>
     /// The options, the defaults and the nodes, and at most one resource with its history. The answer may have more than that. It is
     /// unfit for a plan, and for a write of whole sections.
     /// </summary>

@@ -149,6 +149,10 @@ public sealed partial class ManagerCore
             : CibDocument.Parse(_stored.Xml).Document ?? CibDocument.CreateEmpty();
 
     /// <inheritdoc/>
+    public CibDocument GetPredictionCib() =>
+        _state is { } state ? ForTools(SchedulerInput.Prepare(state, PlanningFactsNow(Options(state)).ForPrediction()), state) : GetCib();
+
+    /// <inheritdoc/>
     public CibDocument GetBriefCib() => _state is { } state ? ComposeCib(state, isBrief: true) : GetCib();
 
     /// <inheritdoc/>

@@ -34,6 +34,9 @@ public sealed record PlannerOptions
     /// <summary>Whether private parameters may be missing from the CIB, as in files that were sanitized before being sent.</summary>
     public bool IsSanitized { get; init; }
 
+    /// <summary>Changes the finished graph, as a manager does before it carries the graph out. Null leaves it as it is.</summary>
+    public Func<TransitionGraph, TransitionGraph>? Correction { get; init; }
+
     internal ManagerDeviations Deviations { get; init; }
 
     /// <summary>Adds the deviations from Pacemaker's plans that a running manager makes.</summary>
@@ -144,6 +147,7 @@ public static class Planner
         var summary = new TransitionSummary(state).Describe();
         var graph = new GraphBuilder(state, config, actions, orders).Build();
         graph.Changes = summary;
+        if (options.Correction is { } correct) graph = correct(graph);
         return new Plan(state, graph, summary)
         {
             Explanation = state.Reasons is { } reasons ? new PlanExplanation(state, cib, graph, reasons) : null,

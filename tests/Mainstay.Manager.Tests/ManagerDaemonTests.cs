@@ -220,6 +220,16 @@ public sealed class ManagerDaemonTests
     }
 
     [Fact]
+    public async Task The_cib_for_predictions_has_the_schedulers_view_of_the_nodes()
+    {
+        using var folder = new TemporaryFolder();
+        await using var host = new Host(folder);
+        await host.ConfigureAsync();
+        Assert.Matches("crmd=\"online\"", await host.Client.GetCibAsync());
+        Assert.Matches("crmd=\"[0-9]+\"", await host.Client.GetPredictionCibAsync());
+    }
+
+    [Fact]
     public async Task The_brief_cib_lacks_only_the_probes_that_have_found_nothing()
     {
         using var folder = new TemporaryFolder();

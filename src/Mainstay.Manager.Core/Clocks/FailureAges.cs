@@ -46,6 +46,15 @@ internal sealed class FailureAges
         }
     }
 
+    /// <summary>A copy that measures on its own.</summary>
+    public FailureAges Copy()
+    {
+        var copy = new FailureAges();
+        foreach (var (key, seenAtMs) in _seenAtMs) copy._seenAtMs[key] = seenAtMs;
+        copy._recent.UnionWith(_recent);
+        return copy;
+    }
+
     /// <summary>Saves or restores the fields.</summary>
     public void Keep(Checkpoint checkpoint)
     {

@@ -72,6 +72,14 @@ internal sealed class ReturnedNodes
     /// </summary>
     public void Admit() => _waiting.Clear();
 
+    /// <summary>A copy in which no node waits, as at the end of the recovery.</summary>
+    public ReturnedNodes Admitted()
+    {
+        var copy = new ReturnedNodes();
+        copy._unjoined.UnionWith(_unjoined);
+        return copy;
+    }
+
     /// <summary>Admits the nodes that the next plan cannot do without.</summary>
     public void AdmitNeeded(ReplicatedState state)
     {

@@ -35,6 +35,12 @@ public interface IManagerViews
     CibDocument GetCib();
 
     /// <summary>
+    /// The CIB with the edits that the coordinator makes before it plans. Its configuration is not the stored one, and must never
+    /// be written back.
+    /// </summary>
+    CibDocument GetPredictionCib();
+
+    /// <summary>
     /// The CIB without the probes that found nothing, which are most of a large cluster's status. It shows where
     /// resources run, but a plan made from it would probe again.
     /// </summary>

@@ -19,7 +19,14 @@ internal sealed record PlanningFacts(
     EventAges Events,
     FailureAges Failures,
     ReturnedNodes Returned,
-    RivalCopies Rivals);
+    RivalCopies Rivals)
+{
+    /// <summary>Whether a tool will play plans through on the input, until the cluster is at rest.</summary>
+    public bool IsPrediction { get; private init; }
+
+    /// <summary>The facts for such a tool. Its questions must not change what the member has measured.</summary>
+    public PlanningFacts ForPrediction() => this with { Failures = Failures.Copy(), Returned = Returned.Admitted(), IsPrediction = true };
+}
 
 /// <summary>The only place that prepares the scheduler's input. <see cref="GraphCorrections"/> corrects its output.</summary>
 internal static class SchedulerInput
@@ -27,7 +34,8 @@ internal static class SchedulerInput
     /// <summary>Composes the CIB from the state, and adds what the scheduler cannot learn from histories.</summary>
     public static CibDocument Prepare(ReplicatedState state, PlanningFacts facts)
     {
-        var document = StatusView.Compose(state.Configuration, state.Version, state, forScheduler: true);
+        var document = StatusView.Compose(
+            state.Configuration, state.Version, state, forScheduler: true, keepsRoles: facts.IsPrediction, forTools: facts.IsPrediction);
         EditConfiguration(document, state, facts);
         EditStatus(document, state, facts);
         return document;

@@ -25,6 +25,12 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
     /// </summary>
     public bool KeepsRoles { get; init; } = true;
 
+    /// <summary>
+    /// Whether a pending action is added to the finished entries. Otherwise it takes the place of its result. A prediction needs
+    /// that, because only a simulated result in the same place ends the action.
+    /// </summary>
+    public bool AddsPending { get; init; }
+
     /// <summary>The only primitives to show, by their configured ids. Null stands for all.</summary>
     public HashSet<string>? Only { get; init; }
 
@@ -181,7 +187,7 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
         foreach (var action in pending)
         {
             var record = Pending(action, action.RouterId is { } router ? state.NodeName(router) : node.Name);
-            var replaced = forScheduler ? -1 : records.FindIndex(other => other.Id == record.Id);
+            var replaced = AddsPending ? -1 : records.FindIndex(other => other.Id == record.Id);
             if (replaced >= 0) records.RemoveAt(replaced);
             records.Add(record);
         }
@@ -193,7 +199,7 @@ internal sealed class StatusHistories(ReplicatedState state, bool forScheduler)
     {
         var key = $"{action.ResourceId}_{action.Task}_{action.IntervalMs.ToString(CultureInfo.InvariantCulture)}";
         var hasOwnEntry = IsMigration(action.Task) || (KeepsRoles && ReloadResults.IsReload(action.Task));
-        var replacesLast = action.IntervalMs == 0 && !hasOwnEntry && !forScheduler;
+        var replacesLast = action.IntervalMs == 0 && !hasOwnEntry && !AddsPending;
         return new OperationRecord
         {
             Id = replacesLast ? $"{action.ResourceId}_last_0" : key,

@@ -27,12 +27,18 @@ internal static class StatusView
     /// See <see cref="StatusHistories.KeepsRoles"/>. It is off when a command is applied, because all releases must get
     /// the same result.
     /// </param>
+    /// <param name="forTools">Whether a tool predicts with the scheduler's view. See <see cref="StatusHistories.AddsPending"/>.</param>
     public static CibDocument Compose(
         CibDocument configuration, CibVersion version, ReplicatedState state, bool forScheduler, bool showsPrivate = false,
-        bool isBrief = false, bool needsTimes = false, bool keepsRoles = false)
+        bool isBrief = false, bool needsTimes = false, bool keepsRoles = false, bool forTools = false)
     {
         var document = ComposeWithoutStatus(configuration, version, state);
-        var histories = new StatusHistories(state, forScheduler) { IsBrief = isBrief, KeepsRoles = keepsRoles };
+        var histories = new StatusHistories(state, forScheduler)
+        {
+            IsBrief = isBrief,
+            KeepsRoles = keepsRoles,
+            AddsPending = forScheduler && !forTools,
+        };
         var showsTimes = forScheduler || needsTimes || state.TimelessOptions.Boolean(NodePresence.TimesOption);
         FillStatus(document, state, histories, showsPrivate, showsTimes);
         return document;

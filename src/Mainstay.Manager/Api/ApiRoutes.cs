@@ -134,6 +134,7 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
             return core => core.GetCibExcerpt(resource.Length > 0 ? resource : null);
         }
 
+        if (query.ContainsKey("prediction")) return static core => core.GetPredictionCib();
         return query.ContainsKey("brief") ? static core => core.GetBriefCib() : static core => core.GetCib();
     }
 

@@ -131,7 +131,7 @@ internal sealed class ChangeFollower
         while (true)
         {
             var isIdle = AwaitIdle();
-            var plan = Planner.Plan(_session.CibAt(moment: null).Upgraded, Planning);
+            var plan = Planner.Plan(_session.PredictionCibAt(moment: null).Upgraded, Planning);
             var failures = plan.State.FailedOperations
                 .Where(failure => IsCaused(failure) && !known.Contains(Key(failure)))
                 .Where(failure => !failure.IsMaskableProbe || !Runs(plan, failure.ResourceId));

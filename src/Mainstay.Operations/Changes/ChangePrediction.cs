@@ -43,8 +43,9 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request, 
         if (Present() is not { } before) return WithoutCluster(pcs);
 
         _script.CheckVersion(before);
-        var draft = new DraftCib(before);
-        var future = new PlannedFuture(session, _script.Reports, before, request.Assumptions ?? [])
+        var present = session.Source.WithStatusForPrediction(before);
+        var draft = new DraftCib(present);
+        var future = new PlannedFuture(session, _script.Reports, present, request.Assumptions ?? [])
         {
             MarksNeedlessMoves = request.CompareSafety,
         };
@@ -54,7 +55,7 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request, 
         var worded = ModelSteps(draft, future, start);
         if (parsed is not null) Play(parsed, draft, future);
         var edited = Shown(draft.Cib);
-        var beforeRemovals = _script.HasEdits ? before : draft.Cib;
+        var beforeRemovals = _script.HasEdits ? present : draft.Cib;
         _script.Load(draft);
         var after = Shown(draft.Cib);
         if (_script.Text is not null) pcs = ChangeWords.Pcs(session, edited, after, first: pcs);
@@ -206,7 +207,7 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request, 
                 draft.Write(draft.Cib, future.StopRemoved(before, PlannedFuture.WithStatusOf(draft.Cib, before)));
                 break;
             case InterimConfigurationStep interim:
-                draft.Write(before, PlannedFuture.WithStatusOf(before, future.Settle(interim.Cib)));
+                draft.Write(before, PlannedFuture.WithStatusOf(before, future.Settle(PlannedFuture.WithStatusOf(interim.Cib, before))));
                 break;
             case StagedStep work:
                 draft.Write(before, work.Play(future, before));

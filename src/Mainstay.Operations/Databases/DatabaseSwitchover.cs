@@ -81,7 +81,7 @@ public sealed class DatabaseSwitchover(OperationContext context, string name)
     {
         var planning = PlanningInput.ManagerOptions(context.Now.ToUnixTimeSeconds());
         var options = new ForecastOptions(planning, Live: null) { KeepsTransitions = false, AssumesPromotion = false };
-        var cib = CibUpgrade.Upgrade(CibDocument.FromRoot(new XElement(CibSource.Of(context).Read().Root!))).Document;
+        var cib = CibUpgrade.Upgrade(CibSource.Of(context).ReadForPrediction()).Document;
         return IsPromoted(KeeperScores.Successor, "-INFINITY") && IsPromoted(KeeperScores.Promoted, $"{KeeperScores.CaughtUp}");
 
         bool IsPromoted(int score, string formerScore)

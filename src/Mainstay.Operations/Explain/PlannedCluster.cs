@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Xml.Linq;
 using Mainstay.Cib;
+using Mainstay.Manager.Core;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Explain;
@@ -15,7 +16,7 @@ public sealed class PlannedCluster
     public PlannedCluster(CibDocument document, PlannerOptions options, bool showsLines)
     {
         _document = document;
-        _options = options.AsManager();
+        _options = options.ForPrediction();
         Plan = Planner.Plan(document, _options with { RecordReasons = true });
         Explanation = Plan.Explanation!; // asked for one line above
         Text = new ReasonText(showsLines);

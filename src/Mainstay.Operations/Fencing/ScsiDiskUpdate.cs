@@ -165,7 +165,7 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
         var cib = CibSource.Of(_context).Read();
         Release(cib);
         var document = PlanningInput.PrepareOrThrow(CibDocument.FromRoot(cib.Root!));
-        var options = PlanningInput.Circumstances(_context.Now.ToUnixTimeSeconds(), isSanitized: false);
+        var options = PlanningInput.ManagerOptions(_context.Now.ToUnixTimeSeconds());
         var actions = Scheduler.Planner.Plan(document, options).Graph.Synapses.SelectMany(synapse => synapse.Actions);
         return actions.FirstOrDefault(action => action.Task == "stonith") is { } fencing
             ? Message.Of("scsi-update-unfencing-due", $"{fencing.NodeName:node} is not unfenced yet")

@@ -42,6 +42,20 @@ public sealed class CibLiveSource(OperationContext context, string? user) : CibS
     public override CibDocument ReadForPlanning() =>
         ParseForPlanning(LocalManager.Ask(context, static (client, token) => client.GetCibAsync(null, token)));
 
+    /// <inheritdoc/>
+    public override CibDocument ReadForPrediction() =>
+        ParseForPlanning(LocalManager.Ask(context, static (client, token) => client.GetPredictionCibAsync(token)));
+
+    /// <inheritdoc/>
+    public override CibLoad LoadForPrediction() => Await(_client.GetPredictionCibAsync(context.Cancellation));
+
+    /// <inheritdoc/>
+    public override XDocument WithStatusForPrediction(XDocument cib)
+    {
+        var others = cib.Root!.Elements().Where(section => section.Name != "status");
+        return new XDocument(new XElement("cib", cib.Root.Attributes(), others, ReadForPrediction().Status));
+    }
+
     /// <summary>Reads the CIB without the probes that have found nothing. It is unfit for a plan.</summary>
     public CibDocument ReadBrief() =>
         ParseForPlanning(LocalManager.Ask(context, static (client, token) => client.GetBriefCibAsync(token)));

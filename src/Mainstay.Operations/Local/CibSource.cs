@@ -101,6 +101,17 @@ public abstract class CibSource
     /// <exception cref="CommandFailure">It cannot be read.</exception>
     public virtual CibDocument ReadForPlanning() => CibDocument.FromRoot(new XElement(Read().Root!));
 
+    /// <summary>Reads the CIB from which the cluster would plan. It must never be written back.</summary>
+    /// <exception cref="CommandFailure">It cannot be read.</exception>
+    public virtual CibDocument ReadForPrediction() => ReadForPlanning();
+
+    /// <summary>Like <see cref="ReadForPrediction"/>, with the errors of <see cref="Load"/>.</summary>
+    public virtual CibLoad LoadForPrediction() => Load();
+
+    /// <summary>Gives a CIB that came from this source, and may have been edited, the status from which the cluster would plan.</summary>
+    /// <returns>A copy; the same document if the status needs no change.</returns>
+    public virtual XDocument WithStatusForPrediction(XDocument cib) => cib;
+
     /// <summary>Writes a changed CIB.</summary>
     /// <param name="original">The document as <see cref="Read"/> gave it: what the change is based on.</param>
     /// <param name="changed">The document to be.</param>

@@ -1,4 +1,5 @@
 using Mainstay.Cib;
+using Mainstay.Manager.Core;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Local;
@@ -26,7 +27,7 @@ public sealed record PlanningInput(CibDocument Document, PlannerOptions Options)
 
         // A shadow copy has all that the cluster has; any other file may have been cleared of secrets.
         file ??= source.IsShadow ? null : source.FilePath;
-        var loaded = file is null ? source.Load() : CibLoad.ForPlanning(context, file);
+        var loaded = file is null ? source.LoadForPrediction() : CibLoad.ForPlanning(context, file);
         if (loaded.Document is not { } input)
         {
             throw loaded.ToFailure();
@@ -90,7 +91,7 @@ public sealed record PlanningInput(CibDocument Document, PlannerOptions Options)
     };
 
     /// <summary>The options with which the running cluster plans at a time, given in seconds since 1970.</summary>
-    public static PlannerOptions ManagerOptions(long now) => Circumstances(now, isSanitized: false).AsManager();
+    public static PlannerOptions ManagerOptions(long now) => Circumstances(now, isSanitized: false).ForPrediction();
 
     /// <summary>The error about a text that is no date.</summary>
     public static Report NoDate(string date) => Report.Error(

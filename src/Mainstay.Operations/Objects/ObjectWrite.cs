@@ -122,8 +122,9 @@ internal sealed class ObjectWrite<T>(
         if (result.Outcome == WriteOutcome.Unchanged) return result;
         if (session.Source is CibLiveSource live) live.Try(before, after);
         var reports = result.Reports.ToList();
-        var future = new PlannedFuture(session, reports, before, assumptions: []);
-        var moves = future.Finish(future.StopRemoved(before, after));
+        var present = session.Source.WithStatusForPrediction(before);
+        var future = new PlannedFuture(session, reports, present, assumptions: []);
+        var moves = future.Finish(future.StopRemoved(present, PlannedFuture.WithStatusOf(after, present)));
         if (moves.Count > 0) future.NameAgeOfFacts();
         return result with { Moves = moves, Reports = [.. reports.DistinctBy(report => report.Message, StringComparer.Ordinal)] };
     }

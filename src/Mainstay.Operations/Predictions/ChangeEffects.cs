@@ -17,8 +17,10 @@ public sealed class ChangeEffects
     /// <param name="isLive">Whether it was read from the running cluster.</param>
     public ChangeEffects(OperationContext context, XDocument cib, bool isLive)
     {
-        var document = CibUpgrade.Upgrade(CibDocument.FromRoot(new XElement(cib.Root!))).Document;
-        var options = PlanningInput.Circumstances(context.Now.ToUnixTimeSeconds(), isSanitized: !isLive);
+        var input = isLive ? CibSource.Of(context).WithStatusForPrediction(cib) : cib;
+        var document = CibUpgrade.Upgrade(CibDocument.FromRoot(new XElement(input.Root!))).Document;
+        var now = context.Now.ToUnixTimeSeconds();
+        var options = isLive ? PlanningInput.ManagerOptions(now) : PlanningInput.Circumstances(now, isSanitized: true);
         _plan = Planner.Plan(document, options);
     }
 

@@ -1,3 +1,4 @@
+using Mainstay.Manager.Core;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 
@@ -50,6 +51,6 @@ public sealed record PredictionRequest
     private PlannerOptions OptionsAt(long now)
     {
         var options = PlanningInput.Circumstances(now, isSanitized: !IsLive);
-        return PlansAsPacemaker ? options : options.AsManager();
+        return PlansAsPacemaker ? options : options.ForPrediction();
     }
 }

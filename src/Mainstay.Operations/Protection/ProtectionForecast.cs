@@ -8,6 +8,7 @@ using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Protection;
@@ -34,7 +35,8 @@ internal sealed class ProtectionForecast(HostSession session, ClusterFacts prese
     {
         CheckFencing();
         var found = new SimulationScenario { Results = [.. RunningMembers()] };
-        var future = new ClusterFacts(AssumedEvents.Inject(PlannedFuture.Upgraded(draft), present.Planning, found), present.Time);
+        var input = PlannedFuture.Upgraded(CibSource.Of(session.Context).WithStatusForPrediction(draft));
+        var future = new ClusterFacts(AssumedEvents.Inject(input, present.Planning, found), present.Time);
         var lines = CheckPlacement(Planner.Plan(future.Cib, future.Planning));
         CheckReadiness(future);
         if (plan.Members.FirstOrDefault(member => member.Agent == ServiceGroup.DiskAgent) is { } disk) RehearseProbe(disk);

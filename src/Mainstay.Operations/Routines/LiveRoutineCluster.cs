@@ -14,11 +14,7 @@ namespace Mainstay.Operations.Routines;
 /// <summary>The cluster of this host.</summary>
 internal sealed class LiveRoutineCluster(OperationContext context) : IRoutineCluster
 {
-    private PlannerOptions Planning => new PlannerOptions
-    {
-        Now = context.Now.ToUnixTimeSeconds(),
-        LocalOffsetSeconds = (int)context.Now.Offset.TotalSeconds,
-    }.AsManager();
+    private PlannerOptions Planning => PlanningInput.ManagerOptions(context.Now.ToUnixTimeSeconds());
 
     /// <summary>This cluster, or the context's stand-in for it.</summary>
     public static IRoutineCluster Of(OperationContext context) =>
@@ -33,7 +29,7 @@ internal sealed class LiveRoutineCluster(OperationContext context) : IRoutineClu
     // The quorum is judged apart from this, because nobody may override its loss.
     public IReadOnlyList<LostService> LostWithout(string node)
     {
-        var cib = ReadCib();
+        var cib = ReadCibForPrediction();
         var check = new ResilienceCheck(cib, Planning, QuorumAssumption.Kept, ClusterHealth.KnownFacts(context));
         var lost = check.Evaluate([node], [node]).Services;
         var outermost = lost.Select(service => service with { Resource = OutermostId(cib, service.Resource) });
@@ -42,7 +38,7 @@ internal sealed class LiveRoutineCluster(OperationContext context) : IRoutineClu
 
     public bool WouldStopIfBanned(ServicePlace place)
     {
-        var draft = new XDocument(ReadCib().Xml);
+        var draft = new XDocument(ReadCibForPrediction().Xml);
         RoutineEdits.Constrain(draft, place, "-INFINITY");
         var options = new ForecastOptions(Planning, Live: null) { KeepsTransitions = false };
         var forecast = ClusterForecast.Of(PlannedFuture.Upgraded(draft), options);
@@ -78,4 +74,6 @@ internal sealed class LiveRoutineCluster(OperationContext context) : IRoutineClu
             : id;
 
     private CibDocument ReadCib() => CibUpgrade.Upgrade(CibSource.Of(context).ReadForPlanning()).Document;
+
+    private CibDocument ReadCibForPrediction() => CibUpgrade.Upgrade(CibSource.Of(context).ReadForPrediction()).Document;
 }

@@ -89,6 +89,10 @@ public sealed class ApiSession
     public CibMoment CibAt(string? moment) =>
         moment is null ? new CibMoment(Source.ReadForPlanning(), Now, []) : Recording.At(moment);
 
+    /// <summary>Like <see cref="CibAt"/>, for a caller that plans.</summary>
+    public CibMoment PredictionCibAt(string? moment) =>
+        moment is null ? new CibMoment(Source.ReadForPrediction(), Now, []) : Recording.At(moment);
+
     /// <summary>The context in which a command runs for the caller, on a draft or else on the cluster.</summary>
     public OperationContext CommandContext(DraftCib? draft)
     {

@@ -6,6 +6,8 @@ namespace Mainstay.Scheduler;
 /// </summary>
 public sealed class TransitionGraph
 {
+    private IReadOnlyList<Synapse> _synapses = [];
+
     /// <summary>
     /// Number of the graph among those made by one run of a tool, from 1. It does not identify a transition of the cluster.
     /// </summary>
@@ -39,7 +41,7 @@ public sealed class TransitionGraph
     public long? ReconnectBy { get; init; }
 
     /// <summary>The synapses in ascending order of their ids, which count from 0.</summary>
-    public required IReadOnlyList<Synapse> Synapses { get; init; }
+    public required IReadOnlyList<Synapse> Synapses { get => _synapses; init => _synapses = value; }
 
     /// <summary>
     /// Unrunnable actions that are inputs of the graph but not part of it. Actions that wait for them do not run in
@@ -54,6 +56,23 @@ public sealed class TransitionGraph
 
     /// <summary>True if nothing has to be done.</summary>
     public bool IsEmpty => Synapses.Count == 0;
+
+    /// <summary>A copy in which the actions wait for other actions.</summary>
+    /// <param name="inputsOf">Returns the ids of the actions that an action waits for.</param>
+    public TransitionGraph WithInputs(Func<GraphAction, IEnumerable<int>> inputsOf)
+    {
+        var copy = (TransitionGraph)MemberwiseClone();
+        copy._synapses = [.. Synapses.Select(Reordered)];
+        return copy;
+
+        Synapse Reordered(Synapse synapse) => new()
+        {
+            Id = synapse.Id,
+            Priority = synapse.Priority,
+            Actions = synapse.Actions,
+            Inputs = [.. synapse.Actions.SelectMany(inputsOf).Distinct().Order()],
+        };
+    }
 }
 
 /// <summary>A set of actions that may be fired once all its inputs are confirmed. The scheduler writes one action per synapse.</summary>

@@ -72,6 +72,7 @@ internal sealed class SimulatedStatus(CibDocument cib, long now, WorkCounter wor
         nodeState.SetAttributeValue("join", isOnline ? "member" : "down");
         nodeState.SetAttributeValue("expected", isOnline ? "member" : "down");
         nodeState.SetAttributeValue("crm-debug-origin", Origin);
+        if (!isMember) nodeState.SetAttributeValue(ClusterNode.ConnectedAttribute, null);
     }
 
     /// <summary>Removes a node's resource history and transient attributes.</summary>

@@ -66,8 +66,8 @@ internal sealed class PredictionJudge
     private Comparison? Trial()
     {
         var members = _judged.Members;
-        var cib = _blindness.Hide(members[0].Core.GetCib());
-        var planning = new PlannerOptions { Now = Cluster.Time.EpochSeconds };
+        var cib = _blindness.Hide(members[0].Core.GetPredictionCib());
+        var planning = new PlannerOptions { Now = Cluster.Time.EpochSeconds }.ForPrediction();
         var options = new ForecastOptions(planning, _blindness.Hide(_defects.Facts()));
         if (_random.Below(2) == 0)
         {

@@ -115,6 +115,8 @@ internal sealed class FakeManager : IDisposable
             return;
         }
 
+        // Without an answer of its own, this query is ignored, as by a manager of release 0.4.0.
+        if (request == "GET /v1/cib?prediction" && !_answers.ContainsKey(request)) request = "GET /v1/cib";
         var body = Encoding.UTF8.GetBytes(_answers.GetValueOrDefault(request, ""));
         var status = _answers.ContainsKey(request) ? "200 OK" : "404 Not Found";
         if (DeniedText is not null && Requests[^1].Contains(DeniedText, StringComparison.Ordinal))

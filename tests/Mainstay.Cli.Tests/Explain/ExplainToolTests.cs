@@ -89,6 +89,22 @@ public sealed class ExplainToolTests : IDisposable
     }
 
     [Theory]
+    [InlineData("explain web", "web will start on alpha")]
+    [InlineData("constraint location web prefers alpha=200 --preview", "start    web alpha")]
+    public void A_prediction_begins_with_the_input_of_the_coordinator(string command, string expected)
+    {
+        var withoutNodes = Cib.Replace("crmd=\"online\"", "crmd=\"offline\"", StringComparison.Ordinal);
+        using var manager = new FakeManager()
+            .Answer("GET /v1/cib", withoutNodes)
+            .Answer("GET /v1/cib?prediction", Cib)
+            .Answer("POST /v1/cib/operations", """{"version":"0.2.0","changed":true}""");
+        using var run = ToolRun.OnSocket(manager.SocketPath);
+
+        Assert.Equal(0, run.Run("mainstay", command.Split(' ')));
+        Assert.True(run.Out.Contains(expected, StringComparison.Ordinal), run.Out);
+    }
+
+    [Theory]
     [InlineData("explain web", true)]
     [InlineData("explain node beta", true)]
     [InlineData("explain action web_start_0", true)]

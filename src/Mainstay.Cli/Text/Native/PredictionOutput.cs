@@ -15,7 +15,7 @@ internal static class PredictionOutput
     public static int Print(ToolContext context, PredictionRequest request) =>
         ToolOutput.Run(context, Tool, (named, output) =>
         {
-            var loaded = CibSource.Of(named).Load();
+            var loaded = CibSource.Of(named).LoadForPrediction();
             return Print(named, loaded.Document ?? throw loaded.ToFailure(), request, output);
         });
 

@@ -10,7 +10,7 @@ internal static class WhyViews
     /// <summary>Why a node is fenced, or runs nothing.</summary>
     public static WhyView OfNode(ApiSession session, string name, string? moment)
     {
-        var cluster = Planned(session.CibAt(moment));
+        var cluster = Planned(session.PredictionCibAt(moment));
         var answer = new NodeAnswers(cluster).Explain(Explanations.Node(cluster, name), triesChanges: true);
         return Of(moment is null ? WaitAnswers.AddTo(answer, session.Context, cluster) : answer);
     }
@@ -18,7 +18,7 @@ internal static class WhyViews
     /// <summary>Why a resource is where it is, or (not) on a node.</summary>
     public static WhyView OfResource(ApiSession session, string name, string? node, string? moment)
     {
-        var cib = session.CibAt(moment);
+        var cib = session.PredictionCibAt(moment);
         var cluster = Planned(cib);
         var answer = Explanations.Resource(cluster, name, node, triesChanges: true);
         if (moment is not null || !session.Source.IsLive) return Of(answer);

@@ -1,3 +1,4 @@
+using Mainstay.Manager.Core;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Local;
@@ -23,7 +24,7 @@ public static class ClusterResilience
         }
 
         var liveFacts = isLive ? ReadLiveFacts(context, input) : null;
-        var check = new ResilienceCheck(input.Document, input.Options, request.Quorum, liveFacts);
+        var check = new ResilienceCheck(input.Document, input.Options.ForPrediction(), request.Quorum, liveFacts);
         RequireOnlineNodes(check, request);
         var scenarios = request.Losses.Count > 0 ? request.Losses : AllLosses(check.Nodes, request.IncludesPairs);
         return new ResilienceReport(check, new ScenarioRunner(check, scenarios).Run());
