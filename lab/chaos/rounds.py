@@ -11,7 +11,7 @@ from labkit.excuses import Excuse
 
 from .cluster import HEALTH_PAUSE_SECONDS, Cluster, lasting
 from .counts import Counts
-from .event import Change, Event, FalseWord, Family, Harm, Impact, Mismatch, Verb
+from .event import Change, Event, FalseWord, Family, Harm, Impact, Mismatch
 from .excusing import excused
 from .findings import Rule, Violation
 from .hostwork.steps import REMOTE_DETECTION_SECONDS
@@ -128,10 +128,7 @@ class Round:
         self._acts.append(act)
         if precaution := step.event.precaution(self._world):
             self._counts.add_excuse(precaution)
-        if any(self._is_previewed_restart(each) for each in self._acts):
-            self._let_pass(Excuse.RESTING_WRITER)
-            self._cluster.writer.pause()
-        elif any(each.event.pauses_writer for each in self._acts):
+        if any(each.event.pauses_writer for each in self._acts):
             self._cluster.writer.pause()
         else:
             self._cluster.writer.resume()
@@ -141,13 +138,6 @@ class Round:
         self._playing.append(self._pool.submit(self._play, act, shell))
         if not step.in_background:
             self._playing[-1].result()
-
-    def _is_previewed_restart(self, act: _Act) -> bool:
-        """A change in the middle of a previewed restart causes a new plan, in which the service has no stickiness."""
-        preview = act.preview or set()
-        stops = [change for change in preview if change.verb is Verb.STOP]
-        restarts = any(Change(Verb.START, stop.service, stop.host) in preview for stop in stops)
-        return restarts and self._is_undisturbed(act)
 
     def _ask_preview(self, event: Event) -> set[Change] | None:
         try:

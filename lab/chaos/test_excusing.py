@@ -13,7 +13,7 @@ from labkit.excuses import Excuse
 
 from .campaign import Campaign
 from .counts import Counts
-from .event import Change, Event, Harm, Impact, Licence, Verb
+from .event import Event, Harm, Impact, Licence
 from .kinds.daemons import HangManager, KillManager
 from .layout import Layout, Origin
 from .rounds import Round
@@ -114,11 +114,6 @@ class RoundTests(unittest.TestCase):
 
     def test_a_service_that_is_down_at_two_rests_counts_once(self) -> None:
         self.assertEqual({"partial-cut": 1}, played(Order("n1", harm=Harm.UNKNOWN), world=world_with("ip")))
-
-    def test_the_resting_writer_counts_once_in_a_round(self) -> None:
-        restart = {Change(Verb.STOP, "other", "n1"), Change(Verb.START, "other", "n1")}
-        with mock.patch.object(Order, "preview", return_value=restart):
-            self.assertEqual({"resting-writer": 1}, played(Order("n1"), Order("n2")))
 
     def test_a_manager_is_spared_only_beside_an_earlier_release(self) -> None:
         mixed = replace(WORLD, layout=Layout(THREE.nodes, origin=Origin.MIXED))

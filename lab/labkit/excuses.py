@@ -97,10 +97,6 @@ class Excuse(Enum):
         "nemesis.py", "false-word",
         "`health` warns of slow operations, long pauses or a recent crash of a database on a whole cluster.",
         "Such a finding can be true after faults or on a busy machine.")
-    RESTING_WRITER = Entry(
-        "nemesis.py", "false-preview",
-        "Precaution: the nemesis makes no change of its own during a previewed restart.",
-        KnownFault("restart-moves-service"))
     SPARED_MANAGER = Entry(
         "nemesis.py", "needless-interruption",
         "Precaution: in a cluster of two releases, a kill or a hang of a manager spares the earlier one.",

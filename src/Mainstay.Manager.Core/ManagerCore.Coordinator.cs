@@ -314,7 +314,7 @@ public sealed partial class ManagerCore
     }
 
     private PlanningFacts PlanningFactsNow(ClusterOptionValues options) =>
-        new(_now, options, _directory, RunsRemotes, _eventAges, _failureAges, _returned, _engine.Rivals);
+        new(_now, options, _directory, RunsRemotes, _eventAges, _failureAges, _returned, _engine.Rivals, _engine.Restarts);
 
     /// <summary>Applies <c>transition-delay</c>, so that all events within that time share one plan.</summary>
     private bool IsDelayed(ReplicatedState state, ClusterOptionValues options)

@@ -46,6 +46,9 @@ internal sealed partial class TransitionEngine
     /// <summary>The copies that have kept the last plan from a start or a promotion.</summary>
     public RivalCopies Rivals { get; } = new();
 
+    /// <summary>The restarts that the next plan is to finish.</summary>
+    public BegunRestarts Restarts { get; } = new();
+
     /// <summary>When a plan is due although nothing happens (monotonic milliseconds).</summary>
     public long NextPlanMs { get; private set; } = long.MaxValue;
 
@@ -69,6 +72,7 @@ internal sealed partial class TransitionEngine
         _busy.Clear();
         _leftOver.Clear();
         _notified.Clear();
+        Restarts.Clear();
         _familiesOf = null;
         Base = -1;
         _mustPlan = true;
@@ -119,6 +123,7 @@ internal sealed partial class TransitionEngine
         _byFencing.Clear();
         _busy = BusyFamilies(state);
         GiveUp();
+        Restarts.Note(graph, IsHeld);
         _mustPlan = false;
         _isVerified = isFollowUp && _isVerified;
 
@@ -220,6 +225,7 @@ internal sealed partial class TransitionEngine
         checkpoint.Keep(Returning);
         Rivals.Keep(checkpoint.Of(nameof(Rivals)));
         Connecting.Keep(checkpoint.Of(nameof(Connecting)));
+        Restarts.Keep(checkpoint.Of(nameof(Restarts)));
     }
 
     /// <summary>

@@ -11,6 +11,7 @@ namespace Mainstay.Manager.Core;
 /// <param name="Failures">The ages of failures, as this member has measured them.</param>
 /// <param name="Returned">The fenced nodes that have come back.</param>
 /// <param name="Rivals">The copies that have kept the last plan from a start or a promotion.</param>
+/// <param name="Restarts">The restarts that are under way. Only the coordinator knows them.</param>
 internal sealed record PlanningFacts(
     CoreTime Now,
     ClusterOptionValues Options,
@@ -19,7 +20,8 @@ internal sealed record PlanningFacts(
     EventAges Events,
     FailureAges Failures,
     ReturnedNodes Returned,
-    RivalCopies Rivals)
+    RivalCopies Rivals,
+    BegunRestarts Restarts)
 {
     /// <summary>Whether a tool will play plans through on the input, until the cluster is at rest.</summary>
     public bool IsPrediction { get; private init; }
@@ -61,6 +63,7 @@ internal static class SchedulerInput
         BegunMigrations.MarkConnectedRemotes(status, state);
         LeftNodes.KeepDown(status, state, facts.Events, facts.Now, facts.Options.Milliseconds("cluster-recheck-interval"));
         CopyMarks.Decorate(document, state, facts.Rivals.Doubted);
+        facts.Restarts.Mark(status);
         facts.Failures.Date(status, state, facts.Now);
 
         // This comes last, because it removes all that the status says about a node.

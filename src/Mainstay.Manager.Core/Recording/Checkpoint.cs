@@ -94,6 +94,7 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
 [JsonSerializable(typeof(WatchdogPromise))]
 [JsonSerializable(typeof(RingTimings))]
 [JsonSerializable(typeof(WaitView))]
+[JsonSerializable(typeof(BegunRestart))]
 [JsonSerializable(typeof(ManagerCore.ObservedAction))]
 [JsonSerializable(typeof(ManagerCore.AttributeWait))]
 [JsonSerializable(typeof(ManagerCore.FencingPause))]

@@ -48,7 +48,8 @@ internal sealed class CriteriaPass(ClusterState state, ActionStore actions)
 
         var locations = new LocationPass(state.Reasons);
         for (int i = state.Locations.Count - 1; i >= 0; i--) locations.Apply(state.Locations[i], state.Locations[i].Resource);
-        foreach (var resource in state.ResourceList) ApplyStickiness(resource);
+        var restarts = new RestartPlaces(state);
+        foreach (var resource in state.ResourceList) ApplyStickiness(resource, restarts);
 
         // Each resource's table is finished before the next one's, because jumping between thousands of tables defeats the caches.
         var failing = state.NodeList.FindAll(static node => node.HasFailures);
@@ -94,11 +95,12 @@ internal sealed class CriteriaPass(ClusterState state, ActionStore actions)
         }
     }
 
-    private void ApplyStickiness(ClusterResource resource)
+    private void ApplyStickiness(ClusterResource resource, RestartPlaces restarts)
     {
-        foreach (var child in resource.ChildList) ApplyStickiness(child);
-        if (!resource.IsPrimitive || !resource.IsManaged || resource.Settings.Stickiness < 1 || resource.Active.Count != 1) return;
-        var node = resource.Active[0];
+        foreach (var child in resource.ChildList) ApplyStickiness(child, restarts);
+        if (!resource.IsPrimitive || !resource.IsManaged || resource.Settings.Stickiness < 1 || resource.Active.Count > 1) return;
+        var node = resource.IsActiveAnywhere ? resource.Active[0] : restarts.Find(resource);
+        if (node is null) return;
         if (!state.Options.Symmetric && !resource.Table.Contains(node)) return;
         resource.AddLocation(state, node, resource.Settings.Stickiness);
         state.Reasons?.Sticks(resource, node);

@@ -11,6 +11,12 @@ public sealed class ClusterNode
     /// <summary>The attribute of a <c>node_state</c> by which the manager says that a member is connected to that remote node.</summary>
     public const string ConnectedAttribute = "connected";
 
+    /// <summary>
+    /// The attribute of a <c>node_state</c> in which the manager lists the resources that it restarts there, separated by spaces.
+    /// They keep their stickiness while they are stopped.
+    /// </summary>
+    public const string RestartingAttribute = "restarting";
+
     private bool? _hasFailures;
     private Dictionary<string, SortedHistory>? _historiesById;
     private HashSet<string>? _dueProbes;
@@ -115,6 +121,9 @@ public sealed class ClusterNode
 
     /// <summary>Whether the node has the <see cref="ConnectedAttribute"/>.</summary>
     internal bool IsConnected { get; set; }
+
+    /// <summary>The resources in the <see cref="RestartingAttribute"/>.</summary>
+    internal HashSet<string> Restarting { get; } = new(StringComparer.Ordinal);
 
     /// <summary>A failed start of the remote node's connection is on record.</summary>
     internal bool HasFailedToConnect { get; set; }

@@ -71,6 +71,7 @@ internal sealed class StatusPass(ClusterState state, ConfigReader config, Action
     private void ReadNodeState(XElement element)
     {
         if (Find(element) is not { } node) return;
+        if (element.Value(ClusterNode.RestartingAttribute) is { } restarting) node.Restarting.UnionWith(restarting.Split(' '));
         if (IntegerText.TryReadLeading(element.Value("quarantined-until"), out long until) && until > state.Now)
         {
             node.QuarantinedUntil = until;

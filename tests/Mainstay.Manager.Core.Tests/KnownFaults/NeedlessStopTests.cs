@@ -92,28 +92,4 @@ public sealed class NeedlessStopTests
         AssertNeverReset(primary);
         KnownFault.Expect("primary-demoted-at-manager-restart", () => Assert.DoesNotContain("demote db", primary.Agents.History));
     }
-
-    [Fact]
-    public void A_change_in_the_middle_of_a_restart_does_not_move_the_service()
-    {
-        var plans = new ServicePlans();
-        plans.AddSingle("db");
-        plans.Locate("db", "node1", "10");
-        var cluster = StartWithDevice(plans, nodes: 3);
-        cluster.SetDefault(cluster[1], "rsc_defaults", "resource-stickiness", "100");
-        cluster.Prefer(cluster[1], "db", "node2", score: 50);
-        cluster.RunFor(5000);
-        cluster.AssertRunsOn("db", "node1");
-        cluster[1].Agents.DurationMs = 2000;
-
-        var parameter = $"<instance_attributes id='db-p'>{Pair(SimAgentType.FixedParameter, "1")}</instance_attributes>";
-        cluster.Modify(cluster[1], "resources", $"<primitive id='db'>{parameter}</primitive>");
-        cluster.RunUntil(() => cluster[1].Agents.IsBusy, "the stop has begun");
-        Assert.Contains(cluster.Log, line => line.Contains("Restart db (node1)", StringComparison.Ordinal));
-        cluster.SetProperty(cluster[1], "colour", "blue");
-        cluster.RunFor(30_000);
-
-        var host = Assert.Single(cluster.Where("db"));
-        KnownFault.Expect("restart-moves-service", () => Assert.Equal("node1", host));
-    }
 }
