@@ -89,7 +89,7 @@ public sealed class ExplainToolTests : IDisposable
     }
 
     [Theory]
-    [InlineData("explain web", "web will start on alpha")]
+    [InlineData("explain web", "will be started on alpha")]
     [InlineData("constraint location web prefers alpha=200 --preview", "start    web alpha")]
     public void A_prediction_begins_with_the_input_of_the_coordinator(string command, string expected)
     {
@@ -102,6 +102,20 @@ public sealed class ExplainToolTests : IDisposable
 
         Assert.Equal(0, run.Run("mainstay", command.Split(' ')));
         Assert.True(run.Out.Contains(expected, StringComparison.Ordinal), run.Out);
+    }
+
+    [Theory]
+    [InlineData("explain web", "will be started on alpha")]
+    [InlineData("constraint location web prefers alpha=200 --preview", "start    web alpha")]
+    public void A_prediction_works_with_a_manager_that_has_only_the_plain_cib(string command, string expected)
+    {
+        using var manager = new FakeManager()
+            .Answer("GET /v1/cib", Cib)
+            .Answer("POST /v1/cib/operations", """{"version":"0.2.0","changed":true}""");
+        using var run = ToolRun.OnSocket(manager.SocketPath);
+
+        Assert.Equal(0, run.Run("mainstay", command.Split(' ')));
+        Assert.Contains(expected, run.Out, StringComparison.Ordinal);
     }
 
     [Theory]
