@@ -60,7 +60,7 @@ public sealed record ManagerStatus
     public IReadOnlyList<RemoteNodeStatus> RemoteNodes { get => field ?? []; init; }
 
     /// <summary>The transition in execution, or the last one.</summary>
-    public TransitionStatus Transition { get; init; } = new();
+    public TransitionStatus Transition { get => field ?? new(); init; }
 
     /// <summary>Nodes that the cluster has to fence (or to let in) and cannot: until then their services run nowhere.</summary>
     public IReadOnlyList<FencingProblem> FencingProblems { get; init; } = [];
