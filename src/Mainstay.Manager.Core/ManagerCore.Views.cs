@@ -149,8 +149,12 @@ public sealed partial class ManagerCore
             : CibDocument.Parse(_stored.Xml).Document ?? CibDocument.CreateEmpty();
 
     /// <inheritdoc/>
-    public CibDocument GetPredictionCib() =>
-        _state is { } state ? ForTools(SchedulerInput.Prepare(state, PlanningFactsNow(Options(state)).ForPrediction()), state) : GetCib();
+    public CibDocument GetPredictionCib()
+    {
+        if (_state is not { } state) return GetCib();
+        var facts = PlanningFactsNow(Options(state)).ForPrediction();
+        return WithNodeFacts(SchedulerInput.Prepare(state, facts), state);
+    }
 
     /// <inheritdoc/>
     public CibDocument GetBriefCib() => _state is { } state ? ComposeCib(state, isBrief: true) : GetCib();
@@ -267,14 +271,20 @@ public sealed partial class ManagerCore
 
     private CibDocument ForTools(CibDocument document, ReplicatedState state)
     {
+        NodeQuarantine.Decorate(document, state, _now.EpochSeconds);
+        CopyMarks.Decorate(document, state, doubted: []);
+        return WithNodeFacts(document, state);
+    }
+
+    /// <summary>Adds what tools need to know about the nodes, and the scheduler's input lacks.</summary>
+    private CibDocument WithNodeFacts(CibDocument document, ReplicatedState state)
+    {
         // The cluster cannot store its node list before its first quorum. Until then, tools see the ring's nodes.
         if (state.IsProvisional || (state.Data.Quorum is { IsCurrent: true, WasQuorate: false } && !state.MayWrite))
         {
             NodeEntries.Complete(document.Section("nodes"), _directory.Values.Select(node => (node.NodeId, node.Name)));
         }
 
-        NodeQuarantine.Decorate(document, state, _now.EpochSeconds);
-        CopyMarks.Decorate(document, state, doubted: []);
         return WatchdogView.Decorate(document, state, _selfFencer.Promises);
     }
 

@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Scheduler;
 using Mainstay.Simulator.Manager;
@@ -47,6 +48,26 @@ public sealed class PredictionInputTests
         cluster.RunUntil(() => cluster[3].IsRunning && cluster[3].Core.Mode == ReplicaMode.Member, "it is back");
 
         Assert.True(Forecast(cluster, cluster[1].Core.GetPredictionCib()).State.FindNode("node3")!.Online);
+    }
+
+    [Fact]
+    public void A_possible_copy_is_marked_once_and_its_predicted_probe_ends_the_doubt()
+    {
+        var plans = new ServicePlans();
+        plans.AddSingle("db");
+        plans.Locate("db", "node2", "10", discovery: "never");
+        var cluster = StartWithDevice(plans, nodes: 3);
+        cluster.SetProperty(cluster[1], "transition-delay", "20s");
+        cluster.RunFor(30_000);
+        cluster.Refresh(cluster[1], "db");
+
+        var cib = cluster[3].Core.GetPredictionCib();
+        Assert.Single(cib.Root.Descendants(CopyMark.ListElement).Elements());
+        var forecast = Forecast(cluster, cib);
+
+        Assert.Empty(forecast.Remaining);
+        Assert.Empty(forecast.Cib.Root.Descendants(CopyMark.ListElement).Elements());
+        Assert.Equal(["node2"], Hosts(forecast, "db"));
     }
 
     [Fact]

@@ -25,6 +25,11 @@ public sealed record CopyMark(string Resource, bool IsPromoted = false, string? 
         return element;
     }
 
+    /// <summary>Removes the marks of a resource, once its history says whether it is active on the node.</summary>
+    internal static void Remove(XElement nodeState, string resource) => nodeState.Elements(ListElement).Elements(Element)
+        .Where(element => (element.Value("old-name") ?? element.Value("rsc")) == resource)
+        .Remove();
+
     internal static IEnumerable<CopyMark> ReadAll(XElement nodeState) => nodeState.Elements(ListElement).Elements(Element)
         .Select(element => new CopyMark(
             element.Value("rsc") ?? "", CibBoolean.IsTrue(element.Value("promoted")), element.Value("old-name")));

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Xml.Linq;
 using Mainstay.Cib;
 
 namespace Mainstay.Scheduler;
@@ -81,6 +82,7 @@ internal sealed class SimulatedExecution(CibDocument cib, ClusterState state, lo
         var node = _status.NodeState(action.NodeName!, action.NodeId!); // fencing is planned for nodes only
         SimulatedStatus.SetMembership(node, isMember: false, isOnline: false);
         SimulatedStatus.Forget(node);
+        node.Elements(CopyMark.ListElement).Remove();
     }
 
     private bool Operate(GraphAction action, TransitionGraph graph)
@@ -100,6 +102,7 @@ internal sealed class SimulatedExecution(CibDocument cib, ClusterState state, lo
         string task = action.Task is "reload" or "reload-agent" ? isFailure ? "monitor" : "start" : action.Task;
         if (isFailure) Fail(action, outcome, recorded, nodeState, graph);
         SimulatedStatus.Record(history, Result(action, recorded, task, outcome), callId, now);
+        if (!isFailure && (task is "monitor" or "stop")) CopyMark.Remove(nodeState, recorded);
         return !isFailure;
     }
 
