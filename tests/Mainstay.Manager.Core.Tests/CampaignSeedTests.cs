@@ -57,6 +57,7 @@ public sealed class CampaignSeedTests
     [InlineData(1561265621768406UL, "--profile=remote --time=2m")] // A short split prolongs a loss of carrier.
     [InlineData(1561265621767952UL, "--profile=combined")] // A new manager waits for a ring that is still forming.
     [InlineData(230901716687916UL, "--profile=combined --bursts=50")] // An owner is lost while its only successor's manager restarts.
+    [InlineData(1930901716688083UL, "--profile=combined --bursts=50")] // A connection returns to the member that runs its container.
     [InlineData(1561265621769133UL, "--profile=combined")] // A guest is cut off just before its machine migrates.
     [InlineData(256260383268951UL, "--profile=combined")] // A refresh and the end of a standby come during a migrate_to.
     [InlineData(546714987560228UL, "--profile=self-fencing --time=4m")] // The arbiter's vote leaves a node, which is then paused.

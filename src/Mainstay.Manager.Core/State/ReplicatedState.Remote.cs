@@ -202,7 +202,7 @@ internal sealed partial class ReplicatedState
             remote.Facts = facts with { SelfResetMs = 0 };
         }
 
-        var followsMachine = remote.Owner == member && HasMachineLeft(remote, member);
+        var followsMachine = remote.Owner == member && (HasMachineLeft(remote, member) || ReturnsToMachine(node, member));
         Disconnect(node);
         GoDown(node, effects);
 
@@ -231,6 +231,19 @@ internal sealed partial class ReplicatedState
             target.Id != member
             && target.History.GetValueOrDefault(machine)?.Entries.GetValueOrDefault($"{machine}_migrate_from_0") is { } arrival
             && !IsFailed(arrival));
+    }
+
+    /// <summary>
+    /// Whether a working connection leaves a member for the one that runs its machine. A failed start can have driven it away from there.
+    /// </summary>
+    private bool ReturnsToMachine(NodeRecord guest, uint member)
+    {
+        if (!Data.AllSpeakRelease5 || guest.Remote!.Facts?.Container is not { } machine) return false;
+        if (HasFailed(Data.Nodes[member], guest.Name)) return false;
+        return RingNodes.Any(host =>
+            host.Id != member && host.IsMember && EntryOf(host, machine, "last") is { Operation: "start" } && !HasFailed(host, machine));
+
+        static bool HasFailed(NodeRecord node, string resource) => EntryOf(node, resource, "last_failure") is not null;
     }
 
     /// <summary>Records that no member is connected to the node. Its resources keep their last known state.</summary>
