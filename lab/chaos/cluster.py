@@ -5,10 +5,12 @@ from collections.abc import Callable, Iterable, Iterator
 from random import Random
 
 from labkit import Result
+from labkit.logs import read_journal
 
 from .database_rules import unready_copies
 from .findings import Rule, Violation
 from .reports import EXCUSED_FINDINGS, Health, Status, false_alarms, false_comfort, false_status
+from .resets import Reset, parse_reset
 from .service_rules import missing_services
 from .shell import Shell
 from .situation import Situation
@@ -17,6 +19,7 @@ from .writer import Writer
 
 ASK_SECONDS = 20
 QUIET_SECONDS = 1
+QUORUM_LOST = "This node is within the non-primary component"
 
 # A health report asks all hosts, and costs as much as twenty other questions.
 HEALTH_PAUSE_SECONDS = 4
@@ -54,6 +57,15 @@ class Cluster:
     def powerless(self) -> set[str]:
         return {host for host in self.world.layout.hosts if self.world.lab.process_of(host) is None}
 
+    def resets_since(self, moment: float) -> list[Reset]:
+        events = (event for event in self.world.lab.events() if event.time >= moment)
+        return [reset for event in events if (reset := parse_reset(str(event)))]
+
+    def lost_quorum_since(self, moment: float) -> set[str]:
+        """Returns the nodes whose ring daemon has logged a loss of its quorum."""
+        return {node for node in self.world.layout.nodes
+                if QUORUM_LOST in read_journal(self.world.lab, node, f"--since=@{moment:.0f}", "--output=cat")}
+
     def revive(self, victims: Iterable[str]) -> bool:
         """Switches hosts on, and starts the victims' daemons as an administrator would. It cleans up no failure.
 
@@ -81,9 +93,7 @@ class Cluster:
             yield from self._moving_services()
         if situation.must_recover and witnesses:
             asked = self._chance.choice(witnesses)
-            # The cluster is not idle while a change waits for a disk, or while it tries to reach a lost remote node.
-            stores_at_once = situation.must_take_changes and not any(impact.bad_disks for impact in situation.impacts)
-            if stores_at_once and self.world.layout.remote not in situation.harmed:
+            if situation.must_come_to_rest:
                 yield from self._unfinished_actions(asked)
             yield from self._look_at_status(asked, members=())
         if situation.must_take_changes and not self.writer.is_paused:
@@ -168,12 +178,18 @@ class Cluster:
             if not answer.succeeded:
                 yield Violation(Rule.STUCK, f"the healthy {node} takes no change (code {answer.code}): {answer.text}")
 
-    def _missing_votes(self) -> Iterator[Violation]:
+    def has_arbiter(self) -> bool:
+        """Whether the arbiter is connected to all nodes, and gives them its vote."""
+        layout = self.world.layout
+        connections = self._ask(str(layout.arbiter), "ss -Htn state established sport = :5403", 2).output
+        return len(connections.splitlines()) == len(layout.nodes) and next(self._missing_votes(2), None) is None
+
+    def _missing_votes(self, limit: float = ASK_SECONDS) -> Iterator[Violation]:
         layout = self.world.layout
         if layout.arbiter is None:
             return
         for node in layout.nodes:
-            votes = self._ask(node, "corosync-quorumtool -s").output
+            votes = self._ask(node, "corosync-quorumtool -s", limit).output
             if not re.search(rf"Total votes: +{len(layout.voters)}\b", votes):
                 yield Violation(Rule.STUCK, f"{node} lacks the arbiter's vote")
 

@@ -10,6 +10,7 @@ from .findings import Rule
 
 _REPORTED_GROUPS = (
     "faults", "work", "reloads", "interrupted", "refused", "judged", "growth", "resets", "excuses", "violations")
+_EXCUSES = sorted(excuse.label for excuse in Excuse if excuse.value.campaign == "nemesis.py")
 
 
 class Counts:
@@ -61,5 +62,7 @@ class Counts:
         for name in _REPORTED_GROUPS:
             group = self.group(name)
             kinds = ", ".join(f"{kind} {number}" for kind, number in group.items())
+            if name == "excuses":
+                lines.append(f"unused excuses: {', '.join(each for each in _EXCUSES if not group.get(each))}")
             lines.append(f"{name}: {sum(group.values())}" + (f" ({kinds})" if group else ""))
         return "\n".join(lines)

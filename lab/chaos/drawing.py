@@ -3,11 +3,11 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from random import Random
 
+from .acts import hosts_named
 from .event import Event, Family
 from .script import Play, Rest, Sleep, Step
 from .shell import Interruption
 from .situation import Situation
-from .words import to_words
 from .world import World
 
 WORK_SHARE = 0.5
@@ -115,13 +115,9 @@ class RoundDrawer:
         if self._events and chance.random() < SAME_HOST_SHARE:
             for _ in range(TRIES_FOR_SAME_HOST):
                 event = kind.draw(self._world, chance)
-                if event is not None and self._hosts_named(event) & self._hosts_named(self._events[-1]):
+                if event is not None and hosts_named(self._world, event) & hosts_named(self._world, self._events[-1]):
                     return event
         return kind.draw(self._world, chance)
-
-    def _hosts_named(self, event: Event) -> set[str]:
-        values = {value for word in to_words(event) for value in word.partition("=")[2].split(",")}
-        return values & set(self._world.layout.hosts)
 
     def _fits(self, event: Event) -> bool:
         claims = event.claims(self._world)

@@ -29,7 +29,7 @@ class Harm(Enum):
     LEAVES = auto()     # The victims leave in order. Their votes are gone, but nobody has a reason to fence them.
     FAILS = auto()      # The victims may be fenced.
     CONTEST = auto()    # Two nodes lose each other, and one of them wins. The other one may be fenced.
-    UNKNOWN = auto()    # The network is partly connected, so the ring may leave out any node.
+    UNKNOWN = auto()    # The network is partly connected, so the ring may leave out any of the victims.
 
 
 @dataclass(frozen=True)
@@ -44,7 +44,7 @@ class Licence:
 
 @dataclass(frozen=True)
 class Impact:
-    """What an event may do, from its begin until the cluster is whole again."""
+    """What an event may do, from its begin until the cluster is whole again. Its licences can lapse earlier."""
 
     harm: Harm = Harm.NONE
     victims: tuple[str, ...] = ()           # Unless the harm is NONE, all instances on them may end.
@@ -54,7 +54,9 @@ class Impact:
     blocks_changes: bool = False            # Until the repair, healthy nodes may refuse changes or let them wait.
     alarms: bool = False                    # Until the repair, `health` must not say that all is well.
     bad_disks: tuple[str, ...] = ()         # These nodes do not count for the majority that must store a change.
-    fragile: tuple[str, ...] = ()           # These hosts may fail if another event disturbs a host too.
+    fragile: tuple[str, ...] = ()           # These hosts may fail if another event hits them or stirs the ring.
+    loser: str | None = None                # This node loses the contest, although it may have the lower id.
+    taken_along: tuple[str, ...] = ()       # The winner of the contest may not reach these hosts, and fence them.
     further_licences: tuple[Licence, ...] = ()      # They apply only if another event may interrupt a service.
     excuse: Excuse | None = None            # The harm and the licences are not what a user may expect of the event.
 
@@ -65,6 +67,11 @@ class Impact:
     @property
     def disturbs_host(self) -> bool:
         return bool(self.unreachable or self.bad_disks or self.fragile) or self.harm is not Harm.NONE
+
+    @property
+    def disturbed(self) -> set[str]:
+        """The hosts that the event itself hits. A fragile host is among them only if it is a victim."""
+        return {*self.victims, *self.unreachable, *self.bad_disks} if self.disturbs_host else set()
 
 
 class Verb(Enum):
@@ -88,11 +95,12 @@ class FalseWord(Exception):
 
 
 class Mismatch(LabError):
-    """An event has seen a rule broken. If another event of the round may be the cause, this counts as a refusal."""
+    """An event has seen a rule broken. If another event of the round explains that, this counts as a refusal."""
 
-    def __init__(self, rule: Rule, detail: str) -> None:
+    def __init__(self, rule: Rule, detail: str, may_come_later: bool = False) -> None:
         super().__init__(detail)
         self.rule = rule
+        self.may_come_later = may_come_later
 
 
 _KINDS: dict[str, type["Event"]] = {}
@@ -112,7 +120,12 @@ class Event:
     weight: ClassVar[float] = 1                 # How often it is drawn, compared with the others of its family.
     alone: ClassVar[bool] = False               # It gets a round of its own, which begins with a whole cluster.
     interruptible: ClassVar[bool] = False       # Its repair copes with a signal to the command of `Shell.administer`.
-    may_be_refused: ClassVar[bool] = False      # Otherwise a refusal by an undisturbed cluster is a violation.
+    valid_refusal: ClassVar[str] = ""           # A refusal that matches this pattern needs no other event as its cause.
+    licence_lapses: ClassVar[bool] = True       # It has done its harm once the cluster has come to rest.
+    repair_interrupts: ClassVar[bool] = False   # Its repair needs its licences too.
+    minds_failures: ClassVar[bool] = False      # It rightly stops or goes another way if any service fails.
+    needs_node_agents: ClassVar[bool] = False   # Its effect needs the node agents, their look-ups and their clocks.
+    heals_itself: ClassVar[bool] = False        # The arbiter gives its vote again without a repair.
     pauses_writer: ClassVar[bool] = False       # The nemesis makes no changes of its own from here to the repair's end.
 
     def __init_subclass__(cls) -> None:

@@ -1,6 +1,6 @@
 """The rule that a node which is healthy and in the quorate partition is never reset or fenced.
 
-The judge never asks the cluster. It knows which faults were applied, and derives from them who must survive.
+The judge knows which faults were applied, and derives from them who must survive.
 """
 import re
 from dataclasses import dataclass
@@ -59,21 +59,31 @@ def _verdict(situation: Situation, down: set[str], host: str) -> Verdict:
     contestants = situation.victims(Harm.CONTEST)
     if host in failed:
         return Verdict.VICTIM
-    if situation.victims(Harm.UNKNOWN):
+    if host in situation.victims(Harm.UNKNOWN):
         return Verdict.UNKNOWN
-    if host in contestants and not failed & contestants:
+    if host in situation.losers and not failed & contestants:
         return Verdict.VICTIM
     if host == situation.layout.remote and (failed or contestants):
         # Its owner may have failed. If no member can take the connection over, only fencing stops its services.
         if any(situation.strands_remote(gone | down) for gone in situation.outcomes):
             return Verdict.VICTIM
-    if host in leaving and situation.allows(Excuse.LEAVING_BESIDE_FAULT):
-        # A node that leaves while another host is gone may lose quorum before it has stopped its resources.
-        others = (failed | leaving) - {host}
-        return Verdict.NO_QUORUM if others else Verdict.HEALTHY
-    if situation.loses_quorum(failed | leaving):
+    others = (failed | leaving) - {host}
+    if host in leaving and _is_stop_unseen(situation, host, others):
+        return Verdict.VICTIM
+    # A node that leaves gives its vote up only when it has stopped its resources.
+    if situation.loses_quorum(others):
         return Verdict.NO_QUORUM
     if contestants & situation.victims(Harm.FAILS):
         # The failed node may have won the contest before it failed.
         return Verdict.UNKNOWN
     return Verdict.HEALTHY
+
+
+def _is_stop_unseen(situation: Situation, host: str, others: set[str]) -> bool:
+    """Whether no manager may remember that a host has stopped in order. The next one must then fence it."""
+    witnesses = set(situation.layout.nodes) - {host}
+    forgetful = others | situation.victims(Harm.CONTEST, Harm.UNKNOWN)
+    forgetful.update(node for impact in situation.impacts for node in impact.fragile)
+    # Only its owner sees the stop of a remote node, and any member may be the owner.
+    is_unseen = bool(witnesses & forgetful) if host == situation.layout.remote else witnesses <= forgetful
+    return is_unseen and situation.allows(Excuse.LEAVING_BESIDE_FAULT)

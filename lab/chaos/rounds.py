@@ -1,14 +1,15 @@
 """One round: its events are played, judged while they are in place, and repaired."""
-import math
 import time
 from collections.abc import Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager
-from dataclasses import dataclass
+from dataclasses import replace
 
 from labkit import LabError
 from labkit.excuses import Excuse
 
+from . import causes
+from .acts import Act, lapses, returns
 from .cluster import HEALTH_PAUSE_SECONDS, Cluster, lasting
 from .counts import Counts
 from .event import Change, Event, FalseWord, Family, Harm, Impact, Mismatch
@@ -18,26 +19,12 @@ from .hostwork.steps import REMOTE_DETECTION_SECONDS
 from .script import Play, Sleep, Step
 from .service_rules import false_preview, missing_services
 from .shell import Interrupted, Shell
-from .situation import Situation
+from .situation import Situation, Traces
 
 REVIVE_SECONDS = 10
 
 # A cluster at rest has this long to correct its health report, or to show the effect of a command.
 WORD_SECONDS = 45
-
-
-@dataclass
-class _Act:
-    """An event that has begun."""
-
-    event: Event
-    impact: Impact
-    begin: float
-    end: float = math.inf
-    preview: set[Change] | None = None
-    failure: LabError | FalseWord | None = None
-    is_checked: bool = False
-    is_repaired: bool = False
 
 
 @contextmanager
@@ -59,10 +46,12 @@ class Round:
         self._counts = counts
         self._settle_seconds = settle_seconds
         self._first_reform_seconds = self._world.reform_seconds
-        self._acts: list[_Act] = []
+        self._acts: list[Act] = []
         self._pool = ThreadPoolExecutor(16)
         self._playing: list[Future[None]] = []
         self._next_revival = 0.0
+        self._repair_begin: float | None = None
+        self._arbiter_returns: list[tuple[float, str]] = []
         self._excused: set[tuple[Excuse, object]] = set()
 
     def take(self, step: Step) -> None:
@@ -77,6 +66,8 @@ class Round:
         """Ends the round. Returns whether the cluster is whole again."""
         self._await_events()
         self._pool.shutdown()
+        self._note_traces()
+        self._repair_begin = time.time()
         if self._world.layout.remote:
             self._let_pass(Excuse.LONG_REMOTE_TIMEOUT)
         for act in self._acts:
@@ -91,6 +82,8 @@ class Round:
         self._next_revival = 0
         troubles = lasting(self._look_whole, self._limit)
         self.violations += troubles
+        self._note_traces()
+        self._note_left_out()
         if troubles:
             self._judge_health_without_services(Situation(self._world.layout))
         return not troubles
@@ -103,6 +96,29 @@ class Round:
     def _limit(self) -> float:
         # A takeover by watchdog and a hold-out last a multiple of the time that the ring needs to form again.
         return self._settle_seconds + self._world.fencing_factor * self._reform_seconds
+
+    def _note_traces(self) -> None:
+        if not self._acts:
+            return
+        resets = tuple((reset.time, reset.host) for reset in self._cluster.resets_since(self._acts[0].begin))
+        back = (*returns(self._acts, list(self._cluster.writer.answers)), *self._arbiter_returns)
+        traces = Traces(resets, back, lapses=lapses(self._acts), repair_begin=self._repair_begin)
+        self.situation = replace(self.situation, traces=traces)
+
+    def _note_left_out(self) -> None:
+        """A watchdog resets its host before the ring has logged the loss, if the ring does not form in time."""
+        if cuts := [act.begin for act in self._acts if act.impact.harm is Harm.UNKNOWN]:
+            silenced = {reset.host for reset in self._cluster.resets_since(cuts[0]) if "watchdog" in reset.cause}
+            left_out = frozenset({*silenced, *self._cluster.lost_quorum_since(cuts[0])})
+            self.situation = replace(self.situation, traces=replace(self.situation.traces, left_out=left_out))
+
+    def _note_arbiter(self) -> None:
+        """The arbiter takes no changes, so its return needs a question of its own."""
+        arbiter = self._world.layout.arbiter
+        blows = [act for act in self._acts if arbiter in act.impact.victims]
+        if arbiter and blows and all(act.event.heals_itself and act.has_succeeded for act in blows):
+            if self._cluster.has_arbiter():
+                self._arbiter_returns.append((time.time(), arbiter))
 
     def _let_pass(self, excuse: Excuse, subject: object = None) -> None:
         """A round looks at the same things repeatedly, but counts an excuse once for each subject."""
@@ -122,9 +138,12 @@ class Round:
     def _begin(self, step: Play) -> None:
         if step.event.pauses_writer:
             self._cluster.writer.pause()
+        self._note_arbiter()
+        for earlier in self._acts:
+            earlier.settled = None
         impact = step.event.impact(self._world)
         preview = None if self._acts else self._ask_preview(step.event)
-        act = _Act(step.event, impact, time.time(), preview=preview)
+        act = Act(step.event, impact, time.time(), preview=preview)
         self._acts.append(act)
         if precaution := step.event.precaution(self._world):
             self._counts.add_excuse(precaution)
@@ -143,13 +162,13 @@ class Round:
         try:
             return event.preview(self._world, self._cluster.shell)
         except (LabError, FalseWord) as failure:
-            if event.may_be_refused:
+            if causes.is_valid_refusal(event, failure):
                 self._counts.add_excuse(Excuse.REFUSED_WORK)
             else:
                 self.violations.append(Violation(Rule.FALSE_PREVIEW, f"{event.kind} got no preview: {failure}"))
             return None
 
-    def _play(self, act: _Act, shell: Shell) -> None:
+    def _play(self, act: Act, shell: Shell) -> None:
         try:
             with _host_errors():
                 act.event.play(self._world, shell)
@@ -161,43 +180,42 @@ class Round:
         for playing in self._playing:
             playing.result()
 
-    def _is_undisturbed(self, act: _Act) -> bool:
+    def _is_undisturbed(self, act: Act) -> bool:
         return all(other.impact == Impact() for other in self._acts if other is not act)
 
-    def _ended_undisturbed(self, act: _Act) -> bool:
-        return all(other.impact == Impact() for other in self._acts if other is not act and other.begin < act.end)
-
-    def _must_succeed(self, act: _Act) -> bool:
-        if act.event.family is Family.FAULT or act.event.may_be_refused:
-            return False
-        earlier = [other for other in self._acts if other is not act and other.begin < act.end]
-        return all(other.event.family is not Family.FAULT and other.impact == Impact() and other.end <= act.begin
-                   and other.failure is None for other in earlier)
-
-    def _judge_outcome(self, act: _Act) -> None:
+    def _judge_outcome(self, act: Act) -> None:
         kind = act.event.kind
         if isinstance(act.failure, Interrupted):
             self._counts.add(f"interrupted/{kind}")
-        elif isinstance(act.failure, Mismatch) and self._ended_undisturbed(act):
-            self.violations.append(Violation(act.failure.rule, f"{kind}: {act.failure}"))
         elif isinstance(act.failure, LabError):
-            self._counts.add(f"refused/{kind}")
-            self.refusals.append(f"{kind}: {act.failure}")
-            if self._must_succeed(act):
-                self.violations.append(Violation(Rule.STUCK, f"an undisturbed cluster refused {kind}: {act.failure}"))
-            elif isinstance(act.failure, Mismatch):
-                self._counts.add_excuse(Excuse.MISMATCH_BESIDE_EVENT)
-            elif act.event.family is not Family.FAULT:
-                self._counts.add_excuse(Excuse.REFUSED_WORK)
+            self._judge_refusal(act, act.failure)
         else:
             self._counts.add(f"{act.event.family.value}/{kind}")
             if act.failure:
                 self.violations.append(Violation(Rule.FALSE_WORD, f"{kind}: {act.failure}"))
 
+    def _judge_refusal(self, act: Act, failure: LabError) -> None:
+        kind = act.event.kind
+        others = [other for other in self._acts if other is not act and other.begin <= act.end]
+        is_explained = causes.is_explained(self._world, self.situation.at(act.end), act, others)
+        if isinstance(failure, Mismatch) and not is_explained:
+            self.violations.append(Violation(failure.rule, f"{kind}: {failure}"))
+            return
+        self._counts.add(f"refused/{kind}")
+        self.refusals.append(f"{kind}: {failure}")
+        if isinstance(failure, Mismatch):
+            self._counts.add_excuse(Excuse.MISMATCH_BESIDE_EVENT)
+        elif act.event.family is Family.FAULT:
+            return
+        elif is_explained:
+            self._counts.add_excuse(Excuse.REFUSED_WORK)
+        else:
+            self.violations.append(Violation(Rule.STUCK, f"no event explains the refusal of {kind}: {failure}"))
+
     def _rest(self) -> None:
         self._await_events()
         self._await_detection()
-        troubles = lasting(lambda: self._cluster.look_under_faults(self.situation), self._limit)
+        troubles = lasting(self._look_under_faults, self._limit)
         for missing, excuse in excused(self.situation, self._missing_services).items():
             self._let_pass(excuse, missing)
         if troubles:
@@ -211,9 +229,16 @@ class Round:
                 act.is_checked = True
                 self._judge_effect(act)
                 self._judge_preview(act)
+        if self.situation.must_come_to_rest and self._world.healthy_nodes:
+            for act in self._acts:
+                act.settled = act.settled or time.time()
         if self._known_trouble():
             self._counts.add("judged/health under faults")
             self.violations += lasting(self._look_for_alarm, WORD_SECONDS, HEALTH_PAUSE_SECONDS)
+
+    def _look_under_faults(self) -> Iterator[Violation]:
+        self._note_traces()
+        return self._cluster.look_under_faults(self.situation)
 
     def _missing_services(self, situation: Situation) -> Iterator[Violation]:
         return missing_services(self._world, situation) if situation.must_recover else iter(())
@@ -231,7 +256,7 @@ class Round:
             if act.impact.harm is Harm.FAILS and self._world.layout.remote in act.impact.victims:
                 time.sleep(max(0, act.end + REMOTE_DETECTION_SECONDS - time.time()))
 
-    def _judge_effect(self, act: _Act) -> None:
+    def _judge_effect(self, act: Act) -> None:
         undisturbed = self._is_undisturbed(act)
         can_ask = self.situation.must_take_changes and self._world.healthy_nodes
         if type(act.event).check is Event.check or not (undisturbed or can_ask):
@@ -249,7 +274,7 @@ class Round:
         self._counts.add("judged/effects")
         self.violations += lasting(look, WORD_SECONDS)
 
-    def _judge_preview(self, act: _Act) -> None:
+    def _judge_preview(self, act: Act) -> None:
         if act.preview is None:
             return
         observer = self._world.observer
@@ -280,18 +305,18 @@ class Round:
         if missing := next(missing_services(self._world, situation), None):
             self.violations += self._cluster.look_at_health(missing.detail)
 
-    def _try_repairs(self, acts: list[_Act], revives: bool) -> Iterator[Violation]:
+    def _try_repairs(self, acts: list[Act], revives: bool) -> Iterator[Violation]:
         """Tries all open repairs, also after one has failed. It may need the quorum that a later one brings back."""
         failures: list[Violation] = []
         for act in acts:
-            if act.is_repaired:
+            if act.repaired is not None:
                 continue
-            if revives and (repaired := [other for other in self._acts if other.is_repaired]):
+            if revives and (repaired := [other for other in self._acts if other.repaired is not None]):
                 self._revive(repaired)
             failures += self._try_repair(act)
         return iter(failures)
 
-    def _try_repair(self, act: _Act) -> list[Violation]:
+    def _try_repair(self, act: Act) -> list[Violation]:
         kind = act.event.kind
         try:
             with _host_errors():
@@ -300,14 +325,14 @@ class Round:
             self.violations.append(Violation(Rule.FALSE_WORD, f"the repair of {kind}: {failure}"))
         except LabError as failure:
             return [Violation(Rule.STUCK, f"the repair of {kind} fails: {failure}")]
-        act.is_repaired = True
+        act.repaired = time.time()
         return []
 
     def _look_whole(self) -> Iterator[Violation]:
         self._revive(self._acts)
         return self._cluster.look_whole()
 
-    def _revive(self, acts: list[_Act]) -> None:
+    def _revive(self, acts: list[Act]) -> None:
         if time.monotonic() >= self._next_revival:
             must_wait = self._cluster.revive(host for act in acts for host in act.impact.victims)
             if must_wait:

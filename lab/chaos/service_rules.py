@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from labkit.excuses import Excuse
 
-from .event import Change, Licence, Verb
+from .event import Change, Harm, Licence, Verb
 from .excusing import excused
 from .findings import Rule, Violation
 from .shell import clock
@@ -72,28 +72,52 @@ def _unlicensed(
             detail = f"{service.name} {verb} on {instance.host} at {clock(instance.end)}"
             yield Violation(Rule.NEEDLESS_INTERRUPTION, detail)
     for gap in gaps:
-        then = situation.at(gap.end or math.inf)
+        then = situation.at(gap.end or math.inf, since=gap.begin)
         licences = _all_licences(then, gone) + [Licence(host=host) for host in then.unreachable]
-        # The primary of two nodes commits alone only once the other node is fenced.
-        may_wait = _may_lack_copies(then) or (len(then.layout.nodes) == 2 and then.harmed)
-        if may_wait and then.allows(Excuse.DATABASE_WAITS):
-            licences += [Licence(service.name) for service in services.values() if service.is_lossless]
+        licences += [Licence(service.name) for service in services.values() if _commits_wait(then, service, instances)]
         if gap.service not in _exposed(licences, services, instances):
             length = f"for {gap.end - gap.begin:.1f} s" if gap.end else "any more"
             detail = f"the client of {gap.service} got no answer {length} after {clock(gap.begin)}"
             yield Violation(Rule.NEEDLESS_INTERRUPTION, detail)
 
 
-def _may_lack_copies(situation: Situation) -> bool:
-    """Whether two copies of a database may have been hit, so that the others cannot prove to be complete."""
-    blows = sum(impact.interrupts or impact.disturbs_host for impact in situation.impacts)
-    return blows > 1 or len(situation.harmed) > 1
+def _commits_wait(situation: Situation, service: Service, instances: Sequence[Instance]) -> bool:
+    """A primary without a standby holds its commits back. Of two nodes, it waits until the other one is fenced."""
+    nodes = situation.layout.nodes
+    lacks_only_peer = len(nodes) == 2 and not situation.harmed.isdisjoint(nodes)
+    may_wait = lacks_only_peer or len(_lost_copies(situation, service, instances)) > 1
+    return service.is_lossless and may_wait and situation.allows(Excuse.DATABASE_WAITS)
+
+
+def _lacks_complete_copy(situation: Situation, service: Service, instances: Sequence[Instance]) -> bool:
+    """Only the primary and a standby are known to have all commits, so both must have been hit."""
+    lost = _lost_copies(situation, service, instances)
+    may_wait = len(lost) > 1 and not lost.isdisjoint(_primaries(situation, service, instances))
+    return service.is_lossless and may_wait and situation.allows(Excuse.DATABASE_WAITS)
+
+
+def _lost_copies(situation: Situation, service: Service, instances: Sequence[Instance]) -> set[str]:
+    """Returns the nodes whose copy of a database an event has hit. A switchover hits primaries only beside a fault."""
+    hit = situation.harmed.union(*(impact.disturbed for impact in situation.impacts))
+    hit.update(node for node in situation.layout.nodes if _covers(situation.licences, service, node, Role.STARTED))
+    hit &= set(situation.layout.nodes)
+    demoted = {node for node in _primaries(situation, service, instances)
+               if _covers(situation.licences, service, node, Role.PROMOTED)}
+    return hit | demoted if hit else hit
+
+
+def _primaries(situation: Situation, service: Service, instances: Sequence[Instance]) -> set[str]:
+    """Returns the nodes that have been the primary since the round's first event."""
+    begin = min((time for time, _ in situation.history), default=math.inf)
+    return {each.host for each in instances
+            if (each.service, each.role) == (service.name, Role.PROMOTED) and (each.end or math.inf) >= begin}
 
 
 def _all_licences(situation: Situation, gone: set[str]) -> list[Licence]:
-    if not situation.keeps_quorum or situation.strands_remote(gone & situation.harmed):
+    absent = (gone & situation.harmed) | situation.victims(Harm.UNKNOWN)
+    if not situation.keeps_majority or situation.strands_remote(gone & situation.harmed):
         return [Licence()]
-    return situation.licences + [Licence(host=host) for host in gone & situation.harmed]
+    return situation.licences + [Licence(host=host) for host in absent]
 
 
 def _covers(licences: Sequence[Licence], service: Service, host: str, role: Role) -> bool:
@@ -135,7 +159,7 @@ def missing_services(world: World, situation: Situation) -> Iterator[Violation]:
 
 
 def _may_be_down(world: World, situation: Situation, service: Service) -> bool:
-    if service.is_lossless and _may_lack_copies(situation) and situation.allows(Excuse.DATABASE_WAITS):
+    if service.is_lossless and _lacks_complete_copy(situation, service, world.observer.instances()):
         return True
     hosts = set(world.possible_hosts(service))
     until_repair = [licence for licence in situation.licences if licence.stays_down]

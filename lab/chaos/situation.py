@@ -1,4 +1,6 @@
-"""What follows from the events of a round. The nemesis derives it from their impacts, and never asks the cluster."""
+"""What follows from the events of a round. The nemesis derives it from their impacts and their traces."""
+import itertools
+import math
 from dataclasses import dataclass, replace
 
 from labkit.excuses import Excuse
@@ -8,12 +10,32 @@ from .layout import Layout
 
 _EXCUSE_OF_HARM = {Harm.CONTEST: Excuse.EITHER_OF_TWO, Harm.UNKNOWN: Excuse.PARTIAL_CUT}
 
+Moments = tuple[tuple[float, str], ...]
+
+
+@dataclass(frozen=True)
+class Traces:
+    """What has really happened in a round. An excuse applies only if they show its cause."""
+
+    resets: Moments = ()
+    returns: Moments = ()                           # The host has proved that it takes part again.
+    left_out: frozenset[str] = frozenset()          # A partial cut has cost these nodes their quorum.
+    lapses: tuple[tuple[float, int], ...] = ()      # The licences of the event with this index have ended.
+    repair_begin: float | None = None
+
+    def until(self, time: float) -> "Traces":
+        is_repairing = self.repair_begin is not None and self.repair_begin <= time
+        return replace(self, resets=tuple(each for each in self.resets if each[0] <= time),
+                       returns=tuple(each for each in self.returns if each[0] <= time),
+                       repair_begin=self.repair_begin if is_repairing else None)
+
 
 @dataclass(frozen=True)
 class Situation:
     layout: Layout
     history: tuple[tuple[float, Impact], ...] = ()
     denied: frozenset[Excuse] = frozenset()     # A verdict denies none. chaos/excusing.py does, to count them.
+    traces: Traces = Traces()
 
     def allows(self, excuse: Excuse | None) -> bool:
         return excuse not in self.denied
@@ -21,9 +43,12 @@ class Situation:
     def after(self, impact: Impact, time: float) -> "Situation":
         return replace(self, history=(*self.history, (time, impact)))
 
-    def at(self, time: float) -> "Situation":
-        """Leaves out the events that began later, because they excuse nothing."""
-        return replace(self, history=tuple((begin, impact) for begin, impact in self.history if begin <= time))
+    def at(self, time: float, since: float | None = None) -> "Situation":
+        """Leaves out what excuses nothing at a time, or in a span up to it: later events, and lapsed licences."""
+        lapsed = {index for end, index in self.traces.lapses if end < (time if since is None else since)}
+        history = tuple((begin, replace(impact, licences=()) if index in lapsed else impact)
+                        for index, (begin, impact) in enumerate(self.history) if begin <= time)
+        return replace(self, history=history, traces=self.traces.until(time))
 
     @property
     def impacts(self) -> list[Impact]:
@@ -32,10 +57,16 @@ class Situation:
     def victims(self, *harms: Harm) -> set[str]:
         hosts = {host for impact in self.impacts if impact.harm in harms for host in impact.victims
                  if self.allows(impact.excuse) and self.allows(_EXCUSE_OF_HARM.get(impact.harm))}
-        has_second_fault = sum(impact.disturbs_host for impact in self.impacts) > 1
-        if Harm.FAILS in harms and has_second_fault and self.allows(Excuse.FRAGILE_HOST):
-            hosts.update(host for impact in self.impacts for host in impact.fragile)
+        if Harm.FAILS in harms:
+            hosts |= self._failing_by_the_way()
+        if Harm.UNKNOWN in harms and self.has_partial_cut:
+            # Any victim may hold the connection of the remote node.
+            hosts |= self.traces.left_out | self._remote
         return hosts
+
+    @property
+    def has_partial_cut(self) -> bool:
+        return self.allows(Excuse.PARTIAL_CUT) and any(impact.harm is Harm.UNKNOWN for impact in self.impacts)
 
     @property
     def harmed(self) -> set[str]:
@@ -48,18 +79,37 @@ class Situation:
         return {host for impact in self.impacts for host in impact.unreachable}
 
     @property
+    def losers(self) -> set[str]:
+        """The nodes that may lose a contest. The lower id wins, unless another event may have held that node up."""
+        contestants = self.victims(Harm.CONTEST)
+        if not contestants:
+            return set()
+        contest, *others = sorted(self.impacts, key=lambda impact: impact.harm is not Harm.CONTEST)
+        if any(other.disturbed & set(self.layout.voters) for other in others):
+            return contestants
+        higher = self.layout.nodes[-1]
+        return {contest.loser or higher} | (set() if self.traces.repair_begin is None else {higher})
+
+    @property
     def outcomes(self) -> list[set[str]]:
         """The hosts that may be gone. A contest has one such set for each possible loser."""
         gone = self.victims(Harm.LEAVES, Harm.FAILS)
-        return [gone | {loser} for loser in sorted(self.victims(Harm.CONTEST))] or [gone]
+        return [gone | {loser} for loser in sorted(self.losers)] or [gone]
+
+    @property
+    def keeps_majority(self) -> bool:
+        return not any(map(self.loses_quorum, self.outcomes))
 
     @property
     def keeps_quorum(self) -> bool:
         """Whether the unharmed hosts are certain to have quorum throughout."""
-        return not self.victims(Harm.UNKNOWN) and not any(map(self.loses_quorum, self.outcomes))
+        return self.keeps_majority and not self.has_partial_cut
 
     def loses_quorum(self, gone: set[str]) -> bool:
-        return self.allows(Excuse.NO_MAJORITY) and not has_quorum(self.layout, gone)
+        """Whether so many of these hosts were away at the same time that the others held no majority."""
+        moments = {math.inf, *(time for host in gone for time in self._blows(host))}
+        away = ({host for host in gone if self._is_away(host, moment)} for moment in moments)
+        return self.allows(Excuse.NO_MAJORITY) and not all(has_quorum(self.layout, hosts) for hosts in away)
 
     @property
     def must_recover(self) -> bool:
@@ -76,6 +126,12 @@ class Situation:
         return self.must_recover or not self.harmed
 
     @property
+    def must_come_to_rest(self) -> bool:
+        """The cluster is not idle while a change waits for a disk, or while it tries to reach a lost remote node."""
+        stores_at_once = self.must_take_changes and not any(impact.bad_disks for impact in self.impacts)
+        return self.must_recover and stores_at_once and self.layout.remote not in self.harmed
+
+    @property
     def licences(self) -> list[Licence]:
         """The licences that the events have named. Those for their victims come on top."""
         licences = [licence for impact in self.impacts for licence in impact.licences
@@ -89,6 +145,44 @@ class Situation:
         if not self.allows(Excuse.STRANDED_REMOTE):
             return False
         return all(node in gone or Licence(host=node) in self.licences for node in self.layout.nodes)
+
+    @property
+    def _remote(self) -> set[str]:
+        return set(self.layout.workers) - set(self.layout.nodes)
+
+    def _blows(self, host: str) -> list[float]:
+        """Returns the times at which a host went away, or may have."""
+        events = [begin for begin, impact in self.history if host in (*impact.victims, *impact.fragile)]
+        return events + [time for time, victim in self.traces.resets if victim == host]
+
+    def _is_away(self, host: str, moment: float) -> bool:
+        blows = self._blows(host)
+        earlier = [time for time in blows if time <= moment]
+        return not self._has_returned(host, max(earlier), moment) if earlier else not blows
+
+    def _has_returned(self, host: str, since: float, until: float) -> bool:
+        return any(other == host and since < time <= until for time, other in self.traces.returns)
+
+    def _failing_by_the_way(self) -> set[str]:
+        """Returns the hosts that may fail although no event has aimed at that."""
+        hosts: set[str] = set()
+        if self.allows(Excuse.EITHER_OF_TWO):
+            hosts.update(host for impact in self.impacts for host in impact.taken_along)
+        if self.allows(Excuse.FRAGILE_HOST):
+            hosts.update(host for (begin, first), (later, second) in itertools.permutations(self.history, 2)
+                         for host in first.fragile
+                         if self._strains(second, host) and not self._has_returned(host, begin, later))
+        return hosts
+
+    def _strains(self, impact: Impact, host: str) -> bool:
+        """Whether an event can delay a host's new manager, or make the host need its disk or a new connection."""
+        members = set(self.layout.nodes)
+        stirred = {*impact.unreachable, *(() if impact.harm is Harm.NONE else impact.victims)}
+        if host in impact.disturbed or stirred & members:
+            return True
+        if host in members:
+            return 2 * len(members - set(impact.bad_disks)) <= len(members)
+        return not members.isdisjoint(impact.fragile)
 
 
 def has_quorum(layout: Layout, gone: set[str]) -> bool:

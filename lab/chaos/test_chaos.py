@@ -105,8 +105,9 @@ class ResetTests(unittest.TestCase):
         self.assertEqual([Verdict.HEALTHY], verdicts(THREE, [stop], "n1"))
         self.assertEqual([Verdict.NO_QUORUM], verdicts(THREE, [stop, fails("n2")], "n3"))
 
-    def test_a_partly_connected_network_is_not_judged(self) -> None:
-        self.assertEqual([Verdict.UNKNOWN], verdicts(THREE, [Impact(Harm.UNKNOWN, ("n1",))], "n2"))
+    def test_a_partly_connected_network_may_cost_only_the_ends_of_the_cut(self) -> None:
+        cut = [Impact(Harm.UNKNOWN, ("n1", "n2"))]
+        self.assertEqual([Verdict.UNKNOWN, Verdict.HEALTHY], verdicts(THREE, cut, "n2", "n3"))
 
     def test_a_fault_excuses_nothing_before_it(self) -> None:
         self.assertEqual([Verdict.HEALTHY], judge_resets(situation(fails("n1")), [Reset(5, "n1", "fence reboot")]))

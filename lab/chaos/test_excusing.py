@@ -44,7 +44,7 @@ def judged(now: Situation, *instances: Instance, resets: Sequence[str] = (),
 
 def played(*events: Event, world: World | None = None) -> dict[str, int]:
     """Returns the excuses of a round with two rests, on a cluster in which every look finds nothing."""
-    cluster = mock.Mock(world=world or world_with("ip", runs("ip", "n3")), powerless=set())
+    cluster = mock.MagicMock(world=world or world_with("ip", runs("ip", "n3")), powerless=set())
     cluster.look_whole.return_value = iter(())
     cluster.look_under_faults.return_value = iter(())
     cluster.revive.return_value = False
@@ -75,10 +75,10 @@ class VerdictTests(unittest.TestCase):
 
     def test_a_partial_cut_counts_what_nothing_else_explains(self) -> None:
         now = situation(fails("n1"), Impact(Harm.UNKNOWN, ("n2",)))
-        self.assertEqual({"partial-cut": 2}, judged(now, ended("ip", "n3"), ended("db", "n1"), resets=["n3", "n1"]))
+        self.assertEqual({"partial-cut": 2}, judged(now, ended("ip", "n2"), ended("db", "n1"), resets=["n2", "n1"]))
 
     def test_the_loser_of_two_nodes_is_counted(self) -> None:
-        self.assertEqual({"either-of-two": 1}, judged(situation(CONTEST, layout=TWO), resets=["n1"]))
+        self.assertEqual({"either-of-two": 1}, judged(situation(CONTEST, layout=TWO), resets=["n2"]))
 
     def test_the_known_faults_of_a_manager_have_their_own_names(self) -> None:
         demoted = ended("db", "n1", role=Role.PROMOTED)
@@ -131,3 +131,4 @@ class SumTests(unittest.TestCase):
         with redirect_stdout(io.StringIO()) as output:
             self.assertEqual(0, nemesis.add_up(folders, must_publish=False))
         self.assertEqual("excuses: 2 (fragile-host 2)", output.getvalue().splitlines()[-2])
+        self.assertRegex(output.getvalue().splitlines()[-3], "^unused excuses: boot-order, (?!.*fragile-host)")

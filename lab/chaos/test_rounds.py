@@ -47,7 +47,7 @@ class Order(Event):
 
     def play(self, world: World, shell: Shell) -> None:
         if self.ending == "refused":
-            raise Refused("no")
+            raise Refused("no quorum")
         if self.ending == "interrupted":
             raise Interrupted("SIGINT")
         if self.ending == "file is gone":
@@ -68,7 +68,7 @@ def make_world() -> World:
 
 def broken_rules(*events: Event) -> list[Rule]:
     """Plays a round on a cluster in which every look finds nothing."""
-    cluster = mock.Mock(world=make_world(), powerless=set())
+    cluster = mock.MagicMock(world=make_world(), powerless=set())
     cluster.look_whole.return_value = iter(())
     cluster.look_under_faults.return_value = iter(())
     current = Round(cluster, Counts(), 0)
@@ -114,7 +114,7 @@ class RoundTests(unittest.TestCase):
 
     def test_the_victim_of_repaired_work_is_revived_for_the_next_repair(self) -> None:
         revived: list[str] = []
-        cluster = mock.Mock(world=make_world(), revive=revived.extend, look_whole=lambda: iter(()))
+        cluster = mock.MagicMock(world=make_world(), revive=revived.extend, look_whole=lambda: iter(()))
 
         def repair(order: Order, *_: object) -> None:
             if order.harm is Harm.NONE and order.node not in revived:

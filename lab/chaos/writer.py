@@ -3,8 +3,10 @@ import itertools
 import re
 import threading
 import time
+from collections import deque
 from collections.abc import Iterator
 from random import Random
+from typing import NamedTuple
 
 from labkit import Result
 
@@ -13,12 +15,22 @@ from .world import World
 
 WRITE_SECONDS = 4
 KEPT_ATTRIBUTES = 20
+KEPT_ANSWERS = 1000
+
+
+class Answer(NamedTuple):
+    """A node has acknowledged a change, so it was a member of a partition with quorum."""
+
+    node: str
+    begin: float
+    end: float
 
 
 class Writer:
     def __init__(self, world: World, seed: int) -> None:
         self.count = 0
         self.is_paused = False
+        self.answers: deque[Answer] = deque(maxlen=KEPT_ANSWERS)
         self._world = world
         self._chance = Random(seed)
         # A run that resumes on a kept lab must not use a name again.
@@ -43,9 +55,11 @@ class Writer:
     def write(self, node: str) -> Result:
         name = f"w{next(self._numbers)}"
         holder = self._world.layout.nodes[0]
+        begin = time.time()
         result = self._change(node, "crm_attribute", "-N", holder, "-l", "forever", "-n", name, "--update=1")
         if result.succeeded:
             self._world.acknowledged.add(name)
+            self.answers.append(Answer(node, begin, time.time()))
             self.count += 1
         return result
 

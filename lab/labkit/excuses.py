@@ -31,36 +31,41 @@ _END = "needless-interruption, stuck"
 class Excuse(Enum):
     NAMED_LICENCE = Entry(
         "nemesis.py", _END,
-        "A service on a healthy host is interrupted or down, and an event of the round has named it or that host.",
-        "The event kills, moves, disables or changes it. Too wide: the licence lasts until the end of the round.")
+        "A service on a healthy host is interrupted or down, and an event has named it or that host.",
+        "The event kills, moves, disables or changes it. The [licence](../../lab/NEMESIS.md#licences) lapses when "
+        "the event has done that.")
     UNREACHABLE_HOST = Entry(
         "nemesis.py", _END,
         "A client gets no answer from a host that is paused or cut off, while the service stays there.",
         "The cluster is meant to wait out such a pause.")
     NO_MAJORITY = Entry(
         "nemesis.py", _RESET_OR_END,
-        "A healthy host is reset or a service is down, while the hosts that no event has hit hold no majority.",
-        "Nodes without quorum must stop. Too wide: the events need not overlap in time.")
+        "A healthy host is reset or a service is down, after so many hosts were away at once that the others held no "
+        "majority.",
+        "Nodes without quorum must stop. A node counts as away until it has acknowledged a change again.")
     STRANDED_REMOTE = Entry(
         "nemesis.py", _RESET_OR_END,
         "A remote node is reset or its services stop, while every member has failed, has left or is in standby.",
         "No member can run the connection.")
     LEAVING_BESIDE_FAULT = Entry(
         "nemesis.py", "healthy-reset",
-        "A node that leaves in order is reset while another host is gone.",
-        "It may lose quorum before it has stopped its resources. Too wide: nothing checks that it did.")
+        "A node that leaves in order is reset, after every other manager has ended too. For a remote node, one is "
+        "enough.",
+        "A manager that has not seen the stop must fence the node.")
     RECOVERY_BLOCKED = Entry(
         "nemesis.py", "stuck",
         "A service is down before the repair, while fencing may be impossible.",
         "The cluster must not start a service before its last host is fenced.")
     EITHER_OF_TWO = Entry(
         "nemesis.py", _RESET_OR_END,
-        "Two nodes lose each other, and one of them is reset or loses its services.",
-        "One of them must be fenced. Too wide: the lower id should win, but either may.")
+        "Two nodes lose each other, and the one with the higher id is reset or loses its services. The other one may "
+        "lose only if it cannot reach the device, or if a second event hits a voter.",
+        "One of them must be fenced. A winner without a network also fences the remote node.")
     DATABASE_WAITS = Entry(
         "nemesis.py", _END,
-        "A replicated database is down after two events, or after a fault of two hosts or of one of two nodes.",
-        "It waits rather than lose a write. Too wide: nothing checks that a complete copy is missing.")
+        "A replicated database is down after events have hit its primary and another copy. Or commits wait after "
+        "events have hit two copies, or one of two nodes.",
+        "It waits rather than lose a write.")
     REPLICATION_DISTURBED = Entry(
         "nemesis.py", _END,
         "Redis is down after an event that may interrupt services, beside a fault of its link or of a node's disk.",
@@ -75,20 +80,25 @@ class Excuse(Enum):
         KnownFault("stalled-manager"))
     FRAGILE_HOST = Entry(
         "nemesis.py", _RESET_OR_END,
-        "A host with a restarted manager, a failing disk or hanging look-ups goes down beside a second fault.",
-        "A second fault can delay the manager or need the disk. Too wide: any fault of any host counts.")
+        "A host with a restarting manager or a failing disk goes down, and a second fault has hit it, the ring or "
+        "half of the disks. Or a remote node goes down while look-ups hang and a member is hit.",
+        "The second fault delays the manager, or needs the disk or a new connection.")
     PARTIAL_CUT = Entry(
         "nemesis.py", _RESET_OR_END,
-        "Any host is reset or any service is down, while the network is partly connected.",
-        "The nemesis cannot know which nodes the ring leaves out. Too wide: it allows everything.")
+        "The network is partly connected. A host at the cut, a remote node, or a node that has lost its quorum is "
+        "reset or loses its services. Or a service waits for the repair.",
+        "The ring may leave out either end of the cut. For another node, its log must show the loss of quorum, or "
+        "its watchdog must have fired.")
     REFUSED_WORK = Entry(
         "nemesis.py", "stuck, false-preview",
-        "The cluster refuses valid work beside another event, or work whose kind may always be refused.",
-        "A refusal can be the safe answer. Too wide: nothing checks its reason.")
+        "The cluster refuses valid work, and its answer fits [a cause](../../lab/NEMESIS.md#causes) that another "
+        "event has set.",
+        "A refusal can be the safe answer.")
     MISMATCH_BESIDE_EVENT = Entry(
         "nemesis.py", "false-word, needless-interruption, false-preview",
-        "A job sees a missing effect or a wrong call of an agent, beside another event that has an impact.",
-        "The other event may be the cause. Too wide: nothing checks that it is.")
+        "A job sees a missing effect or a wrong call of an agent, and another event has set [a "
+        "cause](../../lab/NEMESIS.md#causes) for that.",
+        "The cluster has to react to both events.")
     PREVIEW_BESIDE_EVENT = Entry(
         "nemesis.py", "false-preview",
         "The changes of a round differ from a preview, beside another event that has an impact.",

@@ -34,15 +34,19 @@ def _keep_host(lab: Lab, host: str, folder: Path) -> None:
         source = lab.path_on_disk(host, name)
         for file in source.glob("*"):
             _copy(file, folder / source.name / file.name)
+    if journal := read_journal(lab, host, "--output=short-precise"):
+        (folder / "journal.log").write_text(journal)
 
-    # The machine's journalctl reads the files, because a host that hangs could not do that.
+
+def read_journal(lab: Lab, host: str, *options: str) -> str:
+    """The machine's journalctl reads the files, because a host that hangs could not do that."""
     journals = list(lab.path_on_disk(host, "/var/log/journal").glob("*/*.journal*"))
     if init := lab.process_of(host):
         journals += (init / "root/run/log/journal").glob("*/*.journal*")
-    if journals:
-        with (folder / "journal.log").open("w") as log:
-            subprocess.run(["journalctl", "--output=short-precise", *(f"--file={file}" for file in journals)],
-                           stdout=log, stderr=subprocess.STDOUT, check=False)
+    if not journals:
+        return ""
+    return subprocess.run(["journalctl", *options, *(f"--file={file}" for file in journals)], text=True,
+                          errors="replace", stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False).stdout
 
 
 def _copy(source: Path, target: Path) -> None:

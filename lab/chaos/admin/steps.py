@@ -90,7 +90,7 @@ class Administrator:
         begin = time.time()
         output = self.ask(step, way, may_be_interrupted)
         if way.waits and (late := expected - self._journal.unjudged()):
-            raise self._mismatch(Rule.FALSE_WORD, way, f"it returned without {print_calls(late)}")
+            raise self._mismatch(Rule.FALSE_WORD, way, f"it returned without {print_calls(late)}", may_come_later=True)
 
         def missing() -> str:
             if absent := expected - self._journal.unjudged():
@@ -98,7 +98,7 @@ class Administrator:
             return self.look(step, begin, output).missing(step.effects)
 
         if not poll(lambda: not missing(), self._effect_seconds(step), pause=0.3):
-            raise self._mismatch(Rule.FALSE_WORD, way, missing() or "the effect came too late")
+            raise self._mismatch(Rule.FALSE_WORD, way, missing() or "the effect came too late", may_come_later=True)
         self.await_rest(self._host(step))
         self._judge_calls(way, expected, moves)
 
@@ -172,8 +172,8 @@ class Administrator:
     def _host(self, step: Step) -> str:
         return fill(step.on, self._values)
 
-    def _mismatch(self, rule: Rule, way: Way, detail: str) -> Mismatch:
-        return Mismatch(rule, f"after '{fill(way.line, self._values)[:250]}', {detail}")
+    def _mismatch(self, rule: Rule, way: Way, detail: str, may_come_later: bool = False) -> Mismatch:
+        return Mismatch(rule, f"after '{fill(way.line, self._values)[:250]}', {detail}", may_come_later)
 
 
 def _by_name(choices: Sequence[Ways | str]) -> dict[str, Way]:

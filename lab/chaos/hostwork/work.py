@@ -106,7 +106,7 @@ class HostWork(Event):
         self.go_on(world, terminal)
         self.note(world, terminal)
         self._is_done = True
-        self._is_check_due = not self.may_be_refused
+        self._is_check_due = not self.valid_refusal
 
 
 @dataclass

@@ -181,6 +181,7 @@ class EditParameter(ServiceJob):
 
     kind = "edit-parameter"
     weight = 2
+    repair_interrupts = True
     steps = [Step(pcs("resource update {resource} nic=eth0"),
                   "crm resource param {resource} set nic eth0",
                   "crm_resource -r {resource} -p nic -v eth0",

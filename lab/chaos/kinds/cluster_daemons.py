@@ -68,7 +68,7 @@ class KillNode(HostWork):
     _daemons: set[int] = field(init=False, default_factory=set)
 
     # The peers may fence the host before the command has returned.
-    may_be_refused = True
+    valid_refusal = r"ended with (-9|125|137|255):"
 
     def claims(self, world: World) -> set[str]:
         return {"ring", f"node:{self.via}"}

@@ -226,7 +226,7 @@ class SetFailoverGoal(RingChange):
     family = Family.RELOAD
     weight = 0.5
     alone = True
-    may_be_refused = True
+    valid_refusal = "these hosts cannot fail over in"
     command = commands.SET_GOAL
     seconds: int | None = None
 

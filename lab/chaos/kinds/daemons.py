@@ -17,6 +17,7 @@ STOP_SECONDS = 30
 
 
 class Kill(HostFault):
+    heals_itself = True
     unit: ClassVar[str]
 
     def play(self, world: World, shell: Shell) -> None:

@@ -15,6 +15,8 @@ _COPY_SECONDS = 300
 @dataclass
 class _CopyEvent(Event):
     weight = 4
+    # The keeper recovers a server within one instance, so the cluster can seem at rest meanwhile.
+    licence_lapses = False
 
     service: str
     host: str

@@ -10,6 +10,8 @@ from ..world import World
 
 
 class Healed(Event):
+    licence_lapses = False
+
     def repair(self, world: World, shell: Shell) -> None:
         shell.lab("heal")
 
@@ -23,12 +25,11 @@ class Cut(HostFault, Healed):
         layout = world.layout
         if self.host not in layout.nodes or not has_two_votes(world):
             return super().impact(world)
-        if layout.remote and not layout.fence_over_network:
-            # The node may win the race, and then fence the remote node too, because it does not reach that either.
-            return Impact(Harm.UNKNOWN, layout.workers)
-        # If the fence device needs the network, the node can only win at the moment of the repair.
-        return Impact(Harm.CONTEST, layout.nodes, unreachable=(self.host,),
-                      blocks_recovery=not layout.fence_over_network)
+        if layout.fence_over_network:
+            # The node cannot reach the device, so it can win only at the moment of the repair.
+            return Impact(Harm.CONTEST, layout.nodes, unreachable=(self.host,), loser=self.host)
+        return Impact(Harm.CONTEST, layout.nodes, unreachable=(self.host,), blocks_recovery=True,
+                      taken_along=OfRemote.targets(world))
 
     def play(self, world: World, shell: Shell) -> None:
         shell.lab("cut", self.host)

@@ -31,6 +31,7 @@ class Reboot(HostFault):
     """The host is reset. It may be back before the others have missed it."""
 
     kind = "reboot"
+    heals_itself = True
 
     def play(self, world: World, shell: Shell) -> None:
         shell.lab("reboot", self.host)
