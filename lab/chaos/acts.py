@@ -58,7 +58,7 @@ def lapses(acts: Sequence[Act]) -> tuple[tuple[float, int], ...]:
 
 
 def _lapse(act: Act, others: Sequence[Impact]) -> float | None:
-    if not act.event.licence_lapses:
+    if not act.event.licence_lapses or any(other.unmanaged for other in others):
         return None
     if act.event.family is Family.FAULT:
         return act.settled

@@ -95,7 +95,7 @@ class Cluster:
             asked = self._chance.choice(witnesses)
             if situation.must_come_to_rest:
                 yield from self._unfinished_actions(asked)
-            yield from self._look_at_status(asked, members=())
+            yield from self._look_at_status(asked, (), situation)
         if situation.must_take_changes and not self.writer.is_paused:
             yield from self._refused_changes(witnesses)
 
@@ -105,7 +105,7 @@ class Cluster:
             yield Violation(Rule.STUCK, f"{host} has no power")
         yield from missing_services(self.world, Situation(layout))
         yield from self._moving_services()
-        yield from self._look_at_status(layout.nodes[0], layout.workers)
+        yield from self._look_at_status(layout.nodes[0], layout.workers, Situation(layout))
         for host in layout.hosts:
             for unit, state in self._unit_states(host).items():
                 if state != "active":
@@ -116,7 +116,7 @@ class Cluster:
         yield from self._missing_votes()
         yield from self._unfinished_actions(layout.nodes[0])
         for node in layout.nodes[1:]:
-            yield from self._look_at_status(node, layout.workers)
+            yield from self._look_at_status(node, layout.workers, Situation(layout))
         yield from missing_services(self.world, Situation(layout))
 
     def look_at_health(self, trouble: str = "") -> Iterator[Violation]:
@@ -160,7 +160,7 @@ class Cluster:
         if not answer.succeeded:
             yield Violation(Rule.STUCK, f"the cluster does not come to rest: {answer.text}")
 
-    def _look_at_status(self, asked: str, members: Iterable[str]) -> Iterator[Violation]:
+    def _look_at_status(self, asked: str, members: Iterable[str], situation: Situation) -> Iterator[Violation]:
         status = self._status(asked)
         if status is None:
             yield Violation(Rule.STUCK, f"{asked} gives no status")
@@ -170,7 +170,9 @@ class Cluster:
                 yield Violation(Rule.STUCK, f"{asked} shows {node} as {', '.join(oddities)}")
         if status.is_fencing:
             yield Violation(Rule.STUCK, f"{asked} shows a pending fencing")
-        yield from false_status(self.world, status, self.powerless)
+        # Only the monitor of its connection notices the loss of a remote node.
+        unwatched = {self.world.layout.remote} if situation.holds_members else set()
+        yield from false_status(self.world, status, self.powerless - unwatched, situation.unmanaged)
 
     def _refused_changes(self, nodes: Iterable[str]) -> Iterator[Violation]:
         for node in nodes:

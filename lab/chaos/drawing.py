@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from random import Random
 
 from .acts import hosts_named
-from .event import Event, Family
+from .event import Company, Event, Family
 from .script import Play, Rest, Sleep, Step
 from .shell import Interruption
 from .situation import Situation
@@ -16,6 +16,7 @@ INTERRUPTED_SHARE = 0.12
 SAME_HOST_SHARE = 0.5
 PROVOKED_SHARE = 0.7
 RESTING_SHARE = 0.75
+ACCOMPANIED_SHARE = 0.8
 TRIES_FOR_SAME_HOST = 6
 EVERYTHING = "*"
 
@@ -53,13 +54,20 @@ class RoundDrawer:
             event = self._draw_event(self._demands_action if is_extra else lambda _: True)
             if event is None:
                 break
-            yield from self._play(event, is_last=event.alone or len(self._events) + 1 >= count)
-            if event.alone:
+            if event.company is not Company.ANY:
+                count = self._count_beside(event, count)
+            yield from self._play(event, is_last=len(self._events) + 1 >= count)
+            if event.company is Company.NONE:
                 break
         if rests or any(event.family is not Family.FAULT for event in self._events):
             yield Rest()
         else:
             yield Sleep(chance.choice([0.5, 2, 4, 8]))
+
+    def _count_beside(self, event: Event, count: int) -> int:
+        """A kind that must begin its round is rare, so it gets a fault more often. Only alone is its preview judged."""
+        is_accompanied = event.company is not Company.NONE and self._chance("company").random() < ACCOMPANIED_SHARE
+        return min(max(count, 2), self._menu.most_events) if is_accompanied else 1
 
     def _has_only_dormant_faults(self) -> bool:
         """A sickness may show only when the cluster has to act."""
@@ -74,14 +82,15 @@ class RoundDrawer:
         self._events.append(event)
         self._claims |= event.claims(self._world)
         self._situation = self._situation.after(event.impact(self._world), 0)
-        in_background = chance.random() < BACKGROUND_SHARE and not is_last
+        # The work of a kind that begins its round takes seconds, and other commands take a fraction of one.
+        is_long = event.company is not Company.ANY
+        in_background = (chance.random() < BACKGROUND_SHARE or is_long) and event.may_overlap and not is_last
         interruption = None
         if chance.random() < INTERRUPTED_SHARE and event.interruptible:
-            # Work that has a round of its own takes seconds, and other commands take a fraction of one.
-            delays = [0.3, 1, 3, 8] if event.alone else [0.03, 0.06, 0.1, 0.3, 1]
+            delays = [0.3, 1, 3, 8] if is_long else [0.03, 0.06, 0.1, 0.3, 1]
             interruption = Interruption(chance.choice(["INT", "TERM", "HUP", "KILL"]), chance.choice(delays))
         yield Play(event, in_background, interruption)
-        pause = chance.choice([0, 0, 0.1, 0.5] if in_background else [0, 0, 0.3, 1, 3, 6])
+        pause = chance.choice([0, 0, 0.1, 0.5] if in_background and not is_long else [0, 0, 0.3, 1, 3, 6])
         if pause and not is_last:
             yield Sleep(pause)
 
@@ -109,7 +118,7 @@ class RoundDrawer:
 
     def _draw_arguments(self, kind: type[Event]) -> Event | None:
         """Events on the same host meet more often than events on different ones, so those are preferred."""
-        if kind.alone and self._events:
+        if kind.company is not Company.ANY and self._events:
             return None
         chance = self._chance(f"arguments/{kind.kind}")
         if self._events and chance.random() < SAME_HOST_SHARE:
@@ -120,6 +129,8 @@ class RoundDrawer:
         return kind.draw(self._world, chance)
 
     def _fits(self, event: Event) -> bool:
+        if self._events and not self._events[0].meets(self._world, event):
+            return False
         claims = event.claims(self._world)
         if claims and self._claims and EVERYTHING in claims | self._claims:
             return False

@@ -22,6 +22,15 @@ class Family(Enum):
     RELOAD = "reloads"      # An administrator changes the ring's timeouts, or switches self-fencing.
 
 
+class Company(Enum):
+    """Which events may share the round of a kind. Unless that is ANY, the kind begins its round on a whole cluster."""
+
+    ANY = "any"
+    FAULTS = "faults"
+    SERVICE_FAULTS = "faults of services"
+    NONE = "nothing"
+
+
 class Harm(Enum):
     """What an event does to its victims, as far as fencing is concerned."""
 
@@ -58,6 +67,8 @@ class Impact:
     loser: str | None = None                # This node loses the contest, although it may have the lower id.
     taken_along: tuple[str, ...] = ()       # The winner of the contest may not reach these hosts, and fence them.
     further_licences: tuple[Licence, ...] = ()      # They apply only if another event may interrupt a service.
+    unmanaged: tuple[str, ...] = ()         # Until the repair, the cluster need not recover or watch these services.
+    holds_members: bool = False             # Until the repair, a member may neither fence nor connect a remote node.
     excuse: Excuse | None = None            # The harm and the licences are not what a user may expect of the event.
 
     @property
@@ -118,7 +129,10 @@ class Event:
     kind: ClassVar[str]
     family: ClassVar[Family] = Family.FAULT
     weight: ClassVar[float] = 1                 # How often it is drawn, compared with the others of its family.
-    alone: ClassVar[bool] = False               # It gets a round of its own, which begins with a whole cluster.
+    company: ClassVar[Company] = Company.ANY
+    reason: ClassVar[str] = ""                  # Why its company is not ANY.
+    is_service_fault: ClassVar[bool] = False    # It ends an instance once, and leaves its host alone.
+    may_overlap: ClassVar[bool] = True          # The next event may begin before its commands have ended.
     interruptible: ClassVar[bool] = False       # Its repair copes with a signal to the command of `Shell.administer`.
     valid_refusal: ClassVar[str] = ""           # A refusal that matches this pattern needs no other event as its cause.
     licence_lapses: ClassVar[bool] = True       # It has done its harm once the cluster has come to rest.
@@ -133,6 +147,8 @@ class Event:
             return
         if cls.kind in _KINDS:
             raise TypeError(f"two kinds of event are named {cls.kind}")
+        if cls.company is not Company.ANY and not cls.reason:
+            raise TypeError(f"{cls.kind} must say why it meets only {cls.company.value}")
         _KINDS[cls.kind] = cls
 
     @classmethod
@@ -144,9 +160,18 @@ class Event:
         """Names what no other event of the round may claim, because one would undo the effect of the other."""
         return set()
 
+    def meets(self, world: World, later: "Event") -> bool:
+        """Whether another event may follow in the same round."""
+        if self.company is Company.SERVICE_FAULTS:
+            return later.is_service_fault
+        return self.company is Company.ANY or (self.company is Company.FAULTS and later.family is Family.FAULT)
+
     def impact(self, world: World) -> Impact:
         """Says what the event and its repair may do, as narrowly as is known without asking the cluster."""
         return Impact()
+
+    def rests_writer(self, world: World) -> bool:
+        return self.pauses_writer
 
     def precaution(self, world: World) -> Excuse | None:
         """Says whether the event was drawn so that it avoids a known harm."""

@@ -1,6 +1,6 @@
 """What `status` and `health` say, and where that contradicts what the nemesis knows."""
 import json
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 from xml.etree import ElementTree
 
@@ -64,7 +64,8 @@ def _is_candidate(resource: dict[str, str]) -> bool:
     return resource.get("role") == "Promoting" and resource.get("resource_agent") in _DATABASE_AGENTS
 
 
-def false_status(world: World, status: Status, powerless: set[str]) -> Iterator[Violation]:
+def false_status(
+        world: World, status: Status, powerless: set[str], unmanaged: Collection[str] = ()) -> Iterator[Violation]:
     prefix = f"the status of {status.asked} shows"
     for node in world.layout.workers:
         if node in powerless and status.is_online(node):
@@ -72,7 +73,7 @@ def false_status(world: World, status: Status, powerless: set[str]) -> Iterator[
     for node in world.healthy_nodes:
         if node not in powerless and not status.is_online(node):
             yield Violation(Rule.FALSE_WORD, f"{prefix} the healthy {node} offline")
-    for name in list(world.services):
+    for name in [name for name in world.services if name not in unmanaged]:
         for role in Role:
             shown = status.hosts_of(name, role)
             seen = world.hosts_of(name, role)

@@ -68,7 +68,7 @@ def _verdict(situation: Situation, down: set[str], host: str) -> Verdict:
         if any(situation.strands_remote(gone | down) for gone in situation.outcomes):
             return Verdict.VICTIM
     others = (failed | leaving) - {host}
-    if host in leaving and _is_stop_unseen(situation, host, others):
+    if host in leaving and (_is_stop_unseen(situation, host, others) or _has_left_services(situation)):
         return Verdict.VICTIM
     # A node that leaves gives its vote up only when it has stopped its resources.
     if situation.loses_quorum(others):
@@ -87,3 +87,9 @@ def _is_stop_unseen(situation: Situation, host: str, others: set[str]) -> bool:
     # Only its owner sees the stop of a remote node, and any member may be the owner.
     is_unseen = bool(witnesses & forgetful) if host == situation.layout.remote else witnesses <= forgetful
     return is_unseen and situation.allows(Excuse.LEAVING_BESIDE_FAULT)
+
+
+def _has_left_services(situation: Situation) -> bool:
+    """A node leaves unmanaged services running. When the repair has ended the maintenance, only fencing stops them."""
+    has_ended = any(impact.unmanaged for impact in situation.impacts) and situation.traces.repair_begin is not None
+    return has_ended and situation.allows(Excuse.LEFT_IN_MAINTENANCE)

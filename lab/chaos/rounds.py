@@ -136,7 +136,7 @@ class Round:
         self._cluster.writer.resume()
 
     def _begin(self, step: Play) -> None:
-        if step.event.pauses_writer:
+        if step.event.rests_writer(self._world):
             self._cluster.writer.pause()
         self._note_arbiter()
         for earlier in self._acts:
@@ -147,7 +147,7 @@ class Round:
         self._acts.append(act)
         if precaution := step.event.precaution(self._world):
             self._counts.add_excuse(precaution)
-        if any(each.event.pauses_writer for each in self._acts):
+        if any(each.event.rests_writer(self._world) for each in self._acts):
             self._cluster.writer.pause()
         else:
             self._cluster.writer.resume()

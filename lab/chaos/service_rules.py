@@ -142,7 +142,7 @@ def missing_services(world: World, situation: Situation) -> Iterator[Violation]:
     """Finds the services that must run and answer in this situation, and do not."""
     services = dict(world.services)
     may_be_down = {name for name in services if _may_be_down(world, situation, services[name])}
-    may_be_down = _with_dependants(may_be_down, services)
+    may_be_down = _with_dependants(may_be_down | situation.unmanaged, services)
     silent = {gap.service for gap in world.observer.gaps() if gap.end is None}
     for name, service in services.items():
         if name in may_be_down:

@@ -79,13 +79,25 @@ class Situation:
         return {host for impact in self.impacts for host in impact.unreachable}
 
     @property
+    def unmanaged(self) -> set[str]:
+        """The services that an event may have hit while the cluster has to leave them alone."""
+        is_hit = any(impact.interrupts or impact.disturbs_host for impact in self.impacts)
+        if not is_hit or not self.allows(Excuse.IN_MAINTENANCE):
+            return set()
+        return {name for impact in self.impacts for name in impact.unmanaged}
+
+    @property
+    def holds_members(self) -> bool:
+        return any(impact.holds_members for impact in self.impacts)
+
+    @property
     def losers(self) -> set[str]:
         """The nodes that may lose a contest. The lower id wins, unless another event may have held that node up."""
         contestants = self.victims(Harm.CONTEST)
         if not contestants:
             return set()
         contest, *others = sorted(self.impacts, key=lambda impact: impact.harm is not Harm.CONTEST)
-        if any(other.disturbed & set(self.layout.voters) for other in others):
+        if self.holds_members or any(other.disturbed & set(self.layout.voters) for other in others):
             return contestants
         higher = self.layout.nodes[-1]
         return {contest.loser or higher} | (set() if self.traces.repair_begin is None else {higher})
@@ -127,9 +139,9 @@ class Situation:
 
     @property
     def must_come_to_rest(self) -> bool:
-        """The cluster is not idle while a change waits for a disk, or while it tries to reach a lost remote node."""
+        """The cluster is not idle while it waits for a disk, a lost remote node or the end of a maintenance."""
         stores_at_once = self.must_take_changes and not any(impact.bad_disks for impact in self.impacts)
-        return self.must_recover and stores_at_once and self.layout.remote not in self.harmed
+        return self.must_recover and stores_at_once and self.layout.remote not in self.harmed and not self.unmanaged
 
     @property
     def licences(self) -> list[Licence]:
@@ -168,6 +180,9 @@ class Situation:
         hosts: set[str] = set()
         if self.allows(Excuse.EITHER_OF_TWO):
             hosts.update(host for impact in self.impacts for host in impact.taken_along)
+        if self.holds_members and self.allows(Excuse.REMOTE_IN_MAINTENANCE):
+            if any(self._strains(impact, host) for impact in self.impacts for host in self._remote):
+                hosts |= self._remote
         if self.allows(Excuse.FRAGILE_HOST):
             hosts.update(host for (begin, first), (later, second) in itertools.permutations(self.history, 2)
                          for host in first.fragile

@@ -20,6 +20,7 @@ from .kinds.cluster_rolling import RollingRestart
 from .kinds.cluster_upgrades import UpgradeInPlace
 from .layout import Fencing, Layout, Origin, Wishes
 from .shell import Interrupted, Shell
+from .situation import Situation
 from .timeline import Instance, Recording, Role, Service
 from .world import World
 
@@ -66,7 +67,8 @@ class WorkTests(unittest.TestCase):
 
     def test_an_upgrade_and_a_new_link_may_interrupt_nothing(self) -> None:
         for event in (UpgradeInPlace(THREE.nodes), AddLink("n1", Tool.PCS)):
-            self.assertEqual(Impact(), event.impact(world_of(THREE)))
+            alone = Situation(THREE).after(event.impact(world_of(THREE)), 0)
+            self.assertEqual((set(), []), (alone.harmed, alone.licences))
 
     def test_a_failback_licenses_only_the_services_of_its_node(self) -> None:
         impact = RollingRestart("n3", Tool.PCS, ("n1",), failback=True).impact(world_of(THREE))

@@ -56,10 +56,22 @@ class Excuse(Enum):
         "nemesis.py", "stuck",
         "A service is down before the repair, while fencing may be impossible.",
         "The cluster must not start a service before its last host is fenced.")
+    IN_MAINTENANCE = Entry(
+        "nemesis.py", "stuck",
+        "A service is down after a fault, while it, a partner or a node is in maintenance.",
+        "The cluster must leave it alone. It must never run twice, and must recover when the maintenance ends.")
+    LEFT_IN_MAINTENANCE = Entry(
+        "nemesis.py", "healthy-reset",
+        "A node has stopped in order during a maintenance, and is reset once the repair has begun.",
+        "It has left services running. If the maintenance ends before the node is back, only fencing stops them.")
+    REMOTE_IN_MAINTENANCE = Entry(
+        "nemesis.py", _RESET_OR_END,
+        "A healthy remote node goes down after a fault of a member, during the maintenance of a member or the cluster.",
+        "That member may have held the connection, and the maintenance forbids a new one.")
     EITHER_OF_TWO = Entry(
         "nemesis.py", _RESET_OR_END,
         "Two nodes lose each other, and the one with the higher id is reset or loses its services. The other one may "
-        "lose only if it cannot reach the device, or if a second event hits a voter.",
+        "lose only if it cannot reach the device, if a second event hits a voter, or during a maintenance.",
         "One of them must be fenced. A winner without a network also fences the remote node.")
     DATABASE_WAITS = Entry(
         "nemesis.py", _END,
@@ -111,6 +123,10 @@ class Excuse(Enum):
         "nemesis.py", "needless-interruption",
         "Precaution: in a cluster of two releases, a kill or a hang of a manager spares the earlier one.",
         "A restarted manager of 0.3.0 stops an `ocf:mainstay:Address` that its node holds.")
+    NO_WRITER_IN_MAINTENANCE = Entry(
+        "nemesis.py", "lost",
+        "Precaution: with two votes, the nemesis makes no change of its own while the cluster is in maintenance.",
+        "Nobody is fenced after a split then, so both nodes would acknowledge changes, and one side's would be a fork.")
     BOOT_ORDER = Entry(
         "nemesis.py", "lost",
         "Precaution: of two nodes, the repair boots the one without power before it starts the other's daemons.",

@@ -121,6 +121,16 @@ class Job(Event):
         return step.ways[chosen.get(step, next(iter(step.ways)))]
 
 
+class Overwriting(Job):
+    """As the first base class, this marks a job that writes an older configuration back."""
+
+    def meets(self, world: World, later: Event) -> bool:
+        # The agents of replicated services store their primary in the configuration, and the job would undo that.
+        has_replicas = any(service.is_promotable for service in world.services.values())
+        impact = later.impact(world)
+        return super().meets(world, later) and not (has_replicas and (impact.interrupts or impact.fragile))
+
+
 def delete_all(*paths: str) -> str:
     xpath = "|".join(paths)
     return f'cibadmin --delete-all --force --xpath "{xpath}"'

@@ -1,5 +1,6 @@
 """The steps of a job, and how an administrator takes one."""
 import json
+import math
 import re
 import time
 from collections import Counter
@@ -93,12 +94,15 @@ class Administrator:
             raise self._mismatch(Rule.FALSE_WORD, way, f"it returned without {print_calls(late)}", may_come_later=True)
 
         def missing() -> str:
-            if absent := expected - self._journal.unjudged():
-                return f"nothing did {print_calls(absent)}"
+            if calls := expected - self._journal.unjudged():
+                return f"nothing did {print_calls(calls)}"
             return self.look(step, begin, output).missing(step.effects)
 
-        if not poll(lambda: not missing(), self._effect_seconds(step), pause=0.3):
-            raise self._mismatch(Rule.FALSE_WORD, way, missing() or "the effect came too late", may_come_later=True)
+        sent = time.monotonic()
+        # A fault can harm the cluster during the wait, which shortens it.
+        poll(lambda: not missing() or time.monotonic() > sent + self._effect_seconds(step), math.inf, pause=0.3)
+        if absent := missing():
+            raise self._mismatch(Rule.FALSE_WORD, way, absent, may_come_later=True)
         self.await_rest(self._host(step))
         self._judge_calls(way, expected, moves)
 
@@ -115,7 +119,7 @@ class Administrator:
 
     def _effect_seconds(self, step: Step) -> float:
         # The effect counts only on an undisturbed cluster, so a harmed one is not worth a long wait.
-        return step.seconds or (HARMED_EFFECT_SECONDS if self._world.harmed else EFFECT_SECONDS)
+        return HARMED_EFFECT_SECONDS if self._world.harmed else step.seconds or EFFECT_SECONDS
 
     def _judge_calls(self, way: Way, expected: Counter[Call], moves: list[previews.Move] | None) -> None:
         happened = self._journal.take()

@@ -9,6 +9,7 @@ KILL = Command("cluster kill")
 ENABLE = Command("cluster enable {nodes}", "crm cluster enable {nodes}")
 DISABLE = Command("cluster disable {nodes}", "crm cluster disable {nodes}")
 DESTROY = Command("cluster destroy {nodes} --yes", has_api=False)
+SET_MAINTENANCE = Command("property set maintenance-mode={value}", "crm configure property maintenance-mode={value}")
 UNSTANDBY = Command("node unstandby {nodes}")
 
 ADD_LINK = Command("cluster link add {addresses}", "crm corosync link add {addresses}")

@@ -59,3 +59,9 @@ def trust(world: World) -> str:
     nodes = world.layout.nodes
     return facts.lacking(nodes, "the other nodes obey this one",
                          lambda node: world.lab.try_run(node, f"mainstay cluster run true {' '.join(nodes)}").succeeded)
+
+
+def served_without(world: World, dead: Sequence[str]) -> str:
+    down = [name for name, service in world.services.items()
+            if not set(world.hosts_of(name, service.leading_role)) - set(dead)]
+    return f"no survivor runs {', '.join(down)}" if down else ""

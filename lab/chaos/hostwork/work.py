@@ -7,7 +7,7 @@ from typing import Any, ClassVar, Self
 
 from labkit import poll
 
-from ..event import Event, FalseWord, Family, Harm, Impact
+from ..event import Company, Event, FalseWord, Family, Harm, Impact
 from ..shell import Interrupted, Refused, Shell
 from ..world import World
 from . import commands
@@ -16,6 +16,10 @@ from .terminal import COMMAND_SECONDS, PATIENCE_SECONDS, Command, Terminal, Tool
 # The lock of a killed command lasts for 30 s, and a start or stop that it has begun goes on.
 RETRY_SECONDS = 120
 EFFECT_SECONDS = 120
+
+CHANGES_VOTERS = "The judges cannot know who has a vote while the work is half done."
+VOUCHES = "The administrator relies on which hosts have power, and a fault could reset or start one."
+NOTHING_RUNS = "It stops all nodes and services, so a fault would have nothing to hit."
 
 
 @dataclass
@@ -31,6 +35,7 @@ class HostWork(Event):
     _is_prepared: bool = field(init=False, default=False)
     _is_done: bool = field(init=False, default=False)
     _is_check_due: bool = field(init=False, default=False)
+    _check_deadline: float = field(init=False, default=0)
     _missing_effect: str = field(init=False, default="")
 
     @classmethod
@@ -72,34 +77,49 @@ class HostWork(Event):
         self._is_prepared = True
         try:
             self.work(world, replace(terminal, may_be_interrupted=True))
-        except Interrupted:
-            if self.alone:
+        except Refused as refusal:
+            is_interrupted = isinstance(refusal, Interrupted)
+            if self._is_sheltered and (is_interrupted or self.minds_failures):
                 # The judges cannot know the members of a cluster while such work is half done.
                 retry(lambda: self._complete(world, terminal))
+                self._is_check_due &= is_interrupted
             raise
         self.note(world, terminal)
         self._is_done = True
 
     def check(self, world: World, undisturbed: bool) -> str:
-        if not self.alone and self.impact(world).harm is Harm.NONE:
+        if not self._is_sheltered and self.impact(world).harm is Harm.NONE:
             # Even a harmless fault can hide the effect, as a hanging node agent does, so this waits for the repair.
             self._is_check_due = True
             return ""
         # Another event may have undone the work, as a reboot undoes a stop.
-        return self.missing(world) if undisturbed else ""
+        is_certain = undisturbed or (self._is_sheltered and not self.minds_failures)
+        return self.missing(world) if is_certain else ""
 
     def repair(self, world: World, shell: Shell) -> None:
         terminal = self._terminal(shell)
         if self._is_prepared and not self._is_done:
             self._complete(world, terminal)
         if self._is_check_due:
-            self._missing_effect = _still_missing(lambda: self.missing(world))
-            self._is_check_due = False
+            self._check_effect(world)
         self.finish(world, terminal)
         require(self._missing_effect)
 
+    @property
+    def _is_sheltered(self) -> bool:
+        """No fault of a host meets the work."""
+        return self.company in (Company.SERVICE_FAULTS, Company.NONE)
+
+    def _check_effect(self, world: World) -> None:
+        """The effect may need a host that is still down. The round revives it between two tries of a repair."""
+        self._check_deadline = self._check_deadline or time.monotonic() + EFFECT_SECONDS
+        self._missing_effect = self.missing(world)
+        if self._missing_effect and time.monotonic() < self._check_deadline:
+            raise Refused(self._missing_effect)
+        self._is_check_due = False
+
     def _terminal(self, shell: Shell) -> Terminal:
-        return Terminal(shell, self.via, self.tool, limit=COMMAND_SECONDS if self.alone else PATIENCE_SECONDS)
+        return Terminal(shell, self.via, self.tool, limit=COMMAND_SECONDS if self._is_sheltered else PATIENCE_SECONDS)
 
     def _complete(self, world: World, terminal: Terminal) -> None:
         terminal.await_tasks()
@@ -180,9 +200,5 @@ def require(missing: str) -> None:
 
 
 def await_effect(missing: Callable[[], str]) -> None:
-    require(_still_missing(missing))
-
-
-def _still_missing(missing: Callable[[], str]) -> str:
-    has_come = poll(lambda: not missing(), EFFECT_SECONDS, pause=2)
-    return "" if has_come else missing()
+    if not poll(lambda: not missing(), EFFECT_SECONDS, pause=2):
+        require(missing())

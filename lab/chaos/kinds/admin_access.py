@@ -3,7 +3,10 @@ from ..admin.facts import Succeeds, element, no, option
 from ..admin.scratch import ScratchJob, given_running
 from ..admin.steps import Step
 from ..admin.ways import Way, define, pcs, typed
-from ..api import CURL, post
+from ..api import CURL, Api, post
+from ..event import Company
+from ..shell import Shell
+from ..world import World
 
 PASSWORD = "lab-password"
 ADD_USER = typed("groupadd --force try-ann",
@@ -24,10 +27,10 @@ def _answers(path: str, words: str, host: str = "{other}") -> Succeeds:
 
 
 class AccessLists(ScratchJob):
-    """The lists also restrict what the API does for other administrators, so the job is played alone."""
-
     kind = "access-lists"
-    alone = True
+    company = Company.FAULTS
+    reason = "The lists also restrict what the API does for other administrators."
+    needs_node_agents = True
     steps = [
         given_running("a"),
         Step(ADD_USER, on="{node}"),
@@ -55,7 +58,9 @@ class Tokens(ScratchJob):
     kind = "tokens"
     weight = 0.3
     interruptible = False
-    alone = True
+    company = Company.FAULTS
+    reason = "Other work could replace the certificate whose fingerprint the job has noted."
+    needs_node_agents = True
     steps = [
         Step("mainstay api token create try-token viewer",
              post("/tokens", name="try-token", role="viewer"),
@@ -71,12 +76,18 @@ class Tokens(ScratchJob):
              then=[_answers("/session", "not-signed-in")], seconds=EXCHANGE_SECONDS)]
     undo = Step("if mainstay api token list | grep try-token; then mainstay api token delete try-token; fi")
 
+    def tidy_up(self, world: World, shell: Shell) -> None:
+        api = Api(shell, self.via)
+        if "try-twin" in api.send("GET /clusters"):
+            api.send("DELETE /clusters/try-twin")
+        super().tidy_up(world, shell)
+
 
 class Roles(ScratchJob):
-    """A session needs the node agent and the look-up of users, so the job is played alone."""
-
     kind = "roles"
-    alone = True
+    company = Company.FAULTS
+    reason = "Other work could end the session, or withdraw the logins that spread the role."
+    needs_node_agents = True
     weight = 0.3
     _HAS_ROLE = "mainstay api role list | grep try-ann"
     steps = [

@@ -3,6 +3,7 @@ from ..admin.facts import InStatus, Stored, element, no, node_setting
 from ..admin.scratch import ScratchJob, given, given_running, primitive
 from ..admin.steps import Step
 from ..admin.ways import apply, define, delete, pcs, put, redefine
+from ..event import Company
 
 TIE = element("try-tie")
 LEAVES = "stop a, start a other"
@@ -47,6 +48,9 @@ class Colocations(ScratchJob):
 
 class Relocate(ScratchJob):
     kind = "relocate"
+    company = Company.FAULTS
+    reason = "A relocation also pins what the work of others is about to move."
+    minds_failures = True
     steps = [
         given_running("a"),
         Step("pcs resource move try-a {other}", calls=LEAVES),
@@ -54,17 +58,15 @@ class Relocate(ScratchJob):
              then=[no(Stored("rsc_location[@rsc='try-a']"))], calls=RETURNS, atomic=False),
         Step("crm configure location pcs-relocate-try-a try-a inf: {node}"),
         Step(pcs("resource relocate clear"), then=[no(element("pcs-relocate-try-a"))])]
-
-    # A relocation also moves what the cluster would move anyway, and may pin it meanwhile.
-    alone = True
+    undo = Step("pcs resource relocate clear")
 
 
 class ExpiringBan(ScratchJob):
-    """It is played alone, because a host whose clock has stepped would write another end."""
-
     kind = "expiring-ban"
     weight = 0.3
-    alone = True
+    company = Company.FAULTS
+    reason = "The ban must expire without a new plan that another change has caused."
+    claimed = (*ScratchJob.claimed, "clock")
     pauses_writer = True
     steps = [
         given(primitive("a", "meta resource-stickiness=0"), calls="start a"),

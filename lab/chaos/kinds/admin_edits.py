@@ -1,9 +1,10 @@
 """Administrators edit the real services and their cluster in ways that must interrupt nothing."""
-from ..admin.facts import InStatus, Stored, Succeeds, element, no, node_setting, option, pair, setting
-from ..admin.job import Job, delete_all
+from ..admin.facts import InStatus, Stored, Succeeds, element, no, node_setting, option, setting
+from ..admin.job import Job, Overwriting
 from ..admin.steps import Step
 from ..admin.subjects import ServiceJob, primitives
 from ..admin.ways import configure, define, delete, pcs, put, typed
+from ..event import Company
 from ..world import World
 
 
@@ -96,6 +97,27 @@ class Refresh(ServiceJob):
                   "crm_resource -r {resource} --refresh")]
 
 
+class RefreshUndiscovered(ServiceJob):
+    """No probe finds the service again after the refresh. The cluster must still know that it runs."""
+
+    kind = "refresh-undiscovered"
+    claimed = ("scratch",)
+    _BLIND = element("{resource}-blind")
+    steps = [Step(pcs("constraint location add {resource}-blind {resource} {node} score=0 resource-discovery=never"),
+                  define("location {resource}-blind {resource} resource-discovery=never 0: {node}"),
+                  then=[_BLIND]),
+             Step(pcs("resource refresh {resource}"),
+                  "crm resource refresh {resource}",
+                  "crm_resource -r {resource} --refresh -N {node}",
+                  then=[_BLIND])]
+    undo = Step("pcs constraint location delete {resource}-blind", then=[no(_BLIND)])
+
+    @classmethod
+    def subjects(cls, world: World) -> list[dict[str, str]]:
+        leaders = [service for service in world.services.values() if not service.needs and not service.is_clone]
+        return [{"resource": service.top, "node": host} for service in leaders for host in world.hosts_of(service.name)]
+
+
 class RefreshAll(Job):
     """A probe takes the present parameters for those of the start, so it would hide another event's edit."""
 
@@ -160,11 +182,10 @@ class EditBundle(Job):
         return [{}] if world.members("box") else []
 
 
-class ReplaceConfiguration(ServiceJob):
-    """These commands overwrite the changes of others by design, so nobody else works meanwhile."""
-
+class ReplaceConfiguration(Overwriting, ServiceJob):
     kind = "replace-configuration"
-    alone = True
+    company = Company.FAULTS
+    reason = "Its commands overwrite the changes of other administrators by design."
     pauses_writer = True
     _DRAFT = ("pcs cluster cib >/tmp/draft.xml", "pcs -f /tmp/draft.xml tag create drafted {resource}")
     _SHADOW = ("crm_shadow --batch --force --create draft", "CIB_shadow=draft crm configure tag drafted {resource}")
@@ -187,74 +208,3 @@ class UpgradeSchema(Job):
     weight = 0.2
     steps = [Step("pcs cluster cib-upgrade", "crm configure upgrade force", "cibadmin --upgrade --force",
                   then=[Succeeds("cibadmin --query | grep validate-with=.pacemaker-4", "{via}")])]
-
-
-def _maintain(begin: Step, end: Step) -> list[Step]:
-    """A service that the cluster has to leave alone keeps running although it is disabled."""
-    disabled = setting("{resource}", "target-role", "Stopped")
-    return [begin,
-            Step("crm_resource -r {resource} --meta -p target-role -v Stopped", then=[disabled]),
-            Step("crm_resource -r {resource} --meta -d target-role", then=[no(disabled)]),
-            end]
-
-
-class Maintenance(ServiceJob):
-    """With a fault, a service in maintenance may rightly stay down or run twice, so these jobs are played alone."""
-
-    weight = 0.5
-    alone = True
-    _SETTINGS = ("target-role", "is-managed", "maintenance", "maintenance-mode")
-    undo = Step(delete_all(*(f"//{pair(name)}" for name in _SETTINGS)))
-
-    @classmethod
-    def subjects(cls, world: World) -> list[dict[str, str]]:
-        # What depends on a disabled service would stop, because it is not in maintenance itself.
-        needed = {name for service in world.services.values() for name in service.needs}
-        return [{"resource": name, "node": host} for name in world.services if name not in needed
-                for host in world.hosts_of(name)]
-
-
-class ClusterMaintenance(Maintenance):
-    kind = "cluster-maintenance"
-    steps = _maintain(
-        Step(pcs("property set maintenance-mode=true"),
-             "crm maintenance on",
-             put("properties/maintenance-mode", value="true"),
-             then=[option("crm_config", "maintenance-mode", "true")]),
-        Step(pcs("property set maintenance-mode=false"),
-             "crm maintenance off",
-             delete("properties/maintenance-mode"),
-             then=[no(option("crm_config", "maintenance-mode", "true"))]))
-
-
-class NodeMaintenance(Maintenance):
-    kind = "node-maintenance"
-    steps = _maintain(
-        Step(pcs("node maintenance {node}"), "crm node maintenance {node}", then=[node_setting("maintenance")]),
-        Step(pcs("node unmaintenance {node}"),
-             "crm node ready {node}",
-             then=[no(node_setting("maintenance", "on")), no(node_setting("maintenance", "true"))]))
-
-
-class ResourceMaintenance(Maintenance):
-    kind = "resource-maintenance"
-    steps = _maintain(
-        Step(pcs("resource meta {resource} maintenance=true"),
-             "crm resource maintenance {resource} on",
-             "crm maintenance on {resource}",
-             then=[setting("{resource}", "maintenance", "true")]),
-        Step(pcs("resource meta {resource} maintenance="),
-             "crm resource maintenance {resource} off",
-             "crm maintenance off {resource}",
-             then=[no(setting("{resource}", "maintenance", "true"))]))
-
-
-class Unmanage(Maintenance):
-    kind = "unmanage"
-    steps = _maintain(
-        Step(pcs("resource unmanage {resource}"),
-             "crm resource unmanage {resource}",
-             then=[setting("{resource}", "is-managed", "false")]),
-        Step(pcs("resource manage {resource}"),
-             "crm resource manage {resource}",
-             then=[no(setting("{resource}", "is-managed", "false"))]))

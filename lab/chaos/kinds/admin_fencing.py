@@ -4,7 +4,7 @@ from ..admin.job import delete_all
 from ..admin.scratch import ALERT_PROGRAM, ScratchJob, given, given_running
 from ..admin.steps import Step
 from ..admin.ways import define, delete, pcs, put, redefine, typed
-from ..event import Harm, Impact
+from ..event import Company, Harm, Impact
 from ..layout import Fencing
 from ..world import World
 
@@ -85,7 +85,8 @@ class FenceByNewLevels(ScratchJob):
     """The first level fails, and the second resets the node. A device that is in no level must not be asked."""
 
     kind = "fence-by-new-levels"
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = "Its levels have a device that fails, and it counts the resets of one host."
     interruptible = False
     steps = [
         given(_device("first", "{other}"), _device("second", "{other}")),

@@ -1,9 +1,11 @@
 """Administrators take changes back, and work from files that have become old."""
 from ..admin.facts import Stored, Succeeds, element, no, setting
+from ..admin.job import Overwriting
 from ..admin.scratch import ScratchJob, agent_gets, given, given_running, primitive
 from ..admin.steps import Step
 from ..admin.ways import Way, pcs, task, typed
 from ..api import post
+from ..event import Company
 
 BLUE = setting("try-a", "colour", "blue")
 PAINTED = primitive("a", "params colour=blue")
@@ -18,16 +20,17 @@ SILENCE = "exec sleep 60 2>&-"
 
 
 class HistoryJob(ScratchJob):
-    """Changes at the same instant can share a revision, and any failure ends a trial. So nothing else happens."""
-
-    alone = True
+    company = Company.FAULTS
+    reason = "The changes of other administrators could share a revision with its own."
+    minds_failures = True
     pauses_writer = True
 
 
 class Undo(HistoryJob):
     kind = "undo"
     weight = 1
-    _NOTE_REVISION = Step("mainstay history --limit 1", captures=r"(?m)^(?P<revision>\d+\.\d+) ")
+    # After a fault, the newest revision can be that of an agent.
+    _NOTE_REVISION = Step("mainstay history --limit 1", captures=r"(?m)^(?P<revision>\d+\.\d+) .*\n.* try-")
     _PREVIEW = "mainstay undo {revision} --dry-run --output-format json || [ $? = 2 ]"
     _UNDO = (Way("mainstay", "mainstay undo {revision} --yes", _PREVIEW, waits=True), *task(undo="{revision}"))
     steps = [
@@ -41,7 +44,7 @@ class Undo(HistoryJob):
         Step(_UNDO, then=[no(element("try-b"))], calls="stop b")]
 
 
-class RestoreCheckpoint(HistoryJob):
+class RestoreCheckpoint(Overwriting, HistoryJob):
     kind = "restore-checkpoint"
     weight = 0.3
     steps = [
@@ -55,9 +58,15 @@ def _on_trial(seconds: int, answer: str) -> str:
     return f"mainstay apply /tmp/trial.crm --confirm-within {seconds} < <({answer})"
 
 
-class CommitConfirm(HistoryJob):
-    kind = "commit-confirm"
+class Trial(HistoryJob):
     interruptible = False
+    claimed = (*HistoryJob.claimed, "clock")
+    # A fault can leave the trial open, and the next one would be refused.
+    undo = Step("while cibadmin --query --scope crm_config | grep mainstay-trial; do sleep 2; done")
+
+
+class CommitConfirm(Trial):
+    kind = "commit-confirm"
     steps = [
         given_running("a"),
         Step(f"echo {PAINTED} >/tmp/trial.crm"),
@@ -66,12 +75,11 @@ class CommitConfirm(HistoryJob):
         Step(_on_trial(60, "echo keep"), then=[BLUE, agent_gets("a", "colour", "blue"), NO_TRIAL], calls="restart a")]
 
 
-class AbandonTrial(HistoryJob):
+class AbandonTrial(Trial):
     """The command is killed, so the managers have to roll its change back."""
 
     kind = "abandon-trial"
     weight = 0.3
-    interruptible = False
     steps = [
         given_running("a"),
         Step(typed(f"echo {PAINTED} >/tmp/trial.crm",
@@ -81,9 +89,9 @@ class AbandonTrial(HistoryJob):
              then=[NO_TRIAL], calls="restart a, restart a")]
 
 
-class CommitConfirmByApi(HistoryJob):
+class CommitConfirmByApi(Trial):
     kind = "commit-confirm-by-api"
-    interruptible = False
+    needs_node_agents = True
     _BEGIN = Step(post("/tasks", version="*", text=PAINTED, takeBackAfter=120), captures=TASK_ID, calls="restart a")
     steps = [
         given_running("a"),
@@ -96,12 +104,14 @@ class CommitConfirmByApi(HistoryJob):
         Step("POST /tasks/{task}/keep", then=[BLUE, NO_TRIAL])]
 
 
-class ApplyOldExport(ScratchJob):
+class ApplyOldExport(Overwriting, ScratchJob):
     """The file brings its definitions back, but ends no maintenance, no ban and no stop."""
 
     kind = "apply-old-export"
     weight = 1
-    alone = True
+    company = Company.FAULTS
+    reason = "Its file would delete what other administrators have added."
+    minds_failures = True
     _PRESENT = [setting("try-b", "target-role", "Stopped"), setting("try-c", "maintenance", "true"),
                 setting("try-d", "is-managed", "false"), Stored("rsc_location[@rsc='try-a']")]
     steps = [

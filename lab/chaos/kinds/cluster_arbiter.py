@@ -5,11 +5,12 @@ from typing import Self
 
 from labkit import packaged
 
-from ..event import Harm, Impact
+from ..event import Company, Harm, Impact
 from ..hostwork import commands, effects, facts
 from ..hostwork.terminal import Terminal, Tool
-from ..hostwork.work import HostWork, RingChange, await_effect, level_files, require
+from ..hostwork.work import CHANGES_VOTERS, HostWork, RingChange, await_effect, level_files, require
 from ..layouts import can_fence_itself
+from ..targets import OfArbiter
 from ..world import World
 
 ARBITER = "mainstay-qnetd"
@@ -24,7 +25,8 @@ def _has_device(world: World, node: str) -> bool:
 @dataclass
 class AddArbiter(HostWork):
     kind = "add-arbiter"
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = CHANGES_VOTERS
     command = commands.ADD_DEVICE
     host: str
 
@@ -58,7 +60,8 @@ class AddArbiter(HostWork):
 class RemoveArbiter(HostWork):
     kind = "remove-arbiter"
     weight = 0.4
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = CHANGES_VOTERS
     command = commands.REMOVE_DEVICE
     host: str
 
@@ -92,12 +95,13 @@ class UseHeuristics(RingChange):
     weight = 0.5
     command = commands.ADD_HEURISTICS
 
-    # The device's vote is missing for a moment, so the loss of a node would cost the quorum.
-    alone = True
-
     @classmethod
     def draw(cls, world: World, chance: Random) -> Self | None:
         return cls.drawn(world, chance) if world.layout.arbiter and not world.has_failover_goal else None
+
+    def impact(self, world: World) -> Impact:
+        """The command restarts the device, so the arbiter's vote is missing for a moment."""
+        return Impact(Harm.LEAVES, OfArbiter.targets(world))
 
     def prepare(self, world: World, terminal: Terminal) -> None:
         world.lab.run_on(world.layout.nodes, f"rm -f {MARK}")

@@ -5,10 +5,10 @@ from typing import ClassVar, Self
 
 from labkit import packaged
 
-from ..event import Harm, Impact, Licence
+from ..event import Company, Harm, Impact, Licence
 from ..hostwork import commands, effects, facts
 from ..hostwork.terminal import Command, Terminal
-from ..hostwork.work import HostWork, await_effect
+from ..hostwork.work import NOTHING_RUNS, HostWork, await_effect
 from ..world import World
 
 FILE = "/var/tmp/cluster.backup"
@@ -40,7 +40,8 @@ class Restore(HostWork):
 
     kind = "restore"
     weight = 0.2
-    alone = True
+    company = Company.NONE
+    reason = NOTHING_RUNS
     pauses_writer = True
     command = commands.RESTORE
     backup: ClassVar[Command] = commands.BACK_UP

@@ -3,10 +3,10 @@ from dataclasses import dataclass, field
 from random import Random
 from typing import Self
 
-from ..event import Harm, Impact, Licence
+from ..event import Company, Harm, Impact, Licence
 from ..hostwork import commands, effects, facts
 from ..hostwork.terminal import Terminal
-from ..hostwork.work import HostWork, NodeWork, await_effect, require
+from ..hostwork.work import NOTHING_RUNS, HostWork, NodeWork, await_effect, require
 from ..world import World
 
 
@@ -92,7 +92,8 @@ class StopAll(HostWork):
 
     kind = "cluster-stop-all"
     weight = 0.4
-    alone = True
+    company = Company.NONE
+    reason = NOTHING_RUNS
     command = commands.STOP
     wait_for_all: bool
 

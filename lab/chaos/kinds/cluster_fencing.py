@@ -5,21 +5,15 @@ from dataclasses import dataclass, field, replace
 from random import Random
 from typing import Self
 
-from ..event import Family, Harm, Impact
+from ..event import Company, Family, Harm, Impact
 from ..hostwork import commands, effects, facts
 from ..hostwork.absence import await_absence, bring_back, switch_off
 from ..hostwork.terminal import Terminal
-from ..hostwork.work import HostWork, NodeWork, await_effect, require
+from ..hostwork.work import VOUCHES, HostWork, NodeWork, await_effect, require
 from ..layout import Fencing
 from ..layouts import can_fence_itself
 from ..shell import Shell
 from ..world import World
-
-
-def _served_without(world: World, dead: Sequence[str]) -> str:
-    down = [name for name, service in world.services.items()
-            if not set(world.hosts_of(name, service.leading_role)) - set(dead)]
-    return f"no survivor runs {', '.join(down)}" if down else ""
 
 
 def _repair_devices(terminal: Terminal) -> None:
@@ -68,7 +62,9 @@ class ConfirmNode(NodeWork):
     kind = "stonith-confirm"
     weight = 0.5
     harm = Harm.FAILS
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = VOUCHES
+    minds_failures = True
     command = commands.CONFIRM
 
     def prepare(self, world: World, terminal: Terminal) -> None:
@@ -77,7 +73,7 @@ class ConfirmNode(NodeWork):
         await_absence(world, self.via, self.node, is_unclean=True)
 
     def missing(self, world: World) -> str:
-        return _served_without(world, [self.node])
+        return effects.served_without(world, [self.node])
 
     def finish(self, world: World, terminal: Terminal) -> None:
         _repair_devices(terminal)
@@ -89,7 +85,8 @@ class SurviveAlone(HostWork):
 
     kind = "sole-survivor"
     weight = 0.3
-    alone = True
+    company = Company.NONE
+    reason = VOUCHES
     interruptible = False
     command = commands.EXPECT_ONE_VOTE
 
@@ -98,36 +95,43 @@ class SurviveAlone(HostWork):
 
     @classmethod
     def draw(cls, world: World, chance: Random) -> Self | None:
-        return None if world.layout.arbiter or world.layout.remote else cls.drawn(world, chance)
+        return None if world.layout.remote else cls.drawn(world, chance)
 
     def impact(self, world: World) -> Impact:
-        return Impact(Harm.FAILS, world.layout.nodes)
+        return Impact(Harm.FAILS, world.layout.voters)
 
     def prepare(self, world: World, terminal: Terminal) -> None:
         terminal.shell.lab("fencemode", "all", "fail")
-        terminal.shell.lab("poweroff", ",".join(world.layout.nodes))
+        terminal.shell.lab("poweroff", ",".join(world.layout.voters))
         bring_back(world, terminal, self.via)
         world.lab.until(self.via, "crm_mon -1 | grep 'WITHOUT quorum'")
 
     def work(self, world: World, terminal: Terminal) -> None:
         dead = [node for node in world.layout.nodes if node != self.via]
-        if len(dead) == 1 or facts.settings(world.lab, self.via, "wait_for_all"):
+        if len(dead) == 1 or world.layout.arbiter or facts.settings(world.lab, self.via, "wait_for_all"):
             terminal.run(commands.UNBLOCK)
-        if len(dead) > 1:
+        if len(dead) > 1 and not world.layout.arbiter:
             terminal.run(self.command)
             for node in dead:
                 terminal.run(commands.CONFIRM, node=node)
-        await_effect(lambda: _served_without(world, dead))
+        await_effect(lambda: effects.served_without(world, dead))
+        require(self._lost_fencing(world))
         terminal.run_script(f"mainstay node attribute {self.via} survived=$EPOCHSECONDS")
 
     def go_on(self, world: World, terminal: Terminal) -> None:
         """The peers have power again, so nobody may confirm that they are off."""
 
     def missing(self, world: World) -> str:
-        return _served_without(world, [])
+        return effects.served_without(world, [])
 
     def finish(self, world: World, terminal: Terminal) -> None:
         _repair_devices(terminal)
+
+    def _lost_fencing(self, world: World) -> str:
+        if world.layout.arbiter and "net" not in facts.settings(world.lab, self.via, "model"):
+            return "the way out has removed the quorum device"
+        is_unarmed = world.layout.has_watchdog and not facts.holds_watchdog(world.lab, self.via)
+        return f"{self.via} runs the services without its watchdog" if is_unarmed else ""
 
 
 @dataclass
@@ -135,7 +139,8 @@ class RotateKeyWithoutPeer(NodeWork):
     kind = "rotate-key-without-peer"
     weight = 0.4
     harm = Harm.FAILS
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = VOUCHES
     command = commands.NEW_KEY
     _old: bytes = field(init=False, default=b"")
 
@@ -197,7 +202,8 @@ class ProveWatchdog(NodeWork):
     kind = "watchdog-test"
     weight = 0.3
     harm = Harm.FAILS
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = "Another reset of the host would pass for that of its watchdog."
     command = commands.TEST_WATCHDOG
     _begin: float = field(init=False, default=0)
 

@@ -6,11 +6,11 @@ from typing import Self
 
 from labkit import packaged
 
-from ..event import Harm, Impact
+from ..event import Company, Harm, Impact
 from ..hostwork import commands, effects, facts, steps
 from ..hostwork.absence import bring_back, switch_off
 from ..hostwork.terminal import Terminal
-from ..hostwork.work import NodeWork, await_effect, level_files
+from ..hostwork.work import CHANGES_VOTERS, NodeWork, await_effect, level_files
 from ..layout import Fencing
 from ..layouts import can_fence_itself
 from ..world import World
@@ -69,7 +69,8 @@ def _left(world: World, via: str, node: str) -> str:
 @dataclass
 class AddNode(NodeWork):
     kind = "add-node"
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = CHANGES_VOTERS
     command = commands.ADD_NODE
 
     @classmethod
@@ -116,7 +117,8 @@ class JoinNode(AddNode):
 class RemoveNode(NodeWork):
     kind = "remove-node"
     weight = 0.5
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = CHANGES_VOTERS
     command = commands.REMOVE_NODE
 
     @classmethod
@@ -163,7 +165,8 @@ class ClearNode(NodeWork):
 
     kind = "clear-node"
     weight = 0.2
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = "A new coordinator would try to fence the former node, which has no host."
     command = commands.CLEAR_NODE
 
     @classmethod
@@ -188,7 +191,8 @@ class ClearNode(NodeWork):
 class ReplaceNode(NodeWork):
     kind = "replace-node"
     weight = 0.5
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = CHANGES_VOTERS
     command = commands.REPLACE_NODE
     new: str
 
@@ -231,7 +235,8 @@ class ReinstallHost(NodeWork):
 
     kind = "reinstall-host"
     weight = 0.3
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = CHANGES_VOTERS
     command = commands.REJOIN
 
     def prepare(self, world: World, terminal: Terminal) -> None:
@@ -248,7 +253,8 @@ class ReinstallHost(NodeWork):
 @dataclass
 class AddRemote(NodeWork):
     kind = "add-remote"
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = "The judges cannot know whether the host is a node while the work is half done."
     command = commands.ADD_REMOTE
 
     @classmethod
@@ -281,7 +287,8 @@ class AddRemote(NodeWork):
 class RemoveRemote(NodeWork):
     kind = "remove-remote"
     weight = 0.3
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = "The judges cannot know whether the host is a node while the work is half done."
     command = commands.REMOVE_REMOTE
 
     @classmethod

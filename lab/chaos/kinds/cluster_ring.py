@@ -3,7 +3,7 @@ from dataclasses import dataclass, field, replace
 from random import Random
 from typing import Self
 
-from ..event import Family
+from ..event import Company, Family
 from ..hostwork import commands, effects, facts, steps
 from ..hostwork.terminal import Terminal
 from ..hostwork.work import RingChange, level_files
@@ -16,8 +16,7 @@ def _add_second_link(world: World, terminal: Terminal) -> None:
 
 @dataclass
 class LinkChange(RingChange):
-    # What a fault of one network may do depends on the links, so these must not change under it.
-    alone = True
+    """What a fault of one network may do depends on the links. Those faults claim the ring, as this work does."""
 
     def has_second_link(self, world: World) -> bool:
         return bool(facts.settings(world.lab, self.via, "ring1_addr"))
@@ -225,7 +224,8 @@ class SetFailoverGoal(RingChange):
     kind = "failover-goal"
     family = Family.RELOAD
     weight = 0.5
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = "The judges learn the new timeouts of the ring only when the command has ended."
     valid_refusal = "these hosts cannot fail over in"
     command = commands.SET_GOAL
     seconds: int | None = None

@@ -9,7 +9,7 @@ from typing import Any, Self
 
 from labkit import wait_for
 
-from ..event import Harm, Impact, Licence
+from ..event import Company, Harm, Impact, Licence
 from ..hostwork import commands, effects, facts, steps
 from ..hostwork.terminal import COMMAND_SECONDS, Terminal, Tool
 from ..hostwork.work import HostWork, NodeWork, require
@@ -22,7 +22,9 @@ RUNS = "/var/tmp/rolling-runs"
 class Routine(HostWork):
     """Work whose progress the cluster stores, so that it can be resumed."""
 
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = "The judges cannot know which node is out. routines.py plays it under faults of hosts."
+    minds_failures = True
     _earlier: dict[str, Any] = field(init=False, default_factory=dict)
     _begin: float = field(init=False, default=0)
     _was_resumed: bool = field(init=False, default=False)
@@ -39,6 +41,8 @@ class Routine(HostWork):
     def go_on(self, world: World, terminal: Terminal) -> None:
         # The turn of the administrator's own node goes on without the command.
         status = wait_for("the work to halt", lambda: self._halted_status(world), COMMAND_SECONDS, pause=2)
+        # The failure of a service is a new finding, which stops the work until it is cleaned up.
+        terminal.run_script("mainstay resource cleanup")
         if status == self._earlier:
             self.work(world, terminal)
         elif status["state"] != "finished":
@@ -194,7 +198,9 @@ class AbortRolling(NodeWork):
 
     kind = "rolling-abort"
     weight = 0.2
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = "The judges cannot know when the node is out."
+    minds_failures = True
     interruptible = False
     command = commands.ABORT
 
@@ -259,9 +265,8 @@ class ScheduleDrills(HostWork):
     kind = "drill-schedule"
     weight = 0.2
     command = commands.SCHEDULE_DRILLS
-
-    # A lab host starts no timers at its boot, so no fault may reset one meanwhile.
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = "A lab host starts no timers at its boot, so no fault may reset one."
 
     def missing(self, world: World) -> str:
         return facts.lacking(world.layout.nodes, "the timer runs", lambda node: _has_timer(world, node))

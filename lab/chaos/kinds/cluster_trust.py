@@ -6,6 +6,7 @@ from typing import Self
 
 from labkit.packaged import PASSWORD
 
+from ..event import Company
 from ..hostwork import commands, effects, facts
 from ..hostwork.terminal import Terminal
 from ..hostwork.work import HostWork, require
@@ -57,7 +58,8 @@ class RenewLogins(HostWork):
 
     kind = "renew-logins"
     weight = 0.3
-    alone = True
+    company = Company.SERVICE_FAULTS
+    reason = "The repair of a host needs the logins that the work withdraws."
     command = commands.LOG_IN
     node: str
 

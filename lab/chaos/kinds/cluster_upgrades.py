@@ -3,10 +3,11 @@ from dataclasses import dataclass, field
 from random import Random
 from typing import Self
 
-from ..event import Event, Family, Impact, Licence
+from ..event import Company, Event, Family, Harm, Impact, Mismatch
+from ..findings import Rule
 from ..hostwork import commands, effects, facts, pacemaker, steps
-from ..hostwork.terminal import COMMAND_SECONDS, Terminal, Tool
-from ..hostwork.work import HostWork, require
+from ..hostwork.terminal import PATIENCE_SECONDS, Terminal, Tool
+from ..hostwork.work import HostWork
 from ..shell import Shell
 from ..world import World
 
@@ -17,8 +18,10 @@ class UpgradeInPlace(Event):
 
     kind = "upgrade-in-place"
     family = Family.WORK
-    alone = True
+    company = Company.FAULTS
+    reason = "The package restarts the node agents, which then forget the tasks of other administrators."
     interruptible = True
+    needs_node_agents = True
     nodes: tuple[str, ...]
     _upgraded: int = field(init=False, default=0)
 
@@ -26,24 +29,27 @@ class UpgradeInPlace(Event):
     def draw(cls, world: World, chance: Random) -> Self | None:
         return cls(tuple(chance.sample(world.layout.nodes, chance.randint(1, 2))))
 
+    def impact(self, world: World) -> Impact:
+        return Impact(victims=self.nodes, fragile=self.nodes)
+
     def play(self, world: World, shell: Shell) -> None:
-        self._upgrade(world, shell, may_be_interrupted=True)
+        for node in self.nodes:
+            ring = facts.process(world.lab, node, facts.RING)
+            self._upgrade(world, Terminal(shell, node, may_be_interrupted=True, limit=PATIENCE_SECONDS))
+            if facts.process(world.lab, node, facts.RING) != ring:
+                raise Mismatch(Rule.FALSE_WORD, f"the ring daemon of {node} has not kept running")
+            for program in (facts.MANAGER, "mainstay-node"):
+                if not facts.runs_installed(world.lab, node, program):
+                    raise Mismatch(Rule.FALSE_WORD, f"{node} does not run the new {program}")
 
     def repair(self, world: World, shell: Shell) -> None:
-        self._upgrade(world, shell, may_be_interrupted=False)
-
-    def _upgrade(self, world: World, shell: Shell, may_be_interrupted: bool) -> None:
-        lab = world.lab
         for node in self.nodes[self._upgraded:]:
-            ring = facts.process(lab, node, facts.RING)
-            Terminal(shell, node, Tool.MAINSTAY, may_be_interrupted).run_script(steps.upgrade_command(world))
-            steps.note_versions(world, [node])
-            self._upgraded += 1
-            if facts.process(lab, node, facts.RING) != ring:
-                require(f"the ring daemon of {node} has not kept running")
-            for program in (facts.MANAGER, "mainstay-node"):
-                if not facts.runs_installed(lab, node, program):
-                    require(f"{node} does not run the new {program}")
+            self._upgrade(world, Terminal(shell, node))
+
+    def _upgrade(self, world: World, terminal: Terminal) -> None:
+        terminal.run_script(steps.upgrade_command(world))
+        steps.note_versions(world, [terminal.host])
+        self._upgraded += 1
 
 
 @dataclass
@@ -53,8 +59,10 @@ class UpgradeOtherHost(Event):
     kind = "upgrade-other-host"
     family = Family.WORK
     weight = 0.3
-    alone = True
+    company = Company.FAULTS
+    reason = "The package restarts a node agent that other administrators may be using."
     host: str
+    _is_done: bool = field(init=False, default=False)
 
     @classmethod
     def draw(cls, world: World, chance: Random) -> Self | None:
@@ -62,18 +70,23 @@ class UpgradeOtherHost(Event):
         return cls(chance.choice(hosts)) if hosts else None
 
     def impact(self, world: World) -> Impact:
-        return Impact(licences=(Licence(host=self.host),))
+        return Impact(Harm.LEAVES, (self.host,))
 
     def play(self, world: World, shell: Shell) -> None:
-        shell.run(self.host, steps.upgrade_command(world), COMMAND_SECONDS)
+        shell.run(self.host, steps.upgrade_command(world), PATIENCE_SECONDS)
         steps.note_versions(world, [self.host])
         for unit in world.layout.units(self.host):
             if unit != "mainstay-node":
-                shell.run(self.host, f"systemctl restart {unit}", COMMAND_SECONDS)
+                shell.run(self.host, f"systemctl restart {unit}", PATIENCE_SECONDS)
+        self._is_done = True
+
+    def repair(self, world: World, shell: Shell) -> None:
+        if not self._is_done:
+            self.play(world, shell)
 
     def check(self, world: World, undisturbed: bool) -> str:
         old = [unit for unit in world.layout.units(self.host) if not facts.runs_installed(world.lab, self.host, unit)]
-        return f"{self.host} does not run the new {', '.join(old)}" if old else ""
+        return f"{self.host} does not run the new {', '.join(old)}" if old and undisturbed else ""
 
 
 @dataclass
@@ -81,7 +94,8 @@ class TakeOver(HostWork):
     """Mainstay replaces Pacemaker, and no service may notice."""
 
     kind = "takeover"
-    alone = True
+    company = Company.NONE
+    reason = "The cluster recovers nothing during a takeover. The takeover scenarios play it under faults."
     pauses_writer = True
     command = commands.TAKE_OVER
 

@@ -38,6 +38,7 @@ class _CopyEvent(Event):
 @dataclass
 class KillDatabase(_CopyEvent):
     kind = "kill-database"
+    is_service_fault = True
 
     def play(self, world: World, shell: Shell) -> None:
         shell.run(self.host, "pkill -KILL -x 'postgres|mariadbd|mysqld'")
@@ -46,6 +47,7 @@ class KillDatabase(_CopyEvent):
 @dataclass
 class KillKeeper(_CopyEvent):
     kind = "kill-keeper"
+    is_service_fault = True
 
     def impact(self, world: World) -> Impact:
         return Impact()

@@ -3,7 +3,7 @@ from dataclasses import dataclass
 from random import Random
 from typing import ClassVar, Self
 
-from ..event import Event, Impact
+from ..event import Company, Event, Impact
 from ..shell import Shell
 from ..targets import forget_stalls, one_or_all
 from ..world import World
@@ -46,8 +46,8 @@ class CarrierLoss(Pause):
 class AddressLoss(Pause):
     kind = "address-loss"
     weight = 1.5
-    # The route vanishes with the address, so IPaddr2 would rightly fail a start that another event has caused.
-    alone = True
+    company = Company.NONE
+    reason = "The route vanishes too, so IPaddr2 would rightly fail a start that another event has caused."
 
     def play(self, world: World, shell: Shell) -> None:
         shell.lab("blink", ",".join(self.hosts), "address", self.seconds)

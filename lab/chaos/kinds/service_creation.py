@@ -3,7 +3,7 @@ from dataclasses import dataclass
 from random import Random
 
 from .. import services
-from ..event import Event, Family, Impact, Licence
+from ..event import Company, Event, Family, Impact, Licence
 from ..shell import Shell
 from ..world import World
 
@@ -12,7 +12,8 @@ from ..world import World
 class CreateServices(Event):
     kind = "create-services"
     family = Family.WORK
-    alone = True
+    company = Company.NONE
+    reason = "It completes the set-up after a takeover, and is never drawn."
 
     name: str
 

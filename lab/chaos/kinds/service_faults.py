@@ -7,7 +7,8 @@ from typing import Self
 from labkit import LabError
 from labkit.checks import poll
 
-from ..event import Event, FalseWord, Harm, Impact, Licence
+from ..event import Company, Event, Harm, Impact, Licence, Mismatch
+from ..findings import Rule
 from ..services.model import Address, Daemon, FileSystem, Redis
 from ..shell import Refused, Shell
 from ..timeline import Instance, Role, Service
@@ -94,6 +95,8 @@ class _ServiceEvent(Event):
 class _Damage(_ServiceEvent):
     """Ends an instance. The cluster must start it again, and may interrupt only the services that need it."""
 
+    is_service_fault = True
+
     def play(self, world: World, shell: Shell) -> None:
         super().play(world, shell)
         # Until the observer has missed the instance, the cluster would seem to have recovered.
@@ -179,6 +182,7 @@ class BreakService(_Damage):
     """A daemon crashes, and a mistake in its configuration keeps it from starting again on that host."""
 
     kind = "break-service"
+    is_service_fault = False
     weight = 0.6
 
     @classmethod
@@ -210,7 +214,8 @@ class HangService(_ServiceEvent):
 
     kind = "hang-service"
     weight = 0.1
-    alone = True
+    company = Company.FAULTS
+    reason = "The work of administrators would only wait for the minutes that its stop takes."
 
     @classmethod
     def fits(cls, service: Service) -> bool:
@@ -225,7 +230,7 @@ class HangService(_ServiceEvent):
     def play(self, world: World, shell: Shell) -> None:
         super().play(world, shell)
         if not poll(lambda: self._has_ended(world), _HANG_SECONDS + world.fencing_seconds, pause=1):
-            raise FalseWord(f"the cluster monitors {self.service}, but has left it hanging")
+            raise Mismatch(Rule.FALSE_WORD, f"the cluster has left {self.service} hanging", may_come_later=True)
 
     def repair(self, world: World, shell: Shell) -> None:
         if self._target and not self._has_ended(world):
