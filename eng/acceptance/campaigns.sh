@@ -134,7 +134,7 @@ run_campaigns() {
         need_earlier_package "$previous_release" &&
             play_nemesis "$1" --upgrade-from "$earlier_package" --clusters 6 --jobs 3 --minutes 10 ;;
     nemesis-mixed)
-        need_earlier_package 8adc3c2 &&
+        need_earlier_package "$previous_release" &&
             play_nemesis "$1" --upgrade-from "$earlier_package" --origin mixed --minutes 15 ;;
     nemesis-scripts) play_nemesis_scripts ;;
     nemesis-postgresql | nemesis-mariadb | nemesis-mysql)

@@ -32,14 +32,10 @@ def build(world: World) -> None:
     layout = world.layout
     sick.install(world.lab, layout.hosts)
     _prepare_hosts(world)
-    _form(world)
-    if layout.arbiter:
-        packaged.authenticate(world.lab, [layout.arbiter])
-        packaged.add_arbiter(world.lab, layout.arbiter)
-    if layout.has_fence_device:
-        _add_devices(world)
-    if layout.has_watchdog:
-        _arm_watchdogs(world)
+    if layout.guided:
+        _follow_guides(world)
+    else:
+        _set_up_by_hand(world)
     if layout.remote:
         _add_remote(world, layout.remote)
     steps.note_timeouts(world)
@@ -82,6 +78,34 @@ def _prepare_hosts(world: World) -> None:
         packaged.invite(world.lab, layout.nodes[1:])
 
 
+def _follow_guides(world: World) -> None:
+    layout = world.layout
+    words = [steps.with_addresses(layout, node) for node in layout.nodes]
+    if layout.token:
+        words.append(f"totem token={layout.token}")
+    if layout.arbiter:
+        packaged.invite(world.lab, [layout.arbiter])
+        words.append(f"--arbiter {layout.arbiter}")
+    world.lab.run("n1", f"{steps.CREATE} lab {' '.join(words)} --no-ssh --yes")
+    if layout.has_watchdog:
+        world.lab.run("n1", f"{steps.SET_UP_FENCING} watchdog --yes")
+        _await_watchdogs(world)
+    if layout.has_fence_device:
+        world.lab.run("n1", f"{steps.SET_UP_FENCING} lab --yes")
+
+
+def _set_up_by_hand(world: World) -> None:
+    layout = world.layout
+    _form(world)
+    if layout.arbiter:
+        packaged.authenticate(world.lab, [layout.arbiter])
+        packaged.add_arbiter(world.lab, layout.arbiter)
+    if layout.has_fence_device:
+        _add_devices(world)
+    if layout.has_watchdog:
+        _arm_watchdogs(world)
+
+
 def _form(world: World) -> None:
     layout = world.layout
     nodes = [steps.with_addresses(layout, node) for node in layout.nodes]
@@ -99,10 +123,14 @@ def _add_devices(world: World) -> None:
 
 
 def _arm_watchdogs(world: World) -> None:
-    nodes = world.layout.nodes
-    if len(nodes) == 2:
+    if len(world.layout.nodes) == 2:
         # The set-up has left self-fencing off, because the arbiter came later.
         world.lab.run("n1", "mainstay property set stonith-watchdog-timeout=-1")
+    _await_watchdogs(world)
+
+
+def _await_watchdogs(world: World) -> None:
+    nodes = world.layout.nodes
     wait_for("all watchdogs to be armed", lambda: all(facts.holds_watchdog(world.lab, node) for node in nodes), pause=1)
 
 

@@ -31,8 +31,8 @@ EXCUSES = {
         "Only runs with --database play them.",
     "mainstay database promote, mainstay database release":
         "They lose rows or end the service on purpose. lab/databases.py plays them.",
-    "mainstay cluster create, mainstay fencing setup, mainstay protect, mainstay unprotect":
-        "The nemesis begins with a cluster and its services. lab/guided.py plays and interrupts them.",
+    "mainstay unprotect":
+        "The nemesis keeps its services to the end. lab/guided.py plays and interrupts the command.",
     "mainstay agent-service":
         "Only a built-in agent starts it.",
     "mainstay demo, mainstay manual, fence_mainstay_process":

@@ -37,6 +37,7 @@ class Layout:
     spare: str | None = None            # This host has the package, but is not part of the cluster.
     fence_over_network: bool = False
     origin: Origin = Origin.NEW
+    guided: bool = False                # `cluster create`, `fencing setup` and `protect` build the cluster.
     token: int | None = None            # The token timeout in milliseconds, unless it is the default.
     services: tuple[str, ...] = ()      # The sets of services that the cluster begins with.
 
@@ -66,6 +67,11 @@ class Layout:
         return self.fencing is not Fencing.WATCHDOG
 
     @property
+    def device(self) -> str:
+        """The id of the first fence device. `fencing setup` chooses it by the agent."""
+        return "fence-lab" if self.guided else "power"
+
+    @property
     def has_watchdog(self) -> bool:
         return self.fencing in (Fencing.WATCHDOG, Fencing.BOTH)
 
@@ -91,6 +97,7 @@ class Wishes:
     nodes: int | None = None
     arbiter: bool | None = None
     fencing: Fencing | None = None
+    guided: bool | None = None
     token: int | None = None
     origins: tuple[Origin, ...] = (Origin.NEW,)
     database: str | None = None         # This one is never drawn.

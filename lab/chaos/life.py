@@ -43,9 +43,8 @@ def results_folder(lab: Lab) -> Path:
 
 def draw_layout(seed: int, wishes: Wishes) -> Layout:
     layout = layouts.draw(Random(f"{seed}/cluster"), wishes)
-    if wishes.database:
-        return replace(layout, services=("app", wishes.database))
-    return replace(layout, services=services.draw(layout, Random(f"{seed}/services")))
+    names = ("app", wishes.database) if wishes.database else services.draw(layout, Random(f"{seed}/services"))
+    return replace(layout, services=tuple("protected" if name == "app" and layout.guided else name for name in names))
 
 
 def play_new(world: World, plan: Plan, keep: bool) -> Counts:

@@ -9,7 +9,7 @@ from unittest import mock
 from labkit import Event as LabEvent
 from labkit import Lab, LabError
 
-from . import building, layouts
+from . import building, layouts, life
 from .event import FalseWord, Harm, Impact, Licence, all_kinds
 from .hostwork import facts, steps, work
 from .hostwork.terminal import Command, Tool
@@ -41,7 +41,7 @@ class LayoutTests(unittest.TestCase):
         self.assertEqual(set(Fencing), {layout.fencing for layout in DRAWN})
         self.assertEqual(set(Origin), {layout.origin for layout in DRAWN})
         self.assertEqual({(1, 4), (1, 6), (2, 4), (2, 6)}, {(layout.links, layout.ip_version) for layout in DRAWN})
-        for part in ("arbiter", "remote", "spare", "fence_over_network"):
+        for part in ("arbiter", "remote", "spare", "fence_over_network", "guided"):
             self.assertEqual({False, True}, {bool(getattr(layout, part)) for layout in DRAWN}, part)
 
     def test_the_hosts_are_those_of_the_lab(self) -> None:
@@ -52,6 +52,13 @@ class LayoutTests(unittest.TestCase):
         self.assertEqual("n3", layouts.draw(Random(1), Wishes(nodes=2, fencing=Fencing.WATCHDOG)).arbiter)
         with self.assertRaisesRegex(LabError, "watchdogs need three votes"):
             layouts.draw(Random(1), Wishes(nodes=2, arbiter=False, fencing=Fencing.WATCHDOG))
+
+    def test_a_guided_cluster_has_only_what_the_three_commands_make(self) -> None:
+        wished = [life.draw_layout(seed, Wishes(guided=True, origins=tuple(Origin))) for seed in range(50)]
+        self.assertTrue(all(layout.guided and layout.services[:2] == ("web", "protected") for layout in wished))
+        for layout in (*wished, *(each for each in DRAWN if each.guided)):
+            self.assertFalse(layout.remote or layout.fencing is Fencing.LEVELS or layout.origin is Origin.PACEMAKER)
+        self.assertFalse(any(layouts.draw(Random(seed), Wishes(guided=False)).guided for seed in range(50)))
 
     def test_each_origin_leads_to_the_package_under_test(self) -> None:
         firsts = {(layout.origin, event.kind) for layout in DRAWN for event in building.opening(world_of(layout))[:1]}

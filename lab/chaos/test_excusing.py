@@ -6,6 +6,7 @@ from collections.abc import Sequence
 from contextlib import redirect_stdout
 from dataclasses import replace
 from pathlib import Path
+from random import Random
 from unittest import mock
 
 import nemesis
@@ -14,8 +15,9 @@ from labkit.excuses import Excuse
 from .campaign import Campaign
 from .counts import Counts
 from .event import Event, Harm, Impact, Licence
+from .kinds.admin_services import EditParameter, Standby
 from .kinds.daemons import HangManager, KillManager
-from .layout import Layout, Origin
+from .layout import Origin
 from .rounds import Round
 from .script import Play, Rest, Step
 from .situation import Situation
@@ -115,10 +117,13 @@ class RoundTests(unittest.TestCase):
     def test_a_service_that_is_down_at_two_rests_counts_once(self) -> None:
         self.assertEqual({"partial-cut": 1}, played(Order("n1", harm=Harm.UNKNOWN), world=world_with("ip")))
 
-    def test_a_manager_is_spared_only_beside_an_earlier_release(self) -> None:
-        mixed = replace(WORLD, layout=Layout(THREE.nodes, origin=Origin.MIXED))
-        self.assertIsNone(KillManager("n1").precaution(WORLD))
-        self.assertIs(Excuse.SPARED_MANAGER, KillManager("n1").precaution(mixed))
+    def test_the_faults_of_an_earlier_release_are_avoided_only_beside_it(self) -> None:
+        mixed = replace(WORLD, layout=replace(THREE, origin=Origin.MIXED))
+        edit = EditParameter("n1", resource="ip")
+        self.assertEqual((False, None), (edit.rests_writer(WORLD), edit.precaution(WORLD)))
+        self.assertEqual((True, Excuse.EARLIER_RELEASE), (edit.rests_writer(mixed), edit.precaution(mixed)))
+        drawn = [Standby.draw(mixed, Random(seed)) for seed in range(30)]
+        self.assertEqual(set(mixed.layout.current_nodes), {job.via for job in drawn if job})
 
 
 class SumTests(unittest.TestCase):

@@ -119,10 +119,11 @@ class Excuse(Enum):
         "nemesis.py", "false-word",
         "`health` warns of slow operations, long pauses or a recent crash of a database on a whole cluster.",
         "Such a finding can be true after faults or on a busy machine.")
-    SPARED_MANAGER = Entry(
-        "nemesis.py", "needless-interruption",
-        "Precaution: in a cluster of two releases, a kill or a hang of a manager spares the earlier one.",
-        "A restarted manager of 0.3.0 stops an `ocf:mainstay:Address` that its node holds.")
+    EARLIER_RELEASE = Entry(
+        "nemesis.py", "false-word, false-preview",
+        "Precaution: in a cluster of two releases, the nemesis makes no change of its own during a restart, and "
+        "types a standby on a node of the later release.",
+        "In release 0.4.0, such a change can move the service, and `node unstandby` can miss a second set.")
     NO_WRITER_IN_MAINTENANCE = Entry(
         "nemesis.py", "lost",
         "Precaution: with two votes, the nemesis makes no change of its own while the cluster is in maintenance.",

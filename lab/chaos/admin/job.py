@@ -53,6 +53,11 @@ class Job(Event):
         return [{}]
 
     @classmethod
+    def terminals(cls, world: World) -> list[str]:
+        """Returns the nodes on which the administrator may work."""
+        return world.healthy_nodes
+
+    @classmethod
     def all_steps(cls) -> list[Step]:
         return [*cls.steps, cls.undo] if cls.undo else list(cls.steps)
 
@@ -67,10 +72,10 @@ class Job(Event):
     @classmethod
     def draw(cls, world: World, chance: Random) -> Self | None:
         subjects = cls.subjects(world)
-        if not subjects:
+        if not subjects or not cls.terminals(world):
             return None
         subject = chance.choice(subjects)
-        return cls(chance.choice(world.healthy_nodes),
+        return cls(chance.choice(cls.terminals(world)),
                    subject.get("node", ""), subject.get("other", ""), subject.get("resource", ""),
                    ways=tuple(chance.choice(list(step.ways)) for step in cls.choices()),
                    signalled=chance.randint(1, len(cls.steps)))

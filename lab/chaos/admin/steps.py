@@ -55,6 +55,7 @@ class Administrator:
         self._world = world
         self._shell = shell
         self._values = values
+        self._values["device"] = world.layout.device
         self._journal = Journal(world)
 
     def preview(self, step: Step, way: Way) -> list[previews.Move] | None:

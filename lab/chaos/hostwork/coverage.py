@@ -1,11 +1,13 @@
 """Which commands for hosts and the ring the nemesis plays, and why it leaves out the others."""
 from collections.abc import Iterator
 
-from . import commands
+from ..services.sets import PROTECT
+from . import commands, steps
 from .terminal import Command
 
-# Every cluster is built with these, through `labkit.packaged`.
-_OF_THE_BUILDER = ("mainstay host invite", "mainstay host join", "pcs host auth", "mainstay cluster setup")
+# Clusters are built with these.
+_OF_THE_BUILDER = ("mainstay host invite", "mainstay host join", "pcs host auth", "mainstay cluster setup",
+                   steps.CREATE, steps.SET_UP_FENCING, PROTECT)
 
 EXCUSES = {
     "mainstay cluster node add-guest, mainstay cluster node delete-guest":

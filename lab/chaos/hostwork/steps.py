@@ -11,6 +11,8 @@ from . import facts
 
 DEVICES = ("power", "backup-power")
 DEFAULT_TOKEN = 3000
+CREATE = "mainstay cluster create"
+SET_UP_FENCING = "mainstay fencing setup"
 
 # The intervals are those of the tutorial. The timeout is the default, and outlasts every pause that the ring tolerates.
 REMOTE_OPTIONS = "reconnect_interval=20s op monitor interval=5s timeout=30s"
@@ -50,6 +52,12 @@ def add_levels(world: World, via: str, host: str) -> None:
         world.lab.run(via, f"""
             cibadmin --query --xpath '//fencing-level[@target="{host}"][@index="{level}"]' ||
                 pcs stonith level add {level} {host} {device}""")
+
+
+def extend_device(world: World, via: str) -> None:
+    """The device of `fencing setup` lists its nodes. The manual says to repeat that command for a new one."""
+    if world.layout.guided and world.layout.has_fence_device:
+        world.lab.run(via, f"{SET_UP_FENCING} lab --yes")
 
 
 def token_of_ring(token: int, nodes: int) -> int:

@@ -161,10 +161,11 @@ class EditFenceDevice(Job):
 
     kind = "edit-fence-device"
     claimed = ("fencing",)
-    steps = [Step(pcs("stonith update power pcmk_list_timeout=70s"),
-                  "crm resource param power set pcmk_list_timeout 70s",
-                  then=[setting("power", "pcmk_list_timeout", "70s")])]
-    undo = Step(pcs("stonith update power pcmk_list_timeout="), then=[no(setting("power", "pcmk_list_timeout"))])
+    steps = [Step(pcs("stonith update {device} pcmk_list_timeout=70s"),
+                  "crm resource param {device} set pcmk_list_timeout 70s",
+                  then=[setting("{device}", "pcmk_list_timeout", "70s")])]
+    undo = Step(pcs("stonith update {device} pcmk_list_timeout="),
+                then=[no(setting("{device}", "pcmk_list_timeout"))])
 
     @classmethod
     def subjects(cls, world: World) -> list[dict[str, str]]:

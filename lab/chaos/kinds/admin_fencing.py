@@ -90,9 +90,9 @@ class FenceByNewLevels(ScratchJob):
     interruptible = False
     steps = [
         given(_device("first", "{other}"), _device("second", "{other}")),
-        Step(typed("pcs stonith level add 2 {other} power", "pcs stonith level add 1 {other} try-second"),
-             typed("stonith_admin -r {other} -i 2 -v power", "stonith_admin -r {other} -i 1 -v try-second"),
-             "crm configure fencing_topology {other}: try-second power",
+        Step(typed("pcs stonith level add 2 {other} {device}", "pcs stonith level add 1 {other} try-second"),
+             typed("stonith_admin -r {other} -i 2 -v {device}", "stonith_admin -r {other} -i 1 -v try-second"),
+             "crm configure fencing_topology {other}: try-second {device}",
              on="{node}", then=[Stored("fencing-level[@devices='try-second']")]),
         Step("stonith_admin --reboot {other}",
              on="{node}", then=[Succeeds(f'[ "$(uniq {FILE}.reboot)" = second ]'), WasResetOnce("{other}")]),

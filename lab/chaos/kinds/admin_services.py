@@ -1,4 +1,6 @@
 """Administrators move, stop and restart the real services."""
+from labkit.excuses import Excuse
+
 from ..admin.facts import (HasLeftNode, HasRestarted, InStatus, IsStopped, RunsOnNode, Stored, no, node_setting, pair,
                            setting)
 from ..admin.job import Job, delete_all
@@ -6,6 +8,7 @@ from ..admin.steps import Step
 from ..admin.subjects import ServiceJob, companions, primitives, tops
 from ..admin.ways import apply, client, define, delete, pcs, put
 from ..event import Impact, Licence
+from ..layout import Origin
 from ..services.model import Address
 from ..timeline import Role
 from ..world import World
@@ -28,7 +31,19 @@ CLEAR = Step(pcs("resource clear {resource}"),
 DROP_CONSTRAINT = Step(delete_all(f"//{PLACED.path}"), then=[no(PLACED)])
 
 
-class Standby(Job):
+class Sparing(Job):
+    """The job avoids a fault of release 0.4.0."""
+
+    def precaution(self, world: World) -> Excuse | None:
+        return Excuse.EARLIER_RELEASE if world.layout.origin is Origin.MIXED else None
+
+
+class Restarting(Sparing, ServiceJob):
+    def rests_writer(self, world: World) -> bool:
+        return self.precaution(world) is not None
+
+
+class Standby(Sparing):
     kind = "standby"
     weight = 4.0
     claimed = ("node:{node}", "standby:{node}")
@@ -47,6 +62,10 @@ class Standby(Job):
     @classmethod
     def subjects(cls, world: World) -> list[dict[str, str]]:
         return [{"node": host} for host in world.layout.workers]
+
+    @classmethod
+    def terminals(cls, world: World) -> list[str]:
+        return [node for node in world.healthy_nodes if node in world.layout.current_nodes]
 
     def impact(self, world: World) -> Impact:
         return Impact(licences=(Licence(host=self.node),))
@@ -158,7 +177,7 @@ class Disable(ServiceJob):
         return Impact(licences=(Licence(self.resource, stays_down=True),))
 
 
-class Restart(ServiceJob):
+class Restart(Restarting):
     kind = "restart-service"
     weight = 2
     steps = [Step(pcs("resource restart {resource}"),
@@ -176,7 +195,7 @@ class Restart(ServiceJob):
         return Impact(licences=(Licence(self.resource, stays_down=True),))
 
 
-class EditParameter(ServiceJob):
+class EditParameter(Restarting):
     """The address gets the name of the interface that it has anyway."""
 
     kind = "edit-parameter"

@@ -92,6 +92,7 @@ class AddNode(NodeWork):
 
     def note(self, world: World, terminal: Terminal) -> None:
         steps.add_levels(world, self.via, self.node)
+        steps.extend_device(world, self.via)
         world.layout = replace(world.layout, nodes=(*world.layout.nodes, self.node), spare=None)
         steps.note_timeouts(world)
 
@@ -218,6 +219,7 @@ class ReplaceNode(NodeWork):
         _go_on_adding(world, terminal, self.new)
 
     def note(self, world: World, terminal: Terminal) -> None:
+        steps.extend_device(world, self.via)
         nodes = tuple(self.new if node == self.node else node for node in world.layout.nodes)
         world.layout = replace(world.layout, nodes=nodes, spare=self.node)
         _forget(world, terminal, self.node)
@@ -259,7 +261,9 @@ class AddRemote(NodeWork):
 
     @classmethod
     def candidates(cls, world: World) -> Sequence[str]:
-        return [world.layout.spare] if world.layout.spare and not world.layout.remote else []
+        layout = world.layout
+        # `fencing setup` covers no remote node.
+        return [layout.spare] if layout.spare and not layout.remote and not layout.guided else []
 
     def impact(self, world: World) -> Impact:
         return Impact()

@@ -37,18 +37,7 @@ class Hang(HostFault):
             raise Refused(f"systemd on {self.host} has not continued {self.unit} within {SIGNAL_SECONDS} s")
 
 
-class OfCurrentManager(HostFault):
-    """As the first base class, this spares a manager of 0.3.0, which stops an ocf:mainstay:Address at a restart."""
-
-    @classmethod
-    def targets(cls, world: World) -> tuple[str, ...]:
-        return world.layout.current_nodes
-
-    def precaution(self, world: World) -> Excuse | None:
-        return None if world.layout.current_nodes == world.layout.nodes else Excuse.SPARED_MANAGER
-
-
-class KillManager(OfCurrentManager, Kill):
+class KillManager(Kill):
     kind = "kill-manager"
     unit = "mainstay-manager"
 
@@ -56,7 +45,7 @@ class KillManager(OfCurrentManager, Kill):
         return _impact_of_restart(self.host)
 
 
-class HangManager(OfCurrentManager, Hang):
+class HangManager(Hang):
     kind = "hang-manager"
     unit = "mainstay-manager"
 

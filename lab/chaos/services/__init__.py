@@ -26,7 +26,8 @@ def create(world: World) -> None:
         words = (_PREPARE, *SETS[name].preparation(world.lab))
         world.lab.run_on(world.lab.hosts, shlex.join(map(str, words)))
     node = world.layout.nodes[0]
-    world.lab.run(node, "pcs resource defaults update resource-stickiness=100")
+    if not world.layout.guided:
+        world.lab.run(node, "pcs resource defaults update resource-stickiness=100")
     for name in missing_sets(world):
         if _runs_mainstay(world) or not SETS[name].needs_mainstay:
             definition = define(world, name)

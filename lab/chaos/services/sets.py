@@ -14,6 +14,7 @@ from .model import Address, Daemon, Database, FileSystem, RealService, Redis
 
 BUILT_IN_ADDRESS = "ocf:mainstay:Address"
 IPADDR2 = "ocf:heartbeat:IPaddr2"
+PROTECT = "mainstay protect"
 DATABASES = ("postgresql", "postgresql-18", "mariadb", "mysql")
 
 _APP_PORT = 8001
@@ -74,6 +75,16 @@ def _app(site: Site) -> Definition:
         "constraint colocation add app with app-ip",
         "constraint order app-ip then app",
         "constraint location app-ip rule score=50 '#kind' eq remote"))
+
+
+def _protected(site: Site) -> Definition:
+    """The unit runs already, and `protect` adopts it. A guided cluster has this set instead of `app`."""
+    ip = site.address(101)
+    services = (
+        Address(name="app-address", parent="app", ip=ip, agent=BUILT_IN_ADDRESS),
+        Daemon(name="app-service", parent="app", needs=("app-address",), process="app", unit="app",
+               configuration="/etc/nginx/app.conf", request=fetch_page(ip, _APP_PORT)))
+    return Definition(services, f"systemctl start app\n{PROTECT} app --address {ip} --yes")
 
 
 def _templates(site: Site) -> Definition:
@@ -178,4 +189,5 @@ SETS = {
     "redis": ServiceSet(_redis, lambda _: ("redis", *supplies.redis_packages()), share=0.5),
     "bundle": ServiceSet(_bundle, lambda _: ("bundle", _BOX_PORT), share=0.4, needs_mainstay=True),
     **{server: _database_set(server) for server in DATABASES},
+    "protected": ServiceSet(_protected, lambda _: ("unit", "app", _APP_PORT), share=0, needs_mainstay=True),
 }
