@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from labkit.excuses import Excuse
 
 from .event import Harm, Impact, Licence
-from .layout import Layout
+from .layout import Layout, Origin
 
 _EXCUSE_OF_HARM = {Harm.CONTEST: Excuse.EITHER_OF_TWO, Harm.UNKNOWN: Excuse.PARTIAL_CUT}
 
@@ -147,7 +147,8 @@ class Situation:
     def licences(self) -> list[Licence]:
         """The licences that the events have named. Those for their victims come on top."""
         licences = [licence for impact in self.impacts for licence in impact.licences
-                    if self.allows(impact.excuse or Excuse.NAMED_LICENCE)]
+                    if self.allows(impact.excuse or Excuse.NAMED_LICENCE)
+                    and (impact.excuse is not Excuse.DEMOTED_AT_MANAGER_RESTART or self._loses_scores)]
         if self.allows(Excuse.REPLICATION_DISTURBED) and any(impact.interrupts for impact in self.impacts):
             licences += [licence for impact in self.impacts for licence in impact.further_licences]
         return licences
@@ -161,6 +162,13 @@ class Situation:
     @property
     def _remote(self) -> set[str]:
         return set(self.layout.workers) - set(self.layout.nodes)
+
+    @property
+    def _loses_scores(self) -> bool:
+        """Whether no manager may be left that keeps the promotion scores for a restarted one."""
+        restarts = [impact for impact in self.impacts if impact.excuse is Excuse.DEMOTED_AT_MANAGER_RESTART]
+        ended = self.harmed.union(*(impact.victims for impact in restarts))
+        return self.layout.origin is Origin.MIXED or ended.issuperset(self.layout.nodes)
 
     def _blows(self, host: str) -> list[float]:
         """Returns the times at which a host went away, or may have."""

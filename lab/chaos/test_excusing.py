@@ -84,7 +84,10 @@ class VerdictTests(unittest.TestCase):
 
     def test_the_known_faults_of_a_manager_have_their_own_names(self) -> None:
         demoted = ended("db", "n1", role=Role.PROMOTED)
-        self.assertEqual({"demoted-at-manager-restart": 1}, judged(situation(KILL), demoted))
+        for now in (situation(KILL, KillManager("n2").impact(WORLD), layout=TWO),
+                    situation(KILL, layout=replace(THREE, origin=Origin.MIXED))):
+            self.assertEqual({"demoted-at-manager-restart": 1}, judged(now, demoted))
+        self.assertRaisesRegex(AssertionError, "db was demoted", judged, situation(KILL), demoted)
         self.assertEqual({"hang-meets-watchdog": 1}, judged(situation(HangManager("n1").impact(WORLD)), resets=["n1"]))
 
     def test_a_licence_and_a_lost_majority_are_counted(self) -> None:

@@ -84,7 +84,8 @@ class Excuse(Enum):
         "Redis replicates over the first link, and its agent must store a change to promote.")
     DEMOTED_AT_MANAGER_RESTART = Entry(
         "nemesis.py", _END,
-        "A healthy primary is demoted because systemd has replaced the manager on its node.",
+        "A healthy primary is demoted because systemd has replaced the manager on its node. All other managers have "
+        "ended too, or a node runs release 0.4.0.",
         KnownFault("primary-demoted-at-manager-restart"))
     HANG_MEETS_WATCHDOG = Entry(
         "nemesis.py", _RESET_OR_END,

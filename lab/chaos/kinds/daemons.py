@@ -159,6 +159,6 @@ def _signal(name: str, unit: str) -> str:
 
 
 def _impact_of_restart(node: str) -> Impact:
-    """The next manager takes the services over, if nothing delays its return. The promotion scores are lost."""
+    """The next manager takes the services over, if nothing delays its return. The others keep its scores."""
     return Impact(victims=(node,), fragile=(node,), licences=(Licence(host=node, role=Role.PROMOTED),),
                   excuse=Excuse.DEMOTED_AT_MANAGER_RESTART)
