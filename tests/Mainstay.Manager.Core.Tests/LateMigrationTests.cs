@@ -114,6 +114,23 @@ public sealed class LateMigrationTests
     }
 
     [Fact]
+    public void A_target_that_stops_in_maintenance_with_the_service_is_not_taken_for_reset()
+    {
+        var cluster = BeginSlowMigration(hasDevice: false, durationMs: 2000);
+        Maintain("true");
+        cluster.RunFor(5000);
+        cluster.StopManager(cluster[2]);
+        cluster[2].StopRing();
+        Maintain("false");
+
+        AssertAtMostOne(cluster.WatchCopies("vm", 180_000));
+        cluster.AssertRunsOn("vm", "node2");
+
+        void Maintain(string value) => cluster.Modify(
+            cluster[1], "crm_config", $"<cluster_property_set id='switches'>{Pair("maintenance-mode", value)}</cluster_property_set>");
+    }
+
+    [Fact]
     public void A_target_does_not_shut_down_before_the_service_has_arrived()
     {
         var cluster = BeginSlowMigration(hasDevice: true);

@@ -12,13 +12,16 @@ internal sealed class WatchdogFeeding(
 
     /// <summary>Services have run here that the executor does not know, and no probe has looked for them since.</summary>
     private bool _hasUnprobedServices;
+
+    /// <summary>A live migration puts its service here before this node runs any action.</summary>
+    private bool _mayHaveArrival;
     private bool _isLapsed;
 
     /// <summary>Whether it is certain that no resource runs on this node.</summary>
     public bool IsAtRest => !_isUnsure && LocalRest.IsAtRest(executor);
 
     /// <summary>Whether something shows that a service runs here. A node that has just booted is merely unsure.</summary>
-    public bool KnowsOfServices => _hasUnprobedServices || !LocalRest.IsAtRest(executor);
+    public bool KnowsOfServices => _hasUnprobedServices || _mayHaveArrival || !LocalRest.IsAtRest(executor);
 
     /// <summary>Whether the shell has an order to feed, so that the device is open or about to be opened.</summary>
     public bool HasOrdered => _feeding is not null;
@@ -50,8 +53,8 @@ internal sealed class WatchdogFeeding(
             _hasUnprobedServices = false;
         }
 
-        // A live migration puts its service here before this node runs any action.
-        if (state.MayHaveMigratedTo(replica.Identity.NodeName)) _isUnsure = true;
+        _mayHaveArrival = state.MayHaveMigratedTo(replica.Identity.NodeName);
+        _isUnsure |= _mayHaveArrival;
     }
 
     /// <summary>Sends the next feed order to the shell, or releases a watchdog that is not needed.</summary>
@@ -97,6 +100,7 @@ internal sealed class WatchdogFeeding(
         checkpoint.Keep(ref _isWatchdogLeft);
         checkpoint.Keep(ref _isUnsure);
         checkpoint.Keep(ref _hasUnprobedServices);
+        checkpoint.Keep(ref _mayHaveArrival);
         checkpoint.Keep(ref _isLapsed);
     }
 
