@@ -113,6 +113,20 @@ public sealed class MigrationRecordTests
     }
 
     [Fact]
+    public void A_migration_goes_on_if_its_first_half_ends_while_the_target_has_no_manager()
+    {
+        var (cluster, source, target) = Begin("node3 node2");
+        cluster.RunUntil(() => source.Agents.IsBusy, "the migration has begun");
+
+        cluster[2].KillManager();
+        cluster.RunFor(4000);
+        cluster[2].StartManager();
+        cluster.RunFor(60_000);
+
+        AssertMigrated(cluster, source, target);
+    }
+
+    [Fact]
     public void Tools_still_see_the_ends_of_a_finished_migration()
     {
         var (cluster, _, _) = Begin("node3 node2");

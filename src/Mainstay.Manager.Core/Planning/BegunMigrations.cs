@@ -83,7 +83,19 @@ internal static class BegunMigrations
 
         // A stop on the target would have to be repeated once the source can no longer deliver.
         if (task == "stop" && migration.MayDeliver && run.IsFencing(migration.Source)) return Wait.ForFencing(migration.Source);
-        return FindLook(migration, run, state);
+        return FindFencedEnd(migration, run, step, state) ?? FindLook(migration, run, state);
+    }
+
+    /// <summary>
+    /// The service works between the halves, and could not start before the fencing of an end anyway. If that node's manager returns
+    /// instead, the migration goes on. The fencing of a guest is itself a stop, so only members count.
+    /// </summary>
+    private static Wait? FindFencedEnd(Migration migration, GraphRun run, Step step, ReplicatedState state)
+    {
+        if (step.Action.Task != "stop" || migration is not { Phase: MigrationPhase.Sent, IsConnection: false }) return null;
+        if (state.FindNode(step.Action.NodeName) is not { IsMember: true, IsShuttingDown: false }) return null;
+        var end = Array.Find([migration.Source, migration.Target], name => run.IsFencing(name) && state.FindRemote(name) is null);
+        return end is null ? null : Wait.ForFencing(end);
     }
 
     /// <summary>
