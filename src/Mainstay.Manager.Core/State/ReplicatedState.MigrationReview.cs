@@ -99,6 +99,13 @@ internal sealed partial class ReplicatedState
         // A node has been removed. One that this state has never seen is still to join or to be fenced.
         if (source is null && !migration.IsHearsay) migration.SettleSource();
         if (target is null && !migration.IsHearsay) migration.SettleTarget();
+        if (migration.Phase == MigrationPhase.Arrived && source is { Remote: null, IsMember: false, IsExpectedDown: true })
+        {
+            // The service has left the source, which has stopped in order. Its last stop is not worth a fencing, and follows its return.
+            migration.SettleSource();
+            if (Copies.Find(migration.Resource, source.Id) is { } copy) EndCopy(copy);
+        }
+
         if (target is { IsMember: true, IsFenced: false }) migration.ReachTarget();
         if (migration.IsConnection && IsHandOverStuck(migration, source, target)) migration.Break();
         if (!migration.MayDeliver) return;
