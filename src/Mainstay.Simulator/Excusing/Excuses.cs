@@ -115,6 +115,11 @@ internal static class Excuses
         "A service is restarted after the manager on its source died in the first half of a live migration.",
         new StatedReason("The result of the migration is lost, so only a restart is safe."));
 
+    public static Excuse MigrationFromLeavingRemote { get; } = Define(
+        "migration-from-leaving-remote", "cluster", "NEED-1",
+        "A service is restarted because its remote source was told to shut down in the first half of a live migration.",
+        new StatedReason("The scheduler never migrates from a remote node that shuts down, so the request alone would cost a restart too."));
+
     public static Excuse DependentCannotStart { get; } = Define(
         "dependent-cannot-start", "cluster", "NEED-1",
         "A working service is stopped because a service that must run with it cannot start or reload there.",

@@ -29,8 +29,11 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
     /// <summary>The last <c>migrate_to</c> of each service whose <c>migrate_from</c> has not begun.</summary>
     private readonly Dictionary<string, AgentRun> _departures = new(StringComparer.Ordinal);
 
+    private readonly HashSet<SimHost> _leavingRemotes = [];
+
     public override void Recovered()
     {
+        _leavingRemotes.Clear();
         _services.Clear();
         _copies.Clear();
         _lostMigrations.Clear();
@@ -42,6 +45,11 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
     /// <summary>The result of a migration can be lost with the source's manager. Only a restart is safe then.</summary>
     public override void ManagerGone(SimHost node) =>
         _lostMigrations.UnionWith(_departures.Where(pair => pair.Value.Node == node).Select(pair => pair.Key));
+
+    public override void ShutdownOrdered(SimHost node)
+    {
+        if (node is SimRemoteHost) _leavingRemotes.Add(node);
+    }
 
     public override void InterruptionOrdered(string service) => _services.Add(service);
 
@@ -104,6 +112,8 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
         if (plans.Homes.TryGetValue(service, out var home) && home != host.Name) return Grounds.Required;
         var grounds = Grounds.None;
         if (_lostMigrations.Contains(service)) grounds = Grounds.Excused(Excuses.LostMigrationResult);
+        var hasLeavingSource = _departures.TryGetValue(service, out var departure) && _leavingRemotes.Contains(departure.Node);
+        if (hasLeavingSource) grounds = grounds.Or(Grounds.Excused(Excuses.MigrationFromLeavingRemote));
         if (_hinderedLeaders.Contains((service, host))) grounds = grounds.Or(Grounds.Excused(Excuses.DependentCannotStart));
         grounds = grounds.Or(hosts.GroundsToEmpty(host, _beginnings.GetValueOrDefault((service, host))));
         if (plans.Leaders.TryGetValue(service, out var leader)) grounds = grounds.Or(GroundsToStop(leader, host));
