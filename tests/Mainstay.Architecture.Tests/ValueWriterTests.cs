@@ -28,7 +28,8 @@ public sealed partial class ValueWriterTests
 
     [GeneratedRegex(
         """SetAttributeValue\("value"|(new|Element)\(\s*"nvpair"|Delete\([^)]*"nvpair"|"nvpair"\)[^;]*\.Remove\(\);"""
-        + """|NvSetEditor\.(Pair|Write)\(|SharedSettings\.(TrySet|RemoveExclusive)\(|PairSets\.SetValue\(|Pairs\.Make\(|\.To(Resource|Merge)\(""")]
+        + """|NvSetEditor\.(Pair|Write)\(|SharedSettings\.(TrySet|RemoveExclusive)\("""
+        + """|PairSets\.SetValue\(|Pairs\.Make\(|\.To(Resource|Merge)\(""")]
     private static partial Regex Write { get; }
 
     [GeneratedRegex(@"new ValueWish\(")]

@@ -31,7 +31,8 @@ public sealed class PermanentAttributeTests
             Operation = CibOperation.Modify,
             Scope = "nodes",
             AllowCreate = true,
-            Xml = $"<node id='{id}'><instance_attributes id='more'><nvpair id='site' name='site' value='last'/></instance_attributes></node>",
+            Xml = $"<node id='{id}'><instance_attributes id='more'>"
+                + "<nvpair id='site' name='site' value='last'/></instance_attributes></node>",
         });
 
         Assert.Equal("site=first site=new", await SetAsync(host.Client, "site", "new"));

@@ -182,7 +182,9 @@ public sealed class ValueInEffectTests : IDisposable
         }
 
         var role = new ValueLayouts("c", Meta, "target-role", "Started");
-        Assert.All(role.Plain().Concat(role.Guarded()), layout => Assert.Equal("Stopped", role.InEffect(StopBeforeRemoval.Disabled(layout.Cib, ["c"]))));
+        Assert.All(
+            role.Plain().Concat(role.Guarded()),
+            layout => Assert.Equal("Stopped", role.InEffect(StopBeforeRemoval.Disabled(layout.Cib, ["c"]))));
     }
 
     [Theory]

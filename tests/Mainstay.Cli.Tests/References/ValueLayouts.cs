@@ -61,7 +61,8 @@ internal sealed class ValueLayouts(string owner, string kind, string name, strin
         yield return Layout("a rule", (owner, Set("first", 0) + Set(Winner, 1, "9", rule: "gt")));
         if (!IsNode && !IsResource) yield break;
         yield return Layout("a shared set", (Neighbour, Set(Winner, 1)), (owner, $"<{kind} id-ref='{Winner}'/>"));
-        yield return Layout("a shared pair", (Neighbour, Set(Winner, 1)), (owner, $"<{kind} id='own'><nvpair id-ref='{Winner}-0'/></{kind}>"));
+        yield return Layout(
+            "a shared pair", (Neighbour, Set(Winner, 1)), (owner, $"<{kind} id='own'><nvpair id-ref='{Winner}-0'/></{kind}>"));
         if (owner == "r") yield return Layout("a template", ("t", Set(Winner, 1, "9")));
         if (owner == "c") yield return Layout("a member", (owner, Set("first", 1)), ("m", Set(Winner, 1)));
         if (IsNode) yield return Transient();
