@@ -239,7 +239,7 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request, 
     }
 
     private IEnumerable<string> NamesOf(ChosenNodes nodes, DraftCib draft) =>
-        nodes.Among(CibTree.Nodes(draft.Cib).Select(node => node.Text("uname")!), session.Paths.Name);
+        nodes.Among(CibTree.Nodes(draft.Cib).Select(node => node.Text("uname")!), session.Context);
 
     /// <summary>Makes the edit that a move or a restart makes first and undoes afterwards.</summary>
     private void MakeInterimEdit(CheckedStep step, DraftCib draft, int earlierReports)

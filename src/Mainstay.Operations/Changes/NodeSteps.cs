@@ -77,7 +77,7 @@ internal sealed class NodeSteps(ApiSession session, IReadOnlyList<CheckedStep> s
         return [.. Configured.Where(started.Contains)];
     }
 
-    private IEnumerable<string> NamesOf(ChosenNodes nodes) => nodes.Among(Configured, session.Paths.Name);
+    private IEnumerable<string> NamesOf(ChosenNodes nodes) => nodes.Among(Configured, session.Context);
 
     private ClusterState? TryReadState()
     {

@@ -79,6 +79,10 @@ public sealed record UnpredictedStep(StepRequest? KnownPart = null) : StepReques
 /// <summary>All nodes, the named ones, or else this host.</summary>
 public sealed record ChosenNodes(IReadOnlyList<string> Named, bool IsAll)
 {
-    /// <summary>Their names, given those of all nodes and that of this host.</summary>
-    public IEnumerable<string> Among(IEnumerable<string> all, string local) => IsAll ? all : Named.DefaultIfEmpty(local);
+    /// <summary>Their names, given those of all nodes. Without a name, the choice means the node of the context.</summary>
+    public IEnumerable<string> Among(IEnumerable<string> all, OperationContext context)
+    {
+        if (IsAll) return all;
+        return Named.Count > 0 ? Named : [Local.LocalNode.OfDaemons(context)];
+    }
 }

@@ -62,7 +62,7 @@ internal static class ClusterServices
 
     /// <summary>The preview of <see cref="Kill"/>. The other nodes see a failure, and fence this one.</summary>
     public static StepRequest PlanKill(PcsSession session, IReadOnlyList<string> args) =>
-        new UnpredictedStep(new FenceNodeStep(session.Paths.Name, StaysOff: false));
+        new UnpredictedStep(new FenceNodeStep(Operations.Local.LocalNode.OfDaemons(session.Context), StaysOff: false));
 
     /// <summary>The preview of <see cref="Destroy"/>.</summary>
     public static StepRequest PlanDestruction(PcsSession session, IReadOnlyList<string> args)
