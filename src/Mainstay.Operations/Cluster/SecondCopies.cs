@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Setup;
 using Mainstay.Operations.Hosts;
+using ProtectedUnits = Mainstay.Cib.ProtectedUnits;
 
 namespace Mainstay.Operations.Cluster;
 

@@ -1,9 +1,9 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Hosts.Setup;
-using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Health.Readiness.Probes;
 using EffectiveResource = Mainstay.Cib.EffectiveResource;
+using ProtectedUnits = Mainstay.Cib.ProtectedUnits;
 
 namespace Mainstay.Operations.Protection;
 

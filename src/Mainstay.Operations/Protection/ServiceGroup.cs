@@ -1,9 +1,9 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Hosts.Setup;
-using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Guided;
 using Mainstay.Operations.Resources;
+using ProtectedUnits = Mainstay.Cib.ProtectedUnits;
 
 namespace Mainstay.Operations.Protection;
 
