@@ -85,6 +85,9 @@ public sealed class Executor : IAsyncDisposable
     /// <summary>The runtime given.</summary>
     public AgentRuntime Runtime { get; }
 
+    /// <summary>The guards that must give way to the actions; null if no unit is guarded.</summary>
+    public Systemd.UnitGuards? Guards { get; init; }
+
     /// <summary>The fencer given.</summary>
     public LocalFencer Fencer { get; }
 
@@ -227,6 +230,7 @@ public sealed class Executor : IAsyncDisposable
 
     private void Begin(BeginRun begin)
     {
+        Guards?.Begin(begin.RunId, begin.Action);
         try
         {
             Follow(begin, _runner.Begin(begin));
@@ -304,6 +308,7 @@ public sealed class Executor : IAsyncDisposable
     {
         var fetch = FetchMetadata(begin.Action);
         var outcome = await run.Outcome;
+        Guards?.End(begin.RunId);
         if (begin.Action.Name is not ("monitor" or "stop" or "notify"))
         {
             var period = RunPeriod.Since(begin.StartedAt.Elapsed, Runtime.Elapsed, ProcessTable.Now);

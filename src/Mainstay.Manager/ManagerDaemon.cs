@@ -1,6 +1,7 @@
 using Mainstay.Agents;
 using Mainstay.Agents.Alerts;
 using Mainstay.Agents.Fencing;
+using Mainstay.Agents.Systemd;
 using Mainstay.Client;
 using Mainstay.Manager.Alerts;
 using Mainstay.Manager.Api;
@@ -43,6 +44,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     private readonly IncidentRecorder _incidents;
     private readonly AgentRuntime _runtime;
     private readonly Executor _executor;
+    private readonly UnitGuardWatch? _unitGuards;
     private readonly AgentBridge _agents;
     private readonly RemoteBridge _remotes;
     private readonly AlertDispatcher _alerts;
@@ -92,7 +94,8 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         _storing = new StoreQueue(store, Loop.Post, TimeProvider.System);
         _runtime = new AgentRuntime(agentOptions);
         var fencer = new LocalFencer(_runtime);
-        _executor = new Executor(_runtime, fencer);
+        _executor = new Executor(_runtime, fencer) { Guards = arguments.IsHostsOwn ? UnitGuards.OfHost(_runtime) : null };
+        _unitGuards = _executor.Guards is { } guards ? new UnitGuardWatch(guards, identity.NodeName) : null;
         _agents = new AgentBridge(fencer, _executor, new FenceTimes(arguments.StateDirectory), Loop, logger);
         var remoteSettings = RemoteSettings.Read(Environment.GetEnvironmentVariable);
         _remotes = new RemoteBridge(new RemoteServices(Loop, identity, remoteSettings, _runtime.Catalog, fencer, logger));
@@ -174,6 +177,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             Task.Run(() => _agents.PumpResultsAsync(_stopping.Token)),
             Task.Run(() => _agents.LiftAddressBansAsync(_stopping.Token)),
             Task.Run(ServeLibrariesAsync),
+            _unitGuards?.RunAsync(_stopping.Token) ?? Task.Delay(Timeout.Infinite, _stopping.Token),
             new IdleTrimmer().RunAsync(_stopping.Token),
             _sbd?.RunAsync(Loop, Identity.NodeName, _stopping.Token) ?? Task.Delay(Timeout.Infinite, _stopping.Token),
         ];
@@ -257,7 +261,11 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     }
 
     /// <inheritdoc/>
-    public void Flush() => _ring.Flush();
+    public void Flush()
+    {
+        _ring.Flush();
+        _unitGuards?.Follow(Loop.Views);
+    }
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()

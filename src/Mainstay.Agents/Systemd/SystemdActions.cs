@@ -115,8 +115,8 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
     {
         var loadState = await _systemd.GetPropertyAsync(unitPath, "LoadState", cancellationToken);
         if (loadState.Values is ["not-found"]) return NotFound(_unit);
-        UnitDropIn.Write(_unit);
-        _ = _systemd.ReloadAsync(CancellationToken.None);
+        UnitGuards.LiftOnHost(_unit);
+        WriteDropIn();
         var started = Judge(action, _unit, await _systemd.RunJobAsync("StartUnit", _unit, cancellationToken));
         if (started.ExitCode != OcfExitCode.Success) return started;
 
@@ -132,6 +132,23 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
 
         _life.NoteStart(startedAt);
         return started;
+    }
+
+    // A service without the drop-in is better than none.
+    private void WriteDropIn()
+    {
+        try
+        {
+            UnitDropIn.Write(_unit);
+            _ = _systemd.ReloadAsync(CancellationToken.None);
+        }
+        catch (IOException error) when (!Shortage.Is(error))
+        {
+            runtime.Log(
+                AgentLogLevel.Warning,
+                action.ResourceId,
+                $"{_unit} starts without its drop-in, so systemd may restart it, or stop it early at a shutdown: {error.Message}");
+        }
     }
 
     private async Task<RunOutcome> ExplainEndAsync(string unitPath, string state)

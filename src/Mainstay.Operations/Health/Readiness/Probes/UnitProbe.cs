@@ -1,3 +1,4 @@
+using Mainstay.Agents.Systemd;
 using Mainstay.Operations.Health.Rules;
 
 namespace Mainstay.Operations.Health.Readiness.Probes;
@@ -82,7 +83,7 @@ internal sealed class UnitProbe(ServiceCheck probe, string unit)
         var folder = $"/etc/systemd/system/{unit}.d";
         var added = Directory.Exists(folder) ? Directory.GetFiles(folder, "*.conf") : [];
         var dropIns = added.Concat(State["DropInPaths"])
-            .Where(file => Path.GetFileName(file) is not ("50-mainstay.conf" or "50-pacemaker.conf"))
+            .Where(file => Path.GetFileName(file) is not ("50-mainstay.conf" or "50-pacemaker.conf" or UnitGuards.DropInName))
             .DistinctBy(Path.GetFileName, StringComparer.Ordinal)
             .OrderBy(Path.GetFileName, StringComparer.Ordinal);
         return [.. State["FragmentPath"].Concat(dropIns).Where(File.Exists)];
