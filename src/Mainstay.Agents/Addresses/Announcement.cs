@@ -10,7 +10,8 @@ namespace Mainstay.Agents.Addresses;
 /// <param name="Payload">The frame without its Ethernet header.</param>
 internal sealed record Announcement(ushort EtherType, byte[] Destination, byte[] Payload)
 {
-    private const ushort Arp = 0x0806;
+    public const ushort Arp = 0x0806;
+
     private const ushort Version6 = 0x86DD;
     private const byte Icmp6 = 58;
 
@@ -23,6 +24,10 @@ internal sealed record Announcement(ushort EtherType, byte[] Destination, byte[]
         // RFC 5227 asks for a request, but some devices learn only from replies.
         return [GratuitousArp(ip, mac, operation: 1, target: new byte[6]), GratuitousArp(ip, mac, operation: 2, target: mac)];
     }
+
+    /// <summary>Asks who has an IPv4 address. It names no sender's address, so it changes no neighbour's cache (RFC 5227).</summary>
+    public static Announcement Probe(IPAddress address, byte[] mac) =>
+        new(Arp, [0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF], [0, 1, 8, 0, 6, 4, 0, 1, .. mac, .. new byte[10], .. address.GetAddressBytes()]);
 
     /// <summary>Sends the packet from a packet socket.</summary>
     public void Send(SafeSocketHandle socket, int linkIndex)

@@ -70,6 +70,8 @@ internal sealed record HostAddress(IPAddress Address, int PrefixLength, int Link
     /// <summary>The highest address of the network.</summary>
     public IPAddress LastOfNetwork() => WithHostBits(Address, 0xFF);
 
+    public IPAddress FirstOfNetwork() => WithHostBits(Address, 0);
+
     /// <summary>The body of a request that deletes the address.</summary>
     public byte[] ToDeletion() => [.. FixedPart(), .. NetlinkMessage.Attribute(LocalAttribute, Address.GetAddressBytes())];
 

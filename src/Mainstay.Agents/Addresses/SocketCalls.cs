@@ -27,6 +27,9 @@ internal static partial class SocketCalls
     public static void SendTo(SafeSocketHandle socket, ReadOnlySpan<byte> packet, ReadOnlySpan<byte> address) =>
         Checked(Send(socket, packet, packet.Length, DontWait, address, address.Length));
 
+    /// <summary>Takes a packet that has arrived, and returns its length. The result is negative if there is none.</summary>
+    public static int TryReceive(SafeSocketHandle socket, Span<byte> packet) => (int)Receive(socket, packet, packet.Length, DontWait);
+
     private static nint Checked(nint result) => result >= 0 ? result : throw new Win32Exception(Marshal.GetLastPInvokeError());
 
     [LibraryImport("libc", EntryPoint = "socket", SetLastError = true)]
@@ -36,6 +39,10 @@ internal static partial class SocketCalls
     [LibraryImport("libc", EntryPoint = "bind", SetLastError = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static partial int BindSocket(SafeSocketHandle socket, ReadOnlySpan<byte> address, int length);
+
+    [LibraryImport("libc", EntryPoint = "recv", SetLastError = true)]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static partial nint Receive(SafeSocketHandle socket, Span<byte> packet, nint length, int flags);
 
     [LibraryImport("libc", EntryPoint = "sendto", SetLastError = true)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]

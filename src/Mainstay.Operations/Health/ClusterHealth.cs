@@ -81,7 +81,8 @@ public static class ClusterHealth
         var readiness = ReadinessSurvey.Of(context, cluster, includesHosts: true).Run(cluster, hosts);
 
         // A service that has moved meanwhile looks like a second copy, and seems to hold its own port.
-        if (readiness.Issues.Any(issue => issue.Kind is ReadinessIssueKind.Stray or ReadinessIssueKind.Defect)
+        if (readiness.Issues.Any(
+                issue => issue.Kind is ReadinessIssueKind.Stray or ReadinessIssueKind.Defect or ReadinessIssueKind.AddressConflict)
             && ClusterFacts.ReadLive(context, isBrief: true) is var later
             && later.Status!.Transition.Id != cluster.Status!.Transition.Id)
         {
@@ -109,7 +110,7 @@ public static class ClusterHealth
             if (lacksCluster) return HealthRules.OfHostWithoutCluster(host.Paths.Name);
             return host.IsRemoteHost
                 ? HealthRules.OfDetachedRemoteNode(host.Paths.Name, failure.Reason, isDaemonDown: !host.Remote.IsAnswering)
-                : HealthRules.OfStoppedNode(host.Paths.Name, failure.Reason);
+                : SilentManagerRule.Find(host) ?? HealthRules.OfStoppedNode(host.Paths.Name, failure.Reason);
         }
     }
 

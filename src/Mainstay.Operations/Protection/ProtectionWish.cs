@@ -1,5 +1,6 @@
 using System.Net;
 using Mainstay.Hosts.Setup;
+using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Readiness.Probes;
 using Mainstay.Operations.Resources;
 
@@ -31,6 +32,23 @@ public sealed record ProtectionWish(IReadOnlyList<string> Units)
     public IReadOnlyList<string> Nodes { get; init; } = [];
 
     internal string? Ip => Address?.Split('/')[0];
+
+    /// <summary>The command line of this wish. It has a placeholder for a URL that may hold a password.</summary>
+    internal string Command
+    {
+        get
+        {
+            (string Name, string? Value)[] options =
+            [
+                ("--name", Name), ("--address", Address),
+                ("--filesystem", Disk?.Device), ("--directory", Disk?.Directory), ("--fstype", Disk?.Type),
+                ("--check", Url.AsSpan().ContainsAny('@', '?') ? "URL" : Url),
+                ("--from", From), ("--nodes", Nodes.Count > 0 ? string.Join(',', Nodes) : null),
+            ];
+            var given = options.Where(option => option.Value is not null).SelectMany(option => new[] { option.Name, option.Value! });
+            return UnfinishedProtection.CommandStart + ShellScript.Words([.. Units, .. given]);
+        }
+    }
 
     internal ServiceSurveyRequest Question => new([.. Units.Select(UnitDefinition.NameOf)], Ip, Disk?.Device, Disk?.Directory);
 

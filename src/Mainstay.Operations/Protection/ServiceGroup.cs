@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Hosts.Setup;
 using Mainstay.Operations.Guided;
+using Mainstay.Operations.Health;
 using Mainstay.Operations.Resources;
 using ProtectedUnits = Mainstay.Cib.ProtectedUnits;
 
@@ -16,7 +17,7 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
     public static readonly AgentId AnchorAgent = new(AgentStandard.Ocf, "mainstay", "Dummy");
 
     private const string AnchorSuffix = "anchor";
-    private const string PinSuffix = "being-adopted";
+    private const string PinSuffix = UnfinishedProtection.PinSuffix;
     private const int LeastSeconds = 100;
     private const int UnlimitedSeconds = 1800;
 
@@ -83,6 +84,7 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
         List<string> added = [.. members.Skip(present).Select(member => Add(member).Id())];
         if (added.Count > 0) GroupEdits.AddMembers(this, name, added, position: null);
         CibTree.FindById(Cib, $"{name}-{PinSuffix}")?.Remove();
+        if (Element is { } group) UnfinishedProtection.RemoveNote(group);
         if (!isNew) return this;
         if (ServiceDefaults.MissingIn(Cib) is { Count: > 0 } defaults) ResourceEdits.SetMeta(this, Element!, defaults);
 
@@ -92,9 +94,10 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
         return this;
     }
 
-    /// <summary>Keeps the group on one node until it is extended again.</summary>
-    public ServiceGroup Pin(string node)
+    /// <summary>Keeps the group on one node until it is extended again. Until then, its description is the command.</summary>
+    public ServiceGroup Pin(string node, ProtectionWish wish)
     {
+        UnfinishedProtection.Note(Element!, wish.Command);
         AddRule(Outside([node], PinSuffix));
         return this;
     }

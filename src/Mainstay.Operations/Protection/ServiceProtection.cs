@@ -133,7 +133,7 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
                 : Message.Of("protect-step-address", $"Starting the address on {home.Name:node}");
             steps.Take(title, () =>
             {
-                Store.Rewrite(cib => Group(cib, plan).Extend(plan.Members.Take(1), wish.Nodes).Pin(home.Name).Cib);
+                Store.Rewrite(cib => Group(cib, plan).Extend(plan.Members.Take(1), wish.Nodes).Pin(home.Name, wish).Cib);
                 ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout);
             });
         }

@@ -230,6 +230,18 @@ public sealed class ReadinessTests
         Assert.Equal(HealthSeverity.Warning, Check().Verdict);
     }
 
+    [Fact]
+    public void Another_host_with_the_address_is_a_warning_that_leaves_the_node_ready()
+    {
+        _working.Found.Add(new(ObservationKind.AddressConflict, "192.0.2.10", Need.Optional, "show") { Problem = s_missing });
+
+        var report = Check();
+
+        Assert.Equal(HealthSeverity.Warning, report.Verdict);
+        Assert.Equal("address-conflict/n1/web/192.0.2.10", report.Findings[0].Key);
+        Assert.Equal(ReadinessState.Ready, report.Readiness[0].State);
+    }
+
     private static HostObservation File(Need need) => new(ObservationKind.Path, "/tank/key", need, "show");
 
     private static HealthFinding? OfStandby(HealthReport report) =>

@@ -34,6 +34,9 @@ public enum ReadinessIssueKind
 
     /// <summary>The node cannot be asked at all, as a remote node without a node agent.</summary>
     NotAsked,
+
+    /// <summary>Another host also has the address of the service.</summary>
+    AddressConflict,
 }
 
 /// <summary>Something that stands between a node and a service. Without a resource, it concerns the whole node.</summary>

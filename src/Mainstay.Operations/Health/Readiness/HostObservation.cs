@@ -50,6 +50,9 @@ public enum ObservationKind
 
     /// <summary>A well-known server has no test of its configuration, or that test could not run here.</summary>
     SkippedTest,
+
+    /// <summary>Another host answers for the address of the service.</summary>
+    AddressConflict,
 }
 
 /// <summary>How sure it is that a service needs a thing. A node on which the service works settles the doubt.</summary>

@@ -47,6 +47,7 @@ internal sealed class ServiceComparison(ServiceOnNode own, ServiceOnNode? model)
         {
             ObservationKind.StartsAtBoot => ReadinessIssueKind.StartsAtBoot,
             ObservationKind.Stray => ReadinessIssueKind.Stray,
+            ObservationKind.AddressConflict => ReadinessIssueKind.AddressConflict,
             ObservationKind.Replication => ReadinessIssueKind.Unfit,
             ObservationKind.Unchecked => ReadinessIssueKind.Unknown,
             _ => Weigh(found, other),

@@ -116,6 +116,8 @@ internal sealed class ReadinessRules(ClusterFacts cluster, HealthSurvey? survey)
             $"{resource:resource} would start outside the cluster when {issue.Node:node} boots: {issue.Reason:reason}")),
         ReadinessIssueKind.Stray => ("service-outside-cluster", Warning, Message.Of(
             "health-stray", $"The cluster has not started {resource:resource} on {issue.Node:node}, but {issue.Reason:reason}")),
+        ReadinessIssueKind.AddressConflict => ("address-conflict", Warning, Message.Of(
+            "health-address-conflict", $"Clients of {resource:resource} may not reach {issue.Node:node}: {issue.Reason:reason}")),
         ReadinessIssueKind.Unordered => ("service-unordered", Warning, Message.Of(
             "health-unordered", $"{resource:resource} could start too early: {issue.Reason:reason}")),
         _ => ("readiness-unknown", Unknown, Message.Of(

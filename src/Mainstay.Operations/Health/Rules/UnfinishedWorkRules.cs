@@ -24,6 +24,7 @@ internal static class UnfinishedWorkRules
             };
         }
 
+        foreach (var finding in OfProtections(cluster)) yield return finding;
         foreach (var trial in TrialRecord.All(cluster.Cib.PackedRoot).Where(trial => trial.IsOverdue(cluster.Time)))
         {
             var summary = Message.Of(
@@ -57,6 +58,23 @@ internal static class UnfinishedWorkRules
         && RoutineStore.Read(cluster.Cib.Xml) is { State: RoutineState.Running } record
         && record.Step is RoutineStep.Fence or RoutineStep.Boot or RoutineStep.Crash
         && record.Node == node;
+
+    private static IEnumerable<HealthFinding> OfProtections(ClusterFacts cluster)
+    {
+        var constraints = (cluster.Cib.Section("constraints")?.Elements() ?? []).Select(CibTree.Id).ToHashSet(StringComparer.Ordinal);
+        foreach (var group in cluster.Cib.Section("resources")?.Elements("group") ?? [])
+        {
+            if (UnfinishedProtection.FinishingCommand(group, constraints) is not { } command) continue;
+            var summary = Message.Of(
+                "health-protection-unfinished",
+                $"'protect' or 'unprotect' has not finished with {group.Id():group}, so the service cannot fail over.");
+            yield return new HealthFinding("protection-unfinished", Warning, HealthArea.Service, summary)
+            {
+                Resource = group.Id(),
+                Command = command,
+            };
+        }
+    }
 
     private static Message? ProblemOfRoutine(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts)
     {

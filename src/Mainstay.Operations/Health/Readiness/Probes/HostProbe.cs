@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
+using System.Net;
 using Mainstay.Agents;
+using Mainstay.Agents.Addresses;
 using Mainstay.Operations.Local;
 
 namespace Mainstay.Operations.Health.Readiness.Probes;
@@ -27,7 +29,10 @@ public sealed class HostProbe(OperationContext context, ReadinessRequest request
     {
         await using var runtime = new AgentRuntime(InstalledAgents.Options(context));
         using var ended = new CancellationTokenSource();
-        var tools = new ProbeTools(context, request.Provisions, runtime, ended.Token);
+        var tools = new ProbeTools(context, request.Provisions, runtime, ended.Token)
+        {
+            Rivals = request.ChecksBoot ? new(() => FindRivals(context.Cancellation)) : null,
+        };
         Plan(tools);
         var workers = Enumerable.Range(0, Math.Min(ThreadsMax, _jobs.Count)).Select(_ => Task.Factory.StartNew(
             Work, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default));
@@ -65,6 +70,22 @@ public sealed class HostProbe(OperationContext context, ReadinessRequest request
         }
 
         return probe.Answer();
+    }
+
+    // One round of questions serves all addresses, because each round has to wait for its answers.
+    private ILookup<IPAddress, string>? FindRivals(CancellationToken cancellationToken)
+    {
+        var addresses = request.Services.Where(service => service is { Works: true, IsPlainClone: false })
+            .Select(service => IPAddress.TryParse(service.Parameters.GetValueOrDefault("ip"), out var address) ? address : null);
+        try
+        {
+            return AddressRivals.Find([.. addresses.OfType<IPAddress>()], cancellationToken);
+        }
+        catch (Win32Exception)
+        {
+            // A container may lack the right to send such packets. The other checks of the address still count.
+            return null;
+        }
     }
 
     private void Plan(ProbeTools tools)

@@ -39,6 +39,7 @@ internal static class NetworkAgentProbe
 
         var problem = found.Obstacle is { } obstacle && !question.FollowsNetworkProvider ? Message.Verbatim(obstacle) : null;
         probe.Note(ObservationKind.Network, address, need, ShowAddresses, problem);
+        if (found.IsPresent) CheckRivals(probe, address);
         if (!found.IsPresent || question.MayBeActive || question.IsPlainClone) return;
         var stray = Message.Of("ready-address-present", $"the node has the address {address:address}");
         probe.Note(ObservationKind.Stray, address, Need.Required, ShowAddresses, stray);
@@ -81,6 +82,16 @@ internal static class NetworkAgentProbe
         if (!isKnown || probe.Question is { IsGuestConnection: true } or { FollowsNetworkProvider: true }) return;
         var port = ListenSetting.Parse(parameters.GetValueOrDefault("port", "")).Port ?? UsualRemotePort;
         CheckRoute(probe, server, addresses, port);
+    }
+
+    private static void CheckRivals(ServiceCheck probe, string address)
+    {
+        if (!IPAddress.TryParse(address, out var ip) || probe.Tools.RivalsOf(ip) is not [_, ..] rivals) return;
+        var problem = Message.Of(
+            "ready-address-conflict", $"another host also answers for {address:address}, with the MAC address {rivals[0]:mac}");
+
+        // An earlier release does not know this kind, and must not take it for a defect.
+        probe.Note(ObservationKind.AddressConflict, address, Need.Optional, "ip neighbour", problem);
     }
 
     // The check sends no packet, because a second connection can end that of the owner (docs/spec/remote.md).

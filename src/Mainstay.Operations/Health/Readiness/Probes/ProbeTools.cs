@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Net;
 using System.Security.Cryptography;
 using Mainstay.Agents;
 using Mainstay.Cib.Secrets;
@@ -32,7 +33,13 @@ internal sealed class ProbeTools(
     /// <summary>Whether a resource of the cluster may mount a file system on this host.</summary>
     public bool HasClusterStorage { get; } = provisions.Any(provision => provision.Kind == ProvisionKind.Path);
 
+    /// <summary>The other hosts that answer for the addresses of working services. It is null if the request does not ask.</summary>
+    public Lazy<ILookup<IPAddress, string>?>? Rivals { get; init; }
+
     public PathResolver Resolver => field ??= new PathResolver(provisions);
+
+    /// <summary>The MAC addresses of the other hosts that have an address.</summary>
+    public List<string> RivalsOf(IPAddress address) => [.. Rivals?.Value?[address] ?? []];
 
     /// <summary>The line of a program's output that names its failure. Passwords in it are masked.</summary>
     public static Message ReasonOf(HostProgram result) =>
