@@ -21,7 +21,7 @@ internal sealed class PcsOptions
         "off", "overwrite", "promoted", "quiet", "safe", "show-secrets", "simulate", "skip-offline", "start", "strict", "version", "watch",
         "without-watchdog", "yes",
         "fence", "reboot", "return",
-        "accept-data-loss", "accept-unsafe-tables", "discard", "no-auto-rebuild",
+        "accept-data-loss", "accept-unsafe-tables", "discard", "no-auto-rebuild", "confirm-stopped",
         "drill", "no-ssh", "preview",
     ];
 
