@@ -1,3 +1,4 @@
+using Mainstay.Cib;
 using Mainstay.Manager.Core;
 
 namespace Mainstay.Simulator.Manager.Checkers;
@@ -11,6 +12,7 @@ internal sealed class CoverageChecker : ManagerChecker
     public override void Submitted(SimHost node, RunAction action)
     {
         if (action.Name is not ("start" or "promote") || action.Class == "stonith") return;
+        if (RemoteNodeList.IsConnectionAgent(action.Class, action.Provider, action.Type)) return;
         if (node is not SimNode { Core: { Mode: ReplicaMode.Member, State: { } state } }) return;
 
         // The orders of one batch are carried out together, and a later command of that batch may have fenced the node.

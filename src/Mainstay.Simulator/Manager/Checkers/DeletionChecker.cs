@@ -31,11 +31,8 @@ internal sealed class DeletionChecker : ManagerChecker
         if (isConfigured) return;
 
         // A state that comes from a disk has no table, and remote nodes do not store the configuration.
-        if (version is null)
-        {
-            var unlisted = Cluster.Remotes.Where(host => RunsUnlisted(host, state));
-            foreach (var host in unlisted) _excused.TryAdd(host, Excuses.DeletedUnseen);
-        }
+        var unseen = Cluster.Remotes.Where(host => version is null || state.FindRemote(host.Name)?.Remote?.Facts is null);
+        foreach (var host in unseen.Where(host => RunsUnlisted(host, state))) _excused.TryAdd(host, Excuses.DeletedUnseen);
 
         if (node.Agents.IsActive(Settings.ExtraId) && HasMissedVersion(node, state, version, change) && RunsUnlisted(node, state))
         {

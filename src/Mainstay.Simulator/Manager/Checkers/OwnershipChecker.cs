@@ -132,7 +132,7 @@ internal sealed class OwnershipChecker : ManagerChecker
     private void Own(string resource, SimHost host)
     {
         _owners.Add((resource, host.Id));
-        _rebooted.Remove((resource, host.Id));
+        if (_rebooted.Remove((resource, host.Id))) _promoted.Remove((resource, host.Id));
         if (host is SimNode) return;
         if (!_remoteHosts.TryGetValue(resource, out var hosts)) _remoteHosts[resource] = hosts = [];
         if (!hosts.Contains(host)) hosts.Add(host);
