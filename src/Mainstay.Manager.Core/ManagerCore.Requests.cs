@@ -257,6 +257,12 @@ public sealed partial class ManagerCore
     {
         if (_state is not { } state) return;
         var durability = state.Data.Durability;
+        if (state.Data.AllSpeakRelease5 && durability.Term < _stored.Promised)
+        {
+            var detail = Message.Of("rule-term-falls", $"the term falls from {_stored.Promised:before} to {durability.Term:after}");
+            outbox.Add(SafetyRules.Broken("CIB-2", detail).ToTrace());
+        }
+
         _storeGoal = durability.Goal;
         _storing = durability.IsPromised
             ? new StoredConfiguration(durability.ConfigurationTerm, state.GoalConfiguration, durability.Term)

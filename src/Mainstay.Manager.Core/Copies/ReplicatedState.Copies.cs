@@ -175,17 +175,4 @@ internal sealed partial class ReplicatedState
             effects.Add(new Noted(TraceTopic.Resource, text, node.Name, copy.Resource) { Level = TraceLevel.Warning });
         }
     }
-
-    /// <summary>Rule RES-1, checked apart from the gate that keeps it. A member of 0.4.0 may coordinate without that gate.</summary>
-    private void AssertOnlyCopy(InFlightAction action, List<Effect> effects)
-    {
-        if (!Data.AllSpeakRelease5 || action.Task != "start" || action.Attribute("CRM_meta_clone") is not null) return;
-        var rival = Copies.OfPrimitive(action.ResourceId)
-            .FirstOrDefault(copy => copy.Resource == action.ResourceId && copy.NodeId != action.NodeId && IsMember(copy.NodeId));
-        if (rival is null) return;
-        var detail = Message.Of(
-            "rule-second-copy",
-            $"{action.ResourceId:resource} starts on {NodeName(action.NodeId):node} while it may run on {NodeName(rival.NodeId):rival}");
-        effects.Add(SafetyRules.Broken("RES-1", detail));
-    }
 }

@@ -215,6 +215,7 @@ public sealed partial class ManagerCore
         {
             _engine.OnFenceEnded(entry.Target, entry.Action, entry.State == "success");
             if (isDown && _state.FindRemote(entry.Target) is null) _returned.RecordFencing(entry.Target);
+            if (isDown && entry.Device == SelfFencing.Device) AssertPromiseStood(entry.Target, outbox);
         }
         else if (isDown && _state?.FindNode(entry.Target) is { } returned)
         {
@@ -223,6 +224,14 @@ public sealed partial class ManagerCore
 
         if (isDown) _eventAges.Note(AgedEvent.Fenced, entry.Target, entry.Completed, _now);
         if (isDown) _selfFencer.Declarations.NoteFenced(finished, outbox);
+    }
+
+    /// <summary>Rule FEN-1: a watchdog counts as a fencing only while its promise stands.</summary>
+    private void AssertPromiseStood(string target, CoreOutbox outbox)
+    {
+        if (!IsCoordinator || _selfFencer.Promises.Find(target) is not { IsWithdrawn: true }) return;
+        var detail = Message.Of("rule-withdrawn-promise", $"{target:node} counts as reset, although its watchdog was withdrawn");
+        outbox.Add(SafetyRules.Broken("FEN-1", detail).ToTrace());
     }
 
     private void Query(FencingOperation operation, CoreOutbox outbox)

@@ -20,6 +20,7 @@ internal sealed partial class ReplicatedState
 
     private void ApplyDispatch(DispatchCommand command, List<Effect> effects)
     {
+        var changing = command.Actions.Exists(ChangesRole) ? FindChanging() : [];
         foreach (var action in command.Actions)
         {
             // A node that left between sending and delivery does not run the action. The plan after its departure
@@ -32,8 +33,8 @@ internal sealed partial class ReplicatedState
 
             var started = action with { Since = command.Seconds };
             if (action.RouterId is not null) started = started with { NodeId = RemoteFor(action.RemoteName).Id };
+            AssertOrder(started, changing, effects);
             Data.InFlight[action.TransitionKey] = started;
-            AssertOnlyCopy(started, effects);
             NoteCopyOrder(started);
             FollowDispatchInMigrations(started, effects);
             if (action.OpensConnection) ExpectNewPromise(action, command.FollowsReferences == true);

@@ -122,4 +122,10 @@ internal enum ManagerMutation
 
     /// <summary>The others go on counting on the watchdog of a node that has stopped with its services running.</summary>
     PromiseOutlivesStop,
+
+    /// <summary>A member's state falls back to an earlier term.</summary>
+    TermLowered,
+
+    /// <summary>The last member's state has a time that no command has set.</summary>
+    ReplicaDrifts,
 }

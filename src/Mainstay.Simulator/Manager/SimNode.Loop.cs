@@ -116,6 +116,7 @@ internal sealed partial class SimNode
         if (Core.State?.Data.Configuration != configuration) _cluster.Notify(checker => checker.Reconfigured(this, version, change));
         if (_cluster.Mutation == ManagerMutation.MigrationsForgotten) Core.State?.Data.Migrations = null;
         RemoteMutations.Forget(_cluster.Mutation, Core.State);
+        ReplicaMutations.Damage(_cluster, this);
         CopyMutations.Forget(_cluster.Mutation, Core.State);
         _flight?.Add(Time, input, _outbox.After(before));
         if (input is not DisconnectedInput) return;
