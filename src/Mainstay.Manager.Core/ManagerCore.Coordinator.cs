@@ -185,7 +185,8 @@ public sealed partial class ManagerCore
 
         var isReported = ReferenceEquals(_reportedQuorum, quorum) && _reportedMembership == state.Data.MembershipCount;
         var isWaitOver = isReported && state.Data.Durability.IsTermDeferred && _managersDueMs <= _now.MonotonicMs;
-        if (isReported && !isWaitOver) return;
+        var hasWonLate = _race.TryWinLate(state, Options(state));
+        if (isReported && !isWaitOver && !hasWonLate) return;
         var awaitsManagers = AwaitsManagers(state, quorum, isWaitOver);
         _managersDueMs = awaitsManagers == true ? _now.MonotonicMs + ManagersWaitMs : long.MaxValue;
         if (awaitsManagers is not null) _race.Begin(state, quorum, Options(state), _now.MonotonicMs);
@@ -198,6 +199,7 @@ public sealed partial class ManagerCore
                 AwaitsManagers = awaitsManagers,
                 IsContested = _race.IsOpen ? true : null,
                 HasWonRace = _race.IsWon ? true : null,
+                HasWonLate = hasWonLate ? true : null,
                 ListedVotes = awaitsManagers is null ? null : (uint)_directory.Values.Sum(node => (long)node.Votes),
                 Time = _now.WallMs,
                 Lineage = state.Data.Lineage,

@@ -208,6 +208,9 @@ internal sealed record QuorumCommand(
 
     /// <summary>True if the race has ended because all rivals are down. Null as for <see cref="IsContested"/>.</summary>
     public bool? HasWonRace { get; init; }
+
+    /// <summary>True in one report after <see cref="FencingRace.TryWinLate"/>, and otherwise null.</summary>
+    public bool? HasWonLate { get; init; }
 }
 
 /// <summary>Asks all managers to reply, because the sender has waited too long for another manager.</summary>

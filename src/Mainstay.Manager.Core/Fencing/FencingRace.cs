@@ -73,6 +73,19 @@ internal sealed class FencingRace
         return !IsOpen;
     }
 
+    /// <summary>
+    /// Wins a race whose time is over, once all rivals are down and this side has a change of its own. Without such a change, the
+    /// changes that a rival has acknowledged can still be kept.
+    /// </summary>
+    public bool TryWinLate(ReplicatedState state, ClusterOptionValues options)
+    {
+        var hasTimedOut = _sinceMs is not null && !IsOpen;
+        if (!hasTimedOut || !state.Data.AllSpeakRelease5 || !state.HasChangeOnMinority) return false;
+        if (Rivals(state, options).Count > 0) return false;
+        Reset();
+        return true;
+    }
+
     /// <summary>Saves or restores the fields.</summary>
     public void Keep(Checkpoint checkpoint)
     {

@@ -4,7 +4,7 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <summary>Identifies a change. A version alone does not, because two partitions can use the same one.</summary>
-/// <param name="Run">A short digest of the run of the manager that coordinated the change.</param>
+/// <param name="Run">A short digest of the run of the manager that coordinated the change, and of the term.</param>
 /// <param name="Version">The version that the change has made.</param>
 public sealed record ChangeMark(string Run, CibVersion Version)
 {
@@ -23,7 +23,7 @@ public sealed record ChangeMark(string Run, CibVersion Version)
 /// changes are being dropped. The managers' automatic changes leave no mark, because they are repeated if missing.
 /// </summary>
 /// <param name="Since">Nothing is known about the changes up to this version.</param>
-/// <param name="Marks">The last change under each coordinator, the oldest first.</param>
+/// <param name="Marks">The last change of each term, the oldest first.</param>
 /// <param name="Committed">The newest change that is known to have taken effect.</param>
 /// <param name="IsOnMinority">Whether the newest change has not reached a majority of the nodes yet.</param>
 public sealed record Ancestry(CibVersion Since, IReadOnlyList<ChangeMark> Marks, ChangeMark? Committed = null, bool IsOnMinority = false)

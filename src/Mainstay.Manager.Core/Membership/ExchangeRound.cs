@@ -28,6 +28,9 @@ internal sealed class ExchangeRound(string nonce)
     /// <summary>How many terms a member may have begun since it composed its hello.</summary>
     public int LateTerms { get; set; }
 
+    /// <summary>How many of those terms may have the lead of a <see cref="FencingRace"/>'s winner.</summary>
+    public int LateLeads { get; set; }
+
     /// <summary>This attempt will not be completed, and another one follows.</summary>
     public void Invalidate() => IsValid = false;
 }

@@ -226,6 +226,7 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
                 return CommandRoute.Withhold;
             case QuorumCommand or StoredCommand { Error: not null } when _round is not null:
                 _round.LateTerms++;
+                if (command is QuorumCommand { HasWonRace: true } or QuorumCommand { HasWonLate: true }) _round.LateLeads++;
                 return CommandRoute.Apply;
             default:
                 return CommandRoute.Apply;

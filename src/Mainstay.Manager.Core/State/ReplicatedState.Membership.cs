@@ -56,7 +56,7 @@ internal sealed partial class ReplicatedState
         Data.AllSpeakRelease5 = hellos.TrueForAll(hello => hello.Protocol >= HelloCommand.Release5Protocol);
         Data.Quorum.IsCurrent = false;
         Data.Durability.IsActive = false;
-        ResetTerm(hellos, round.LateTerms);
+        ResetTerm(hellos, round);
         if (!Data.AllSpeakRelease5) PrimaryScores.ForgetAll(this);
         FencingHistories.Merge(Data, hellos, others: hellos.Where(hello => !IsKeeper(hello, keptDigest)));
         AdoptOrphanedDeviceRuns(round);

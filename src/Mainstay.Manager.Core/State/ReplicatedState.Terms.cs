@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using Mainstay.Cib;
@@ -10,10 +11,10 @@ namespace Mainstay.Manager.Core;
 /// </content>
 internal sealed partial class ReplicatedState
 {
-    private const int RunDigestBytes = 3;
-
     /// <summary>The loser of a race may have begun a term for each repeated report of its quorum. The winner skips far more.</summary>
-    private const int WinnersLead = 1000;
+    public const int WinnersLead = 1000;
+
+    private const int RunDigestBytes = 3;
 
     /// <summary>
     /// Whether this partition may change the configuration (spec/manager.md section 1; no-quorum-policy=ignore relaxes it).
@@ -43,6 +44,9 @@ internal sealed partial class ReplicatedState
 
     /// <summary>The term with which the newest configuration competes in an exchange.</summary>
     public long Rank => NewCluster.Rank(Data.Durability.ConfigurationTerm, GoalAncestry, GoalConfiguration);
+
+    /// <summary>Whether the newest requested change has not reached a majority of the nodes.</summary>
+    public bool HasChangeOnMinority => GoalAncestry?.IsOnMinority == true;
 
     private Ancestry? GoalAncestry => Data.Durability.Prepared?.Ancestry ?? Data.Durability.Ancestry;
 
@@ -135,11 +139,15 @@ internal sealed partial class ReplicatedState
         var isOver = IsContested && command.IsContested != true;
         Data.Quorum.IsContested = command.IsContested;
         var durability = Data.Durability;
-        if (isOver && command.HasWonRace == true) durability.Term += WinnersLead;
-        if (isOver && !MayWrite) durability.IsActive = false;
-        if (!isOver || !durability.IsActive) BeginTerm(effects);
-        else if (command.HasWonRace == true) NewTerm(effects);
-        else StoreInOwnTerm(effects);
+        var hasWon = (isOver && command.HasWonRace == true) || command.HasWonLate == true;
+        if (hasWon) durability.Term += WinnersLead;
+
+        // Receipts do not count without quorum. A prepared change therefore needs a new term, in which the members store it again.
+        var missesReceipts = isOver || (Data.AllSpeakRelease5 && durability.Prepared is not null);
+        if (missesReceipts && !MayWrite) durability.IsActive = false;
+        if (durability.IsActive && hasWon) NewTerm(effects);
+        else if (durability.IsActive && isOver) StoreInOwnTerm(effects);
+        else BeginTerm(effects);
     }
 
     private void StoreInOwnTerm(List<Effect> effects)
@@ -158,7 +166,7 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>An exchange is complete. The state must hold nothing that a member of an earlier release would drop from it.</summary>
-    private void ResetTerm(List<HelloCommand> hellos, int lateTerms)
+    private void ResetTerm(List<HelloCommand> hellos, ExchangeRound round)
     {
         var durability = Data.Durability;
         durability.Term = hellos.Max(hello => Math.Max(hello.Term, hello.Promised));
@@ -176,7 +184,8 @@ internal sealed partial class ReplicatedState
         }
 
         // A revision on some disk may have a term that began after the hellos. It would outrank the changes of any lower term.
-        durability.Term += lateTerms;
+        durability.Term += round.LateTerms;
+        if (Data.AllSpeakRelease5) durability.Term += round.LateLeads * WinnersLead;
         var damaged = hellos.Where(hello => hello.HasLostRevisions).Select(hello => hello.NodeId).ToList();
         if (damaged.Count > 0) durability.Damaged = damaged;
     }
@@ -186,7 +195,11 @@ internal sealed partial class ReplicatedState
         if (!AllowsFewManagers) return null;
         var ancestry = Data.Durability.Ancestry ?? Ancestry.Unknown(Version);
         if (!requests.Exists(request => request is { IsChanged: true, Request.Length: > 0 })) return ancestry;
-        var digest = SHA256.HashData(Encoding.UTF8.GetBytes(Data.Nodes[Coordinator].Incarnation));
+
+        // In a later term, the same coordinator can use the version of an abandoned change again.
+        var run = Data.Nodes[Coordinator].Incarnation;
+        if (Data.AllSpeakRelease5) run = string.Create(CultureInfo.InvariantCulture, $"{run}:{Data.Durability.Term}");
+        var digest = SHA256.HashData(Encoding.UTF8.GetBytes(run));
         var change = new ChangeMark(Convert.ToHexStringLower(digest, 0, RunDigestBytes), version with { NumUpdates = 0 });
         return ancestry.Add(change) with { IsOnMinority = true };
     }
