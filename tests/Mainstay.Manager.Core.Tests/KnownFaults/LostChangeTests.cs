@@ -1,3 +1,4 @@
+using Mainstay.Manager.Core.Tests.Harness;
 using Mainstay.Simulator.Manager;
 using Mainstay.Testing;
 using static Mainstay.Manager.Core.Tests.KnownFaults.Scenes;
@@ -64,5 +65,61 @@ public sealed class LostChangeTests
         var isReported = cluster.Nodes.Exists(node => node.Forks.Count > 0);
         var isBack = cluster.Where("extra").Count > 0;
         KnownFault.Expect("unchanged-request-undone", () => Assert.True(isReported || !isBack, "The deleted resource runs again."));
+    }
+
+    /// <summary>The limit <c>commit-unnoted</c> of terms.pml.</summary>
+    [Fact]
+    public void A_change_that_was_acknowledged_just_before_a_power_cut_is_not_dropped_in_silence()
+    {
+        var cluster = Start(new SimCluster(3, Configurations.Standard(3, Pair("stonith-enabled", "false"))));
+        cluster.StopManager(cluster[3]);
+        cluster.SetProperty(cluster[1], "colour", "blue");
+        foreach (var node in cluster.Nodes.Take(2))
+        {
+            // The note that a change is committed reaches the disk only after the answer.
+            node.PowerOff();
+            node.Disk = node.Disk! with { Ancestry = node.Disk.Ancestry! with { Committed = null } };
+            node.PowerOn(managerStartMs: 60_000);
+        }
+
+        cluster[3].StartManager();
+        cluster.RunFor(1000);
+        cluster.SetProperty(cluster[3], "size", "large");
+        cluster.SetProperty(cluster[3], "weight", "heavy");
+        cluster.RunFor(70_000);
+
+        Assert.True(cluster[3].Core.State!.IsMember(1), cluster.Tail());
+        KnownFault.Expect("unnoted-change-dropped", () => AssertKeptOrReported(cluster, "colour"));
+    }
+
+    /// <summary>The limit <c>gaps</c> of terms.pml.</summary>
+    [Fact]
+    public void A_change_that_a_cut_off_node_has_skipped_is_not_dropped_in_silence()
+    {
+        var cluster = Start(new SimCluster(3, Configurations.Standard(3, Pair("stonith-enabled", "false"))));
+        var skipping = cluster[3];
+        skipping.Component = 1;
+        cluster.SetProperty(cluster[1], "colour", "blue");
+
+        // When a ring breaks up, a node delivers its own last messages even if it lacks earlier ones of the others.
+        var xml = $"<cluster_property_set id='cib-bootstrap-options'>{Pair("size", "large")}</cluster_property_set>";
+        skipping.Request(id => new ChangeCib(id, new CibChange { Operation = "modify", Scope = "crm_config", Xml = xml }, IsDryRun: false));
+        cluster.RunFor(100);
+        cluster[1].PowerOff();
+        cluster[2].PowerOff();
+        cluster.RunFor(1000);
+        Assert.Contains("size", skipping.Disk!.Xml, StringComparison.Ordinal);
+        cluster.Reunite();
+        cluster.StartAll();
+        cluster.RunFor(5000);
+
+        Assert.True(skipping.Core.State!.IsMember(1), cluster.Tail());
+        KnownFault.Expect("skipped-change-dropped", () => AssertKeptOrReported(cluster, "colour"));
+    }
+
+    private static void AssertKeptOrReported(SimCluster cluster, string name)
+    {
+        var copies = cluster.Nodes.SelectMany(node => node.Forks).Append(cluster[1].Disk!);
+        Assert.True(copies.Any(copy => copy.Xml.Contains(name, StringComparison.Ordinal)), "The change is lost without a fork.");
     }
 }
