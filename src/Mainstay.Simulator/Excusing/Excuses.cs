@@ -175,11 +175,6 @@ internal static class Excuses
         "A node reports a fork after a disk has lost revisions.",
         new KnownFaultRow("forked-configuration"));
 
-    public static Excuse ForkAfterEarlierEpisode { get; } = Define(
-        "fork-after-earlier-episode", "cluster", "CIB-1",
-        "A node reports a fork. A minority took changes, or a disk lost revisions, only before the last recovery.",
-        new StatedReason("Too wide: one such event excuses all forks for the rest of the run."));
-
     public static Excuse ForkInSplit { get; } = Define(
         "fork-in-split", "cluster", "CIB-1",
         "Two nodes fork the history during a maintenance, or beside a fault of their daemons, disks or fencing.",

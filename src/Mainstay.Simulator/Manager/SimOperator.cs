@@ -16,7 +16,6 @@ internal sealed class SimOperator
     private readonly SortedSet<string> _standby = new(StringComparer.Ordinal);
     private List<StoredConfiguration> _knownForks = [];
     private long _token;
-    private bool _hasLostRevisions;
     private bool _hasLostRevisionsSinceCheck;
     private int _minorityStoresAtCheck;
 
@@ -111,7 +110,6 @@ internal sealed class SimOperator
     /// <summary>Disks have gone back in time. A change may be lost unnoticed only if no disk still knows it as committed.</summary>
     public void NoteLostRevisions()
     {
-        _hasLostRevisions = true;
         _hasLostRevisionsSinceCheck = true;
         var disks = _cluster.Nodes.Select(node => node.Disk).OfType<StoredConfiguration>().ToList();
         var committed = disks.FindAll(disk => disk.Ancestry?.Newest == disk.Ancestry?.Committed);
@@ -154,8 +152,8 @@ internal sealed class SimOperator
     }
 
     /// <summary>
-    /// CIB-1: what was acknowledged is there, on every node. Once a minority of the managers has taken changes, it may instead be in
-    /// the copy of a reported fork. The same holds once a disk has lost revisions. Until then, no node may report a fork.
+    /// CIB-1: what was acknowledged is there, on every node. If a minority of the managers has taken changes since the last check, or
+    /// a disk has lost revisions since then, it may instead be in the copy of a reported fork. Otherwise no node may report a new fork.
     /// </summary>
     public void Check()
     {
@@ -163,7 +161,7 @@ internal sealed class SimOperator
         var newForks = forks.Except(_knownForks).ToList();
         _knownForks = forks;
         if (TakeForkExcuse() is { } excuse) newForks.ForEach(_ => _cluster.LetPass(excuse, "a node reports a fork"));
-        else if (forks.Count > 0) _cluster.Violate("CIB-1", "a node reports a fork, although only majorities have taken changes");
+        else if (newForks.Count > 0) _cluster.Violate("CIB-1", "a node reports a fork, although only majorities have taken changes");
         foreach (var node in _cluster.Nodes)
         {
             if (!node.IsRunning || node.IsHung || node.Core is not { Mode: ReplicaMode.Member, State: { } state }) continue;
@@ -192,7 +190,6 @@ internal sealed class SimOperator
         Excuse? excuse = null;
         if (_hasLostRevisionsSinceCheck) excuse = Excuses.ForkAfterLostRevisions;
         else if (minorityStores > _minorityStoresAtCheck) excuse = Excuses.ForkAfterMinority;
-        else if (_hasLostRevisions || minorityStores > 0) excuse = Excuses.ForkAfterEarlierEpisode;
         _hasLostRevisionsSinceCheck = false;
         _minorityStoresAtCheck = minorityStores;
         return excuse;
