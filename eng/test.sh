@@ -4,6 +4,7 @@
 # Usage: eng/test.sh [--no-build] PART...
 #        eng/test.sh [--no-build] [--project PROJECT] SUITE [OPTION...]
 #   long       campaigns of the simulators and fuzzers, and other slow tests
+#   models     the models of the protocols, in the model checker Spin
 #   recorded   comparisons with the outside recordings in ../shared
 #   host       tests that need root or Debian's packages, but no lab
 #   browser    the web interface in Chromium
@@ -94,6 +95,9 @@ suite=${1:-}
 own_project=
 case $suite in
 long) ;;
+models)
+    need_programs spin gcc python3
+    exec bash eng/spin.sh "$@" ;;
 recorded)
     need_recordings
     need_programs python3 xmllint faketime

@@ -51,7 +51,10 @@ def main() -> int:
     except ModelError as error:
         print(f"eng/spin.sh: {error}", file=sys.stderr)
         return 1
-    print(f"{results.count(True)} passed, {results.count(False)} failed")
+
+    # eng/acceptance.sh reads this summary like those of the other suites.
+    print("Summary of the searches:")
+    print(f"  failed: {results.count(False)}\n  succeeded: {results.count(True)}\n  skipped: 0")
     return 0 if all(results) else 1
 
 

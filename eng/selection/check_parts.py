@@ -64,7 +64,8 @@ def find_problems(parts: list[Part], tests: list[SlowTest], scripts: list[str]) 
         unknown = [pattern for pattern in part.methods if not any(fnmatchcase(method, pattern) for method in methods)]
         unknown += [script for script in part.scripts if script not in scripts]
         problems += [f"the part {part.name} names {name}, which does not exist: remove it" for name in unknown]
-        if not methods:
+        # The suite "models" has searches of eng/spin.sh instead of test methods.
+        if not methods and part.suite != "models":
             problems.append(f"the part {part.name} has no test: remove it, or correct its kind and project")
     return problems
 

@@ -17,6 +17,7 @@ KINDS = {
     "recorded": ("recorded", 1),
     "host": ("host", 1),
     "long": ("long", 1),
+    "models": ("models", 1),
     "browser": ("browser", 1),
     "busy": ("lab", 3),
     "quiet": ("lab", 6),
