@@ -404,7 +404,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
                 AwaitRemoteReset(ordered, outbox);
                 break;
             case FenceOrdered { Attempt.Device: SelfFencing.Device } ordered:
-                _selfFencer.BeginFencing(ordered.Operation, ordered.Attempt);
+                _selfFencer.BeginFencing(ordered.Operation, ordered.Attempt, outbox);
                 break;
             case FenceOrdered ordered when ordered.Attempt.NodeId == _identity.NodeId:
                 RunDevice(ordered.Operation, ordered.Attempt, outbox);

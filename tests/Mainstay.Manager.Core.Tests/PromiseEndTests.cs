@@ -299,6 +299,28 @@ public sealed class PromiseEndTests
     public void A_worse_watchdog_delays_no_start_in_a_complete_cluster() =>
         RebootWithWorseWatchdog("slower", isAlone: false).AssertRunsOn("db", "node1");
 
+    [Fact]
+    public void A_node_that_is_to_be_fenced_before_its_watchdog_is_armed_resets_and_runs_services_again()
+    {
+        var cluster = StartWithWatchdogs(ServiceOn("node3"), nodes: 3);
+        var host = cluster[3];
+
+        // The node boots without quorum, so its watchdog is not armed when a failed stop makes it order its own fencing.
+        host.PowerOff();
+        cluster.Isolate(host);
+        host.Agents.FailOnce["db_monitor"] = 1;
+        host.Agents.FailOnce["db_stop"] = 1;
+        host.PowerOn();
+        cluster.RunFor(60_000);
+        Assert.Empty(host.Agents.FailOnce);
+        Assert.Equal(3, host.Boot);
+
+        cluster.Reunite();
+        cluster.RunFor(30_000);
+
+        cluster.AssertRunsOn("db", "node3");
+    }
+
     private static SimCluster RebootWithWorseWatchdog(string change, bool isAlone)
     {
         var cluster = StartWithWatchdogs(ServiceOn("node1"), nodes: 2);

@@ -108,6 +108,14 @@ internal sealed class FencingDeclarations(
         foreach (var hello in hellos) NoteRun(hello);
     }
 
+    /// <summary>Resets this host without waiting for its watchdog.</summary>
+    public void ResetThisHost(string reason, CoreOutbox outbox)
+    {
+        lease.Condemn();
+        outbox.Add(new ResetHost(reason));
+        outbox.Add(new EndProcess(FencedExitCode, reason));
+    }
+
     /// <summary>Saves or restores the declarations.</summary>
     public void Keep(Checkpoint checkpoint)
     {
@@ -152,12 +160,5 @@ internal sealed class FencingDeclarations(
         if (hello.NodeId == Self || _lastRuns.GetValueOrDefault(hello.NodeId) == hello.Incarnation) return;
         _lastRuns[hello.NodeId] = hello.Incarnation;
         if (HasArmedNode) promises.RequestWrite();
-    }
-
-    private void ResetThisHost(string reason, CoreOutbox outbox)
-    {
-        lease.Condemn();
-        outbox.Add(new ResetHost(reason));
-        outbox.Add(new EndProcess(FencedExitCode, reason));
     }
 }

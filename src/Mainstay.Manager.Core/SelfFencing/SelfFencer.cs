@@ -139,10 +139,15 @@ internal sealed class SelfFencer
     /// Begins watchdog fencing. The target stops feeding if it receives the command, and one member waits for the
     /// reset.
     /// </summary>
-    public void BeginFencing(FencingOperation operation, FenceAttempt attempt)
+    public void BeginFencing(FencingOperation operation, FenceAttempt attempt, CoreOutbox outbox)
     {
-        if (operation.Incarnation == _replica.Identity.Incarnation) _lease.Condemn();
         if (attempt.NodeId == _replica.Identity.NodeId) _waits.Begin(operation, attempt);
+        if (operation.Incarnation != _replica.Identity.Incarnation) return;
+        _lease.Condemn();
+
+        // The order rests on a promise from an earlier boot. Without a reset, this node would stay a member that can start nothing.
+        if (_watchdog.State == WatchdogState.Armed || !_replica.WithdrawsPromises) return;
+        Declarations.ResetThisHost("This node is to be fenced by its watchdog, which is not armed; it resets now.", outbox);
     }
 
     /// <summary>Learns the promises that a member knows, and the boot of its host.</summary>

@@ -51,35 +51,6 @@ public sealed class NeedlessStopTests
     }
 
     [Fact]
-    public void A_node_runs_the_starts_that_it_gets_after_a_cleanup_has_ended_the_need_to_fence_it()
-    {
-        var cluster = StartWithWatchdogs(ServiceOn("node3"), nodes: 3);
-        var host = cluster[3];
-
-        // The node boots without quorum, so its watchdog is not armed when a failed stop makes it order its own fencing.
-        host.PowerOff();
-        cluster.Isolate(host);
-        host.Agents.FailOnce["db_monitor"] = 1;
-        host.Agents.FailOnce["db_stop"] = 1;
-        host.PowerOn();
-        cluster.RunFor(60_000);
-        Assert.Empty(host.Agents.FailOnce);
-
-        // The ring reports quorum before the managers meet, so the others learn that no watchdog can fence the node.
-        host.Input(host.Run, new QuorumInput(new RingQuorum(true, [1, 2, 3], 3, 3, 2)));
-        cluster.RunFor(10);
-        cluster.Reunite();
-        cluster.RunFor(5000);
-
-        cluster.CleanUp(cluster[1], resource: null);
-        cluster.RunFor(30_000);
-
-        Assert.True(cluster[1].Core.State!.IsMember(host.Id), cluster.Tail());
-        var pending = string.Join(", ", cluster[1].Core.GetStatus().Pending.Select(action => $"{action.Key} on {action.Node}"));
-        KnownFault.Expect("accepted-start-never-runs", () => Assert.True(cluster.Where("db").Count == 1, $"Pending: {pending}."));
-    }
-
-    [Fact]
     public void A_restart_of_all_managers_does_not_demote_a_primary()
     {
         var cluster = PrimaryScoresTests.StartPrimary();
