@@ -216,6 +216,7 @@ public sealed partial class ManagerCore
     {
         var state = SharedState;
         var version = state is null ? VersionOf(_stored.Xml) : NewestVersion(state);
+        var isRelease5 = Protocol >= HelloCommand.Release5Protocol && !_rollCall.HasEarlierThan(HelloCommand.Release5Protocol);
         return new HelloCommand
         {
             Time = _now.WallMs,
@@ -239,6 +240,7 @@ public sealed partial class ManagerCore
             Attributes = _ownAttributes,
             Promises = SharesPromises ? [.. _selfFencer.Promises.All] : null,
             Fenced = SharesPromises ? _selfFencer.Declarations.ForHello : null,
+            Declarations = isRelease5 ? _selfFencer.Declarations.FactsForHello : null,
             IsBusy = SharesPromises && !_selfFencer.IsNodeAtRest,
             Connections = _remotes.ForHello(),
             Migrations = _state?.MigrationsForHello,

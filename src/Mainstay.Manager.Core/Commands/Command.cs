@@ -160,6 +160,10 @@ internal sealed record HelloCommand : Command
     /// <summary>By node, the run of a manager that its partition has declared fenced; null for none.</summary>
     public SortedDictionary<uint, string>? Fenced { get; init; }
 
+    /// <summary>More about the declarations; null beside an earlier release, or if there is nothing to say.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public DeclarationFacts? Declarations { get; init; }
+
     /// <summary>Whether resources may be running on the sender's node.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsBusy { get; init; }

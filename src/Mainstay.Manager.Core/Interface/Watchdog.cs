@@ -124,6 +124,14 @@ public sealed record StoredPromises(IReadOnlyList<WatchdogPromise> Nodes, int Bi
     /// <summary>By node id, the run of the manager that has joined last; null in a cluster without armed watchdogs.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyDictionary<uint, string>? LastRuns { get; init; }
+
+    /// <summary>By node id, when the fencing in <see cref="Fenced"/> was ordered (seconds since 1970); null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyDictionary<uint, long>? FencedAt { get; init; }
+
+    /// <summary>When the last fencing was ordered after which this node has joined again (seconds since 1970); 0 for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Outlived { get; init; }
 }
 
 /// <summary>See <see cref="ManagerCore.HandleWatchdog"/>.</summary>

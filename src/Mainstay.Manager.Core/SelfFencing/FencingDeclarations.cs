@@ -16,8 +16,22 @@ internal sealed class FencingDeclarations(
     /// <summary>By node, the run of its manager that joined last. Managers that restart before a fencing know it only from disk.</summary>
     private readonly SortedDictionary<uint, string> _lastRuns = [];
 
+    /// <inheritdoc cref="DeclarationFacts.OrderedAt"/>
+    private readonly SortedDictionary<uint, long> _declaredAt = [];
+
+    /// <inheritdoc cref="DeclarationFacts.Witnessed"/>
+    private readonly SortedSet<uint> _witnessed = [];
+
+    /// <inheritdoc cref="DeclarationFacts.Outlived"/>
+    private long _outlived;
+
     /// <summary>The declarations for this node's hello; null if there are none.</summary>
     public SortedDictionary<uint, string>? ForHello => _declaredFenced.Count > 0 ? _declaredFenced : null;
+
+    /// <summary>The rest of what this node's hello says about declarations; null if there is nothing.</summary>
+    public DeclarationFacts? FactsForHello => _declaredAt.Count > 0 || _outlived != 0 || feeder.HasInheritedServices
+        ? new DeclarationFacts(_declaredAt, _witnessed, _outlived, feeder.HasInheritedServices)
+        : null;
 
     private uint Self => replica.Identity.NodeId;
 
@@ -27,6 +41,8 @@ internal sealed class FencingDeclarations(
     public void Load(StoredPromises stored)
     {
         foreach (var (id, incarnation) in stored.LastRuns?.AsEnumerable() ?? []) _lastRuns[id] = incarnation;
+        foreach (var (id, seconds) in stored.FencedAt?.AsEnumerable() ?? []) _declaredAt[id] = seconds;
+        _outlived = stored.Outlived;
         if (stored.Fenced is null) return;
         foreach (var (id, incarnation) in stored.Fenced) _declaredFenced[id] = incarnation;
     }
@@ -36,7 +52,12 @@ internal sealed class FencingDeclarations(
     {
         Fenced = _declaredFenced.Count == 0 ? null : new SortedDictionary<uint, string>(_declaredFenced),
         LastRuns = HasArmedNode ? new SortedDictionary<uint, string>(_lastRuns) : null,
+        FencedAt = _declaredAt.Count == 0 ? null : new SortedDictionary<uint, long>(_declaredAt),
+        Outlived = _outlived,
     };
+
+    /// <summary>This node has lost quorum or the ring, so a node that it has declared fenced may have joined the others.</summary>
+    public void EndWitness() => _witnessed.Clear();
 
     /// <summary>Handles a fencing operation that has reported success.</summary>
     public void NoteFenced(FenceFinished finished, CoreOutbox outbox)
@@ -47,7 +68,7 @@ internal sealed class FencingDeclarations(
             // A node that is only cut off from its storage is expected to keep running.
             if (finished.IsFabric || replica.State?.FindNode(entry.Target) is not { Remote: null } node) return;
 
-            if (node.Incarnation == finished.Incarnation) Declare(node);
+            if (node.Incarnation == finished.Incarnation) Declare(node, entry.Requested);
             return;
         }
 
@@ -70,13 +91,16 @@ internal sealed class FencingDeclarations(
     {
         if (hellos.Any(hello => hello.Protocol < HelloCommand.SharedPromisesProtocol)) return false;
         var judges = TrustedDeclarers(choice, hellos);
+        var witnesses = hellos.All(hello => hello.Protocol >= HelloCommand.Release5Protocol) ? hellos : [];
         var isAwaiting = false;
         foreach (var hello in hellos)
         {
-            if (!hello.IsBusy || choice.Keepers.Contains(hello.NodeId)) continue;
+            if (!hello.IsBusy) continue;
 
-            // If each side has fenced the other, neither declaration counts.
-            if (!judges.Exists(judge => HasFenced(judge, hello) && !HasFencedBack(hello, judge, hellos))) continue;
+            // If each side has fenced the other, the terms do not tell which declaration is the later one.
+            var isOutranked = !choice.Keepers.Contains(hello.NodeId)
+                && judges.Exists(judge => HasFenced(judge, hello) && !HasFencedBack(hello, judge, hellos));
+            if (!isOutranked && !witnesses.Any(witness => Convicts(witness, hello))) continue;
             isAwaiting = true;
             if (hello.NodeId == Self)
             {
@@ -97,14 +121,18 @@ internal sealed class FencingDeclarations(
     public void Adopt(ExchangeChoice choice, IReadOnlyCollection<HelloCommand> hellos)
     {
         var before = _declaredFenced.ToList();
-        if (!choice.Keepers.Contains(Self)) _declaredFenced.Clear();
+        if (!choice.Keepers.Contains(Self)) before.ForEach(declaration => Forget(declaration.Key));
         foreach (var judge in TrustedDeclarers(choice, hellos))
         {
-            foreach (var (id, incarnation) in judge.Fenced ?? []) _declaredFenced.TryAdd(id, incarnation);
+            foreach (var (id, incarnation) in judge.Fenced ?? [])
+            {
+                if (_declaredFenced.TryAdd(id, incarnation) && OrderedAt(judge, id) is { } seconds) _declaredAt[id] = seconds;
+            }
         }
 
-        foreach (var hello in hellos) _declaredFenced.Remove(hello.NodeId);
+        foreach (var hello in hellos) Forget(hello.NodeId);
         if (!before.SequenceEqual(_declaredFenced)) promises.RequestWrite();
+        NoteOutlived(hellos);
         foreach (var hello in hellos) NoteRun(hello);
     }
 
@@ -121,6 +149,9 @@ internal sealed class FencingDeclarations(
     {
         checkpoint.Keep(_declaredFenced);
         checkpoint.Keep(_lastRuns);
+        checkpoint.Keep(_declaredAt);
+        checkpoint.Keep(_witnessed);
+        checkpoint.Keep(ref _outlived);
     }
 
     /// <summary>
@@ -134,6 +165,26 @@ internal sealed class FencingDeclarations(
         return [donor, .. hellos.Where(hello => hello.NodeId != donor.NodeId && hello.Term == donor.Term)];
     }
 
+    /// <summary>
+    /// Whether a member's declaration counts whatever the terms are. The member has had quorum ever since, so the accused node has
+    /// had none. With a quorum device that node can still have the higher term, from a time before the declaration.
+    /// </summary>
+    private static bool Convicts(HelloCommand witness, HelloCommand accused)
+    {
+        if (witness.Declarations?.Witnessed.Contains(accused.NodeId) != true) return false;
+        if (accused.IsLive && accused.Digest == witness.Digest) return false;
+        if (!HasFenced(witness, accused) && accused.Declarations is not { HasInheritedServices: true }) return false;
+
+        // The witness may itself have been paused. The accused node has then joined the others, or has fenced the witness later.
+        var orderedAt = OrderedAt(witness, accused.NodeId);
+        if (orderedAt <= accused.Declarations?.Outlived) return false;
+        if (accused.Fenced?.ContainsKey(witness.NodeId) != true) return true;
+        return witness.IsBusy && orderedAt > OrderedAt(accused, witness.NodeId);
+    }
+
+    private static long? OrderedAt(HelloCommand judge, uint target) =>
+        judge.Declarations?.OrderedAt.TryGetValue(target, out var seconds) == true ? seconds : null;
+
     private static bool HasFenced(HelloCommand judge, HelloCommand target) =>
         judge.Fenced?.GetValueOrDefault(target.NodeId) == target.Incarnation;
 
@@ -146,12 +197,32 @@ internal sealed class FencingDeclarations(
             ? accused.Fenced?.ContainsKey(judge.NodeId) == true
             : HasFenced(accused, judge);
 
-    private void Declare(NodeRecord node)
+    private void Declare(NodeRecord node, long orderedAt)
     {
         // A state that has never seen the node does not know its manager, and must not replace a stored declaration.
         if (node.Incarnation.Length > 0) _declaredFenced[node.Id] = node.Incarnation;
         else if (_lastRuns.TryGetValue(node.Id, out var lastRun)) _declaredFenced.TryAdd(node.Id, lastRun);
         else return;
+        promises.RequestWrite();
+        if (!replica.WithdrawsPromises) return;
+        _declaredAt[node.Id] = orderedAt;
+        if (replica.RingQuorum is { IsQuorate: true }) _witnessed.Add(node.Id);
+    }
+
+    private void Forget(uint nodeId)
+    {
+        _declaredFenced.Remove(nodeId);
+        _declaredAt.Remove(nodeId);
+        _witnessed.Remove(nodeId);
+    }
+
+    private void NoteOutlived(IReadOnlyCollection<HelloCommand> hellos)
+    {
+        if (!replica.WithdrawsPromises || hellos.Max(hello => OrderedAt(hello, Self)) is not { } seconds) return;
+
+        // Only an exchange with a witness replaces a later time, which may stem from a wrong clock.
+        var isWitnessed = hellos.Any(hello => hello.Declarations?.Witnessed.Contains(Self) == true);
+        _outlived = isWitnessed ? seconds : Math.Max(_outlived, seconds);
         promises.RequestWrite();
     }
 

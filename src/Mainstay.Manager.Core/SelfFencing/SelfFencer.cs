@@ -127,6 +127,7 @@ internal sealed class SelfFencer
     public void ChangeQuorum(RingQuorum? before, RingQuorum quorum)
     {
         _waits.NoticeQuorum(before, quorum);
+        if (!quorum.IsQuorate) Declarations.EndWitness();
 
         // The report can come before the managers of the new ring have joined. Their votes would confirm pulses that they never heard.
         if (before is { IsQuorate: false } && quorum.IsQuorate) _pulses.VoidUnconfirmed();
@@ -215,7 +216,11 @@ internal sealed class SelfFencer
     /// <summary>
     /// The connection to the ring is lost. The lease and the promises stay, because the others still count on them.
     /// </summary>
-    public void Reset() => _waits.Reset();
+    public void Reset()
+    {
+        _waits.Reset();
+        Declarations.EndWitness();
+    }
 
     /// <summary>Saves or restores the fields of all parts.</summary>
     public void Keep(Checkpoint checkpoint)

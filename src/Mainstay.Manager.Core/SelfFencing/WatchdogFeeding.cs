@@ -15,6 +15,7 @@ internal sealed class WatchdogFeeding(
 
     /// <summary>A live migration puts its service here before this node runs any action.</summary>
     private bool _mayHaveArrival;
+    private bool _hasInheritedServices;
     private bool _isLapsed;
 
     /// <summary>Whether it is certain that no resource runs on this node.</summary>
@@ -23,13 +24,20 @@ internal sealed class WatchdogFeeding(
     /// <summary>Whether something shows that a service runs here. A node that has just booted is merely unsure.</summary>
     public bool KnowsOfServices => _hasUnprobedServices || _mayHaveArrival || !LocalRest.IsAtRest(executor);
 
+    /// <summary>Whether an earlier manager has run services under the watchdog, and this node has not been at rest since.</summary>
+    public bool HasInheritedServices => _hasInheritedServices;
+
     /// <summary>Whether the shell has an order to feed, so that the device is open or about to be opened.</summary>
     public bool HasOrdered => _feeding is not null;
 
     private long NowMs => replica.Now.MonotonicMs;
 
     /// <summary>Takes over the previous manager's record of whether any resource was running.</summary>
-    public void Inherit(bool wasIdle) => _isUnsure = !wasIdle;
+    public void Inherit(bool wasIdle)
+    {
+        _isUnsure = !wasIdle;
+        _hasInheritedServices = !wasIdle;
+    }
 
     /// <summary>Notes the resources that the previous manager has left running.</summary>
     public void Inherit(IEnumerable<RunningResource> running) =>
@@ -55,6 +63,7 @@ internal sealed class WatchdogFeeding(
 
         _mayHaveArrival = state.MayHaveMigratedTo(replica.Identity.NodeName);
         _isUnsure |= _mayHaveArrival;
+        if (_hasInheritedServices && IsAtRest) _hasInheritedServices = false;
     }
 
     /// <summary>Sends the next feed order to the shell, or releases a watchdog that is not needed.</summary>
@@ -101,6 +110,7 @@ internal sealed class WatchdogFeeding(
         checkpoint.Keep(ref _isUnsure);
         checkpoint.Keep(ref _hasUnprobedServices);
         checkpoint.Keep(ref _mayHaveArrival);
+        checkpoint.Keep(ref _hasInheritedServices);
         checkpoint.Keep(ref _isLapsed);
     }
 

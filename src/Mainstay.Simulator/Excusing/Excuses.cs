@@ -21,16 +21,6 @@ internal static class Excuses
         "A service starts elsewhere after it went down unseen on a host with a watchdog.",
         new StatedReason("Nobody reports such a host as down. RES-1 still fails if the service runs there."));
 
-    public static Excuse ResumedWithVote { get; } = Define(
-        "resumed-with-vote", "cluster", "RES-3",
-        "A paused machine rejoins with its services. It had the arbiter's vote earlier in the same split.",
-        new KnownFaultRow("resumed-with-vote"));
-
-    public static Excuse ResumedWithNewManager { get; } = Define(
-        "resumed-with-new-manager", "cluster", "RES-3",
-        "A paused machine rejoins with its services. Its manager has restarted since the pause.",
-        new KnownFaultRow("resumed-with-vote"));
-
     public static Excuse EarlierFault { get; } = Define(
         "earlier-fault", "cluster", "HEALTHY-1, HEALTHY-2, NEED-1",
         "A host that works again goes down by a fencing or a watchdog that its fault had set off. Or a copy from before its"

@@ -1,0 +1,96 @@
+using Mainstay.Simulator.Manager;
+using static Mainstay.Manager.Core.Tests.KnownFaults.Scenes;
+
+namespace Mainstay.Manager.Core.Tests;
+
+/// <summary>
+/// A machine that was paused with its watchdog meets the node that has taken over. The names in the comments are those of the
+/// mutants in docs/internals/models/declarations.pml, whose counterexamples these tests play.
+/// </summary>
+public sealed class ResumedMachineTests
+{
+    private const int TakeoverMs = 180_000;
+
+    [Theory]
+    [InlineData(0, true)] // same-run-only
+    [InlineData(5000, false)] // terms-only
+    [InlineData(5000, true)]
+    [InlineData(TakeoverMs, false)] // mutual-cancels
+    [InlineData(TakeoverMs, true)]
+    public void A_resumed_machine_leaves_the_copy_alone_that_has_taken_over(int voteMs, bool restartsManager)
+    {
+        var cluster = StartWithWatchdogs(ServiceOn("node1"), nodes: 2);
+        var (paused, successor) = (cluster[1], cluster[2]);
+        if (voteMs > 0) cluster.Isolate(successor);
+        cluster.RunFor(voteMs);
+        cluster.AssertRunsOn("db", paused.Name);
+
+        PauseAndCutOff(cluster, paused);
+        cluster.RunUntil(() => successor.Agents.IsActive("db"), "the other node has taken over", TakeoverMs);
+        cluster.SetProperty(successor, "colour", "blue");
+        Resume(cluster, paused, restartsManager);
+
+        Assert.DoesNotContain("stop db", successor.Agents.History);
+        cluster.AssertRunsOn("db", successor.Name);
+        Assert.False(paused.IsPowered, cluster.Tail());
+        Assert.Contains("\"blue\"", successor.Core.GetCib().ToXml(), StringComparison.Ordinal);
+    }
+
+    /// <summary>Mutant any-order: the paused node believes that it has had quorum ever since it fenced the other one.</summary>
+    [Fact]
+    public void A_paused_witness_does_not_reset_the_node_that_has_fenced_it_later()
+    {
+        var cluster = StartWithWatchdogs(ServiceOn("node1"), nodes: 2);
+        var (paused, successor) = (cluster[1], cluster[2]);
+        cluster.Isolate(successor);
+        cluster.RunFor(TakeoverMs);
+        PauseAndCutOff(cluster, paused);
+        cluster.RunUntil(() => successor.Agents.IsActive("db"), "the other node has taken over", TakeoverMs);
+        cluster.RestartManager(successor);
+        cluster.RunFor(20_000);
+
+        Resume(cluster, paused, restartsManager: false);
+
+        AssertNeverReset(successor);
+        Assert.Single(cluster.Where("db"));
+    }
+
+    /// <summary>Mutant no-outlived: the declared node has joined a third one, and starts a service that does not wait for fencing.</summary>
+    [Fact]
+    public void A_paused_witness_does_not_reset_a_node_that_has_joined_the_others()
+    {
+        var cluster = StartWithWatchdogs(ServiceOn("node1"), nodes: 3);
+        var (paused, returned) = (cluster[3], cluster[2]);
+        cluster.SetDefault(cluster[1], "rsc_defaults", "requires", "quorum");
+        cluster.Isolate(returned);
+        cluster.RunFor(TakeoverMs);
+        cluster.Prefer(cluster[1], "db", returned.Name, score: 1000);
+        paused.Pause();
+        cluster.Isolate(paused);
+        cluster.RunUntil(() => returned.Agents.IsActive("db"), "the service has moved", 20_000);
+        Assert.True(cluster[1].Core.State!.IsBeingFenced(paused.Name), cluster.Tail());
+
+        Resume(cluster, paused, restartsManager: false);
+
+        AssertNeverReset(returned);
+        cluster.AssertRunsOn("db", returned.Name);
+    }
+
+    private static void PauseAndCutOff(SimCluster cluster, SimNode node)
+    {
+        node.Pause();
+        cluster.Isolate(node);
+        cluster.CutOffArbiter(node);
+    }
+
+    private static void Resume(SimCluster cluster, SimNode node, bool restartsManager)
+    {
+        // The stop takes long, so the machine reaches the other node with its copy.
+        node.RestartsAfterFencing = false;
+        node.Agents.DurationMs = 4000;
+        node.Resume();
+        if (restartsManager) cluster.RestartManager(node);
+        cluster.Reunite();
+        cluster.RunFor(60_000);
+    }
+}
