@@ -106,6 +106,7 @@ public sealed partial class ManagerCore
         _grace.Watch(IsCoordinator ? SharedState : null, outbox);
         _selfFencer.Renew(SharedState, outbox);
         ExtendRemotePromises(outbox);
+        _remotes.ReviewStandIns(IsCoordinator ? SharedState : null, outbox);
         RunHeldBack(outbox);
         _selfFencer.EndWaits(outbox);
         if (_selfFencer.TryFinishStop()) EndInOrder(outbox);

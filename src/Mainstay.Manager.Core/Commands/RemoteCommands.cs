@@ -44,7 +44,7 @@ internal sealed record RemoteBackCommand(string Node) : Command;
 /// <summary>The owner of remote nodes is about to extend their reset times (<see cref="HelloCommand.Release4Protocol"/>).</summary>
 /// <param name="Nonce">Each member repeats it in a <see cref="PresentCommand"/> when it has applied this command.</param>
 /// <param name="Nodes">The remote nodes.</param>
-/// <param name="ResetMs">Their new time.</param>
+/// <param name="ResetMs">Their new time. If all members speak release 0.5.0, it can be 0, which ends the promises.</param>
 internal sealed record LongerPromiseCommand(string Nonce, List<string> Nodes, int ResetMs) : Command;
 
 /// <summary>A plan has stopped the machine of a guest node, which stands for its fencing.</summary>

@@ -20,6 +20,9 @@ internal enum LinkPhase
 
     /// <summary>The daemon has shut down cleanly, and the member waits for it to listen again.</summary>
     AwaitingDaemon,
+
+    /// <summary>The node has no owner. The member connects only to answer the questions that keep the node's watchdog fed.</summary>
+    StandingIn,
 }
 
 /// <summary>The answer to a daemon's shutdown request.</summary>
@@ -33,6 +36,9 @@ internal enum ShutdownAnswer
 
     /// <summary>The node is in maintenance, so the daemon ends at once.</summary>
     Declined,
+
+    /// <summary>The request will be declined when all members have recorded that the node's promise ends.</summary>
+    Deferred,
 }
 
 /// <summary>One member's connection to a remote node, as data.</summary>
@@ -43,6 +49,7 @@ internal sealed class RemoteLink
     public LinkPhase Phase { get; set; }
 
     /// <summary>The <c>start</c> or <c>migrate_from</c> that has made the connection, or the <c>stop</c> that has ended it.</summary>
+    /// <remarks>A stand-in has no such action, and keeps only the daemon's address here.</remarks>
     public required RunAction Start { get; init; }
 
     /// <summary>When the start runs out of time, or when the wait for the daemon ends.</summary>
@@ -88,6 +95,7 @@ internal sealed class RemoteLink
     {
         LinkPhase.Connecting or LinkPhase.AwaitingDaemon => LimitMs,
         LinkPhase.Pausing => RetryMs,
+        LinkPhase.StandingIn => RetryMs > 0 ? RetryMs : null,
         _ => Monitors.Count == 0 ? null : Monitors.Min(monitor => monitor.DueMs),
     };
 

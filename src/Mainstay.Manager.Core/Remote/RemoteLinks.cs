@@ -37,8 +37,8 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
 
     private long NowMs => context.Now.MonotonicMs;
 
-    /// <summary>Whether this member is connected to a node, or tries to be.</summary>
-    public bool Has(string node) => _links.ContainsKey(node);
+    /// <summary>Whether this member is a node's owner, or tries to be.</summary>
+    public bool Has(string node) => _links.GetValueOrDefault(node) is { Phase: not LinkPhase.StandingIn };
 
     /// <summary>Runs an action of a connection resource.</summary>
     public void Run(RunAction action, CoreOutbox outbox)
@@ -129,6 +129,10 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
             case RemoteClosedInput closed when link.Phase == LinkPhase.Connecting:
                 TakeFailedAttempt(link, closed, outbox);
                 break;
+            case RemoteClosedInput when link.Phase == LinkPhase.StandingIn:
+                link.RetryMs = NowMs + StandInRetryMs;
+                Schedule(link);
+                break;
             case RemoteClosedInput closed when link.IsConnected:
                 TakeLoss(link, closed.Reason, outbox);
                 break;
@@ -158,6 +162,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
                 case LinkPhase.Pausing: Connect(link, outbox); break;
                 case LinkPhase.Connecting: FailStart(link, RemoteResults.Unreachable(link), outbox); break;
                 case LinkPhase.AwaitingDaemon: Remove(link, outbox); break;
+                case LinkPhase.StandingIn: DialAsStandIn(link, outbox); break;
                 default: RunMonitors(link, outbox); break;
             }
         }
@@ -171,6 +176,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
     {
         if (!_links.TryGetValue(node, out var link)) return;
         if (link.IsConnected) Fail(link, RemoteResults.Fenced, outbox);
+        else if (link.Phase == LinkPhase.StandingIn) Remove(link, outbox);
         else if (stopsAttempts && link.Phase != LinkPhase.AwaitingDaemon) FailStart(link, RemoteResults.Fenced, outbox);
     }
 
@@ -357,7 +363,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
             case RemoteSignal.Alive:
                 TakeAnswer(link, outbox);
                 break;
-            case RemoteSignal.NewClient when link.Phase == LinkPhase.Open && NowMs < link.TakeoverUntilMs:
+            case RemoteSignal.NewClient when link.Phase == LinkPhase.Open && (NowMs < link.TakeoverUntilMs || ExpectsStandIn(link)):
                 break;
             case RemoteSignal.NewClient when link.Phase == LinkPhase.Open:
                 Fail(link, RemoteResults.Lost("another client has connected to its daemon"), outbox);
@@ -387,16 +393,6 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
     }
 
     private bool IsInMaintenance(RemoteLink link) => context.State?.FindRemote(link.Session.Node)?.Remote?.IsInMaintenance == true;
-
-    private void AnswerShutdown(RemoteLink link, CoreOutbox outbox)
-    {
-        var isAccepted = !IsInMaintenance(link);
-        link.Shutdown = isAccepted ? ShutdownAnswer.Accepted : ShutdownAnswer.Declined;
-        outbox.Add(new AnswerRemoteShutdown(link.Session, isAccepted));
-        if (!isAccepted) return;
-        var change = new AttributeChange { Name = "shutdown", Node = link.Session.Node, Value = ShutdownTime };
-        SendCommand(new AttributeCommand("", change), outbox);
-    }
 
     private void TakeLoss(RemoteLink link, string reason, CoreOutbox outbox)
     {

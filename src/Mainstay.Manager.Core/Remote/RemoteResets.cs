@@ -87,11 +87,16 @@ internal sealed class RemoteResets
         remote.Facts is { SelfResetMs: > 0 and var promisedMs } ? SelfFencingBounds.WaitMs(promisedMs) + MarginMs : null;
 
     /// <summary>
-    /// Whether the wait must follow the fencing of a lost owner, which may still keep the node from resetting itself.
+    /// Whether the wait must follow the fencing of a lost owner or stand-in, which may still keep the node from resetting itself.
     /// </summary>
     public static bool MustAwaitOwner(ReplicatedState state, string target) =>
         state.FindRemote(target)?.Remote is { } remote
-        && state.Data.Nodes.GetValueOrDefault(remote.LastOwner) is { IsMember: false, IsExpectedDown: false };
+        && (remote.LostStandIns ?? []).Append(remote.LastOwner)
+            .Any(member => state.Data.Nodes.GetValueOrDefault(member) is { IsMember: false, IsExpectedDown: false });
+
+    /// <summary>Whether a node would reset itself if the manager of another member hung unnoticed.</summary>
+    public static bool DependsOnOthers(ReplicatedState state, uint self) => state.Data.AllSpeakRelease5
+        && state.RemoteNodes.Any(node => node.Remote is { Facts.SelfResetMs: > 0, IsUp: true } remote && remote.Owner != self);
 
     public void Begin(FencingOperation operation, FenceAttempt attempt, long nowMs) =>
         _waits[operation.Id] = new Wait(attempt.Number, nowMs + attempt.TimeoutMs);

@@ -15,6 +15,9 @@ internal sealed class RemoteRecord
     /// <summary>The member that has held the connection last.</summary>
     public uint LastOwner { get; set; }
 
+    /// <summary>The members that were lost while they may have stood in for the owner, and are not fenced; null for none.</summary>
+    public SortedSet<uint>? LostStandIns { get; set; }
+
     /// <summary>The node was connected, and has been neither stopped nor fenced since. This outlasts the loss of its owner.</summary>
     public bool IsUp { get; set; }
 

@@ -54,6 +54,7 @@ internal sealed partial class ReplicatedState
         Data.Lineage = round.Nonce;
         var spokeRelease5 = Data.AllSpeakRelease5;
         Data.AllSpeakRelease5 = hellos.TrueForAll(hello => hello.Protocol >= HelloCommand.Release5Protocol);
+        if (!Data.AllSpeakRelease5) ForgetLostStandIns();
         Data.Quorum.IsCurrent = false;
         Data.Durability.IsActive = false;
         ResetTerm(hellos, round);

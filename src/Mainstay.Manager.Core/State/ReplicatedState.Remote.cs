@@ -86,7 +86,8 @@ internal sealed partial class ReplicatedState
         foreach (var node in command.Nodes.Where(name => MayExtendPromise(name, sender)))
         {
             var remote = FindRemote(node)!.Remote!;
-            remote.Facts = remote.Facts! with { SelfResetMs = Math.Max(remote.Facts.SelfResetMs, command.ResetMs) };
+            var isEnding = command.ResetMs == 0 && Data.AllSpeakRelease5;
+            remote.Facts = remote.Facts! with { SelfResetMs = isEnding ? 0 : Math.Max(remote.Facts.SelfResetMs, command.ResetMs) };
         }
 
         effects.Add(new LongerPromiseRecorded(command.Nonce));
@@ -289,6 +290,7 @@ internal sealed partial class ReplicatedState
     private void LoseOwner(uint member, List<Effect> effects)
     {
         if (RemotesByName.Count == 0) return;
+        NoteLostStandIn(member);
         foreach (var action in Data.InFlight.Values.Where(action => action.RouterId == member).ToList())
         {
             Abandon(action, effects);

@@ -68,16 +68,10 @@ internal static class Excuses
         "A node that has stopped in order is fenced, and a running manager has not seen the stop.",
         new StatedReason("That manager cannot know that the node runs nothing."));
 
-    public static Excuse RemoteOwnerLost { get; } = Define(
-        "remote-owner-lost", "cluster", "HEALTHY-2, NEED-1",
-        "A healthy remote host resets itself after the loss of its owner. HEALTHY-2 requires a maintenance. NEED-1 accepts any second"
-        + " fault, even a step of a clock.",
-        new KnownFaultRow("remote-owner-lost"));
-
-    public static Excuse RemoteOwnerHangs { get; } = Define(
-        "remote-owner-hangs", "cluster", "NEED-1",
-        "A healthy remote host resets itself while its owner hangs.",
-        new KnownFaultRow("remote-owner-lost"));
+    public static Excuse RemoteOwnerNotReplaced { get; } = Define(
+        "remote-owner-not-replaced", "cluster", "NEED-1",
+        "A healthy remote host resets itself after the loss of its owner, beside a second fault that delays the takeover.",
+        new KnownFaultRow("remote-owner-not-replaced"));
 
     public static Excuse NoOwnerLeft { get; } = Define(
         "no-owner-left", "cluster", "HEALTHY-2, NEED-1",

@@ -65,8 +65,7 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
         Check(guest, "stopped", isTurnedAway ? Excuses.GuestBesideStandby : null);
     }
 
-    /// <summary>The promise of a node in maintenance still holds (docs/concepts/remote-nodes.md).</summary>
-    public override void Resetting(SimHost node) => Check(node, "reset", IsStranded(node) ? Excuses.RemoteOwnerLost : null);
+    public override void Resetting(SimHost node) => Check(node, "reset", null);
 
     public override void Switching(SimHost target) =>
         Check(target, "fenced", _withFailures.Contains(target) && IsStranded(target) ? Excuses.RemoteAgentFailed : null);

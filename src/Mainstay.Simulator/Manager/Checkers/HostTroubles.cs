@@ -39,22 +39,18 @@ internal sealed class HostTroubles : RemoteRecorder
 
     public override void FaultDrawn(ManagerFault kind)
     {
-        if (kind != ManagerFault.RingReload) _faults++;
+        if (CanDelayTakeover(kind)) _faults++;
         foreach (var host in Cluster.Remotes) host.Owners.ForEach(owner => _connections.Add((host, owner, owner.Run)));
     }
 
     /// <summary>
-    /// The promise of a remote host allows for the loss of its owner. It does not allow for a second fault, such as a
-    /// maintenance or a failing fence device. A reload of the ring is no such fault.
+    /// The promise of a remote host allows for the loss of its owner. It does not allow for a second fault that delays the
+    /// takeover, such as a failing fence device.
     /// </summary>
     public override void Resetting(SimHost node)
     {
         var hasLostOwner = _connections.Any(held => held.Host == node && (Members.WasTroubled(held.Owner) || held.Owner.Run != held.Run));
-
-        // systemd replaces a manager that hangs for 15 s, so one that still hangs is a second fault too.
-        var hasHungOwner = node is SimRemoteHost remote && remote.Owners.Exists(owner => owner.IsHung);
-        if (hasHungOwner) Ledger.Note(node, Excuses.RemoteOwnerHangs);
-        else if (hasLostOwner && _faults > 1) Ledger.Note(node, Excuses.RemoteOwnerLost);
+        if (hasLostOwner && _faults > 1) Ledger.Note(node, Excuses.RemoteOwnerNotReplaced);
     }
 
     public override void PoweredOff(SimHost node)
@@ -77,4 +73,8 @@ internal sealed class HostTroubles : RemoteRecorder
         base.Observe();
         _leaving.UnionWith(Cluster.Remotes.Where(host => host.Owners.Exists(owner => owner.IsInGroup && !Cluster.Ring.IsQuorate(owner))));
     }
+
+    private static bool CanDelayTakeover(ManagerFault kind) => kind is not (
+        ManagerFault.RingReload or ManagerFault.ClockStep or ManagerFault.Maintenance or ManagerFault.ServiceCrash
+        or ManagerFault.FalseAlarm or ManagerFault.AgentReload or ManagerFault.Cleanup or ManagerFault.Deletion);
 }
