@@ -76,6 +76,29 @@ public sealed class ResumedMachineTests
         cluster.AssertRunsOn("db", returned.Name);
     }
 
+    /// <summary>Mutant idle-witness: the paused node wakes and ends its wait, although the other node has the vote by now.</summary>
+    [Fact]
+    public void A_woken_witness_without_services_does_not_reset_the_node_that_has_them()
+    {
+        var cluster = StartWithWatchdogs(ServiceOn("node2"), nodes: 2);
+        var (paused, active) = (cluster[1], cluster[2]);
+        cluster.SetDefault(paused, "rsc_defaults", "requires", "quorum");
+        cluster.Modify(paused, "constraints", "<rsc_location id='ban' rsc='db' node='node1' score='-INFINITY'/>");
+        cluster.Isolate(active);
+        cluster.RunUntil(() => paused.Core.State!.Data.Fencing.Values.Any(operation => operation.Running is not null), "the wait has begun");
+        cluster.RunFor(paused.Core.State!.Data.Fencing.Values.Single().Running!.TimeoutMs - 2000);
+        PauseAndCutOff(cluster, paused);
+        cluster.RunUntil(() => active.Agents.IsActive("db"), "the service runs again", 30_000);
+
+        paused.Resume();
+        cluster.RunFor(3000);
+        cluster.Reunite();
+        cluster.RunFor(60_000);
+
+        AssertNeverReset(active);
+        cluster.AssertRunsOn("db", active.Name);
+    }
+
     private static void PauseAndCutOff(SimCluster cluster, SimNode node)
     {
         node.Pause();

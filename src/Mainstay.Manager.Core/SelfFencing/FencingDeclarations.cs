@@ -91,7 +91,10 @@ internal sealed class FencingDeclarations(
     {
         if (hellos.Any(hello => hello.Protocol < HelloCommand.SharedPromisesProtocol)) return false;
         var judges = TrustedDeclarers(choice, hellos);
-        var witnesses = hellos.All(hello => hello.Protocol >= HelloCommand.Release5Protocol) ? hellos : [];
+
+        // Only a second copy is worth a reset. A witness that has just woken may have ended a wait that proves nothing.
+        var mayRunTwice = hellos.Count(hello => hello.IsBusy) > 1;
+        var witnesses = mayRunTwice && hellos.All(hello => hello.Protocol >= HelloCommand.Release5Protocol) ? hellos : [];
         var isAwaiting = false;
         foreach (var hello in hellos)
         {
