@@ -201,6 +201,7 @@ public sealed partial class ManagerCore
                 IsContested = _race.IsOpen ? true : null,
                 HasWonRace = _race.IsWon ? true : null,
                 HasWonLate = hasWonLate ? true : null,
+                Rivals = _selfFencer.FindRivals(state, quorum),
                 ListedVotes = awaitsManagers is null ? null : (uint)_directory.Values.Sum(node => (long)node.Votes),
                 Time = _now.WallMs,
                 Lineage = state.Data.Lineage,

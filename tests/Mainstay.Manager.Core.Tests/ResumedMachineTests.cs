@@ -99,6 +99,41 @@ public sealed class ResumedMachineTests
         cluster.AssertRunsOn("db", active.Name);
     }
 
+    /// <summary>Mutant stays-fenced: the vote comes back to a node that has fenced the other one before.</summary>
+    [Fact]
+    public void A_node_that_gets_the_vote_back_waits_for_the_other_one_again()
+    {
+        var cluster = StartWithWatchdogs(ServiceOn("node1"), nodes: 2);
+        var (first, second) = (cluster[1], cluster[2]);
+        cluster.Isolate(second);
+        cluster.RunFor(TakeoverMs);
+        cluster.CutOffArbiter(first);
+        cluster.RunUntil(() => second.Agents.IsActive("db"), "the second node has taken over", TakeoverMs);
+        AssertNeverReset(first);
+
+        second.HangManager();
+        cluster.Ring.Device!.CutOff.Clear();
+        cluster.CutOffArbiter(second);
+
+        AssertAtMostOne(cluster.WatchCopies("db", TakeoverMs));
+        cluster.AssertRunsOn("db", first.Name);
+    }
+
+    [Fact]
+    public void A_short_loss_of_the_vote_needs_no_second_wait()
+    {
+        var cluster = StartWithWatchdogs(ServiceOn("node1"), nodes: 2);
+        cluster[2].PowerOff();
+        cluster.RunFor(TakeoverMs);
+        cluster.CutOffArbiter(cluster[1]);
+        cluster.RunUntil(() => cluster.Where("db").Count == 0, "the service has stopped");
+
+        cluster.Ring.Device!.CutOff.Clear();
+        cluster.Ring.Form();
+
+        cluster.RunUntil(() => cluster[1].Agents.IsActive("db"), "the service runs again", 15_000);
+    }
+
     private static void PauseAndCutOff(SimCluster cluster, SimNode node)
     {
         node.Pause();

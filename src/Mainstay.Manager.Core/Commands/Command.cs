@@ -215,6 +215,12 @@ internal sealed record QuorumCommand(
 
     /// <summary>True in one report after <see cref="FencingRace.TryWinLate"/>, and otherwise null.</summary>
     public bool? HasWonLate { get; init; }
+
+    /// <summary>
+    /// The nodes that count as down, but may have run services with the quorum device's vote while this partition had no quorum.
+    /// They must be fenced again. Null for none, and while a member of an earlier release takes part.
+    /// </summary>
+    public List<uint>? Rivals { get; init; }
 }
 
 /// <summary>Asks all managers to reply, because the sender has waited too long for another manager.</summary>

@@ -14,6 +14,13 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses, Prom
     /// <summary>Whether the members have had quorum by themselves since it was last lost, so that they have missed no withdrawal.</summary>
     private bool _knowsPromises;
 
+    /// <summary>When this node has last lost quorum; null if it never has.</summary>
+    private long? _quorumLostAtMs;
+    private bool _mayHaveHadRival;
+
+    /// <summary>Whether absent nodes may have had the quorum device's vote for long enough to take over, before it came back.</summary>
+    public bool MayHaveHadRival => _mayHaveHadRival;
+
     /// <summary>When the next wait ends; the maximum for never.</summary>
     public long DeadlineMs
     {
@@ -35,11 +42,15 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses, Prom
     public void NoticeQuorum(RingQuorum? before, RingQuorum quorum)
     {
         _knowsPromises &= quorum.IsQuorate;
+        if (before is { IsQuorate: true } && !quorum.IsQuorate) _quorumLostAtMs = NowMs;
         if (!quorum.IsQuorate) return;
         var nodeVotes = quorum.Members.Sum(id => replica.Directory.TryGetValue(id, out var node) ? node.Votes : 1L);
         var needsDevice = nodeVotes < quorum.Quorum && nodeVotes < quorum.Votes;
         var isContinued = before is { IsQuorate: true } && (!needsDevice || before.Members.SequenceEqual(quorum.Members));
         if (!isContinued) _quorumSinceMs = NowMs;
+
+        // A rival waits longer than this node's promise. Half of it leaves room for a late report of the loss.
+        if (before is not { IsQuorate: true }) _mayHaveHadRival = needsDevice && NowMs - _quorumLostAtMs >= promises.OwedMs / 2;
     }
 
     /// <summary>The members of this state have told each other all the promises that they know.</summary>
@@ -86,6 +97,8 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses, Prom
         checkpoint.Keep(_waits, "_selfFencing");
         checkpoint.Keep(ref _quorumSinceMs);
         checkpoint.Keep(ref _knowsPromises);
+        checkpoint.Keep(ref _quorumLostAtMs);
+        checkpoint.Keep(ref _mayHaveHadRival);
         checkpoint.Keep(_boots);
     }
 

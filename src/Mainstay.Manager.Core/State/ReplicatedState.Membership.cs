@@ -222,6 +222,7 @@ internal sealed partial class ReplicatedState
         }
 
         UpdateRingMembership(command);
+        foreach (var id in command.Rivals ?? []) DoubtRival(id, effects);
         EndCopiesWithoutFencing();
         PrimaryScores.FollowQuorum(this);
         DateOwnerLosses(command.Seconds);
@@ -233,6 +234,16 @@ internal sealed partial class ReplicatedState
         }
 
         UpdateTerm(command, effects);
+    }
+
+    private void DoubtRival(uint id, List<Effect> effects)
+    {
+        if (Data.Nodes.GetValueOrDefault(id) is not { IsMember: false, IsExpectedDown: true } node) return;
+        node.IsExpectedDown = false;
+        var text = Message.Of(
+            "event-rival-fenced-again",
+            $"Node {node.Name:node} must be fenced again: it may have had the quorum device's vote, and may run services");
+        effects.Add(new Noted(TraceTopic.Fencing, text, node.Name) { Level = TraceLevel.Warning });
     }
 
     private void UpdateRingMembership(QuorumCommand command)
