@@ -52,12 +52,13 @@ internal sealed class LoopbackRing : IDisposable
     public async Task UntilAsync(int node, string what, Func<ManagerStatus, bool> condition) => await DemoCluster.WaitForAsync(
         _nodes[node - 1], what, condition, TimeSpan.FromMinutes(2), TestContext.Current.CancellationToken);
 
-    /// <summary>Runs a command in the test's process. Without an exit code, any will do.</summary>
-    public string Run(int node, string line, int? exitCode = 0)
+    /// <summary>Runs a command in the test's process. Without an exit code, any will do. With a keyboard, it may ask.</summary>
+    public string Run(int node, string line, int? exitCode = 0, TextReader? keyboard = null)
     {
         using var output = new StringWriter();
         var variables = _layout.PathsOf(_nodes[node - 1].Place).Variables.ToDictionary();
-        var context = new ToolContext("mainstay", output, output, TextReader.Null, variables.GetValueOrDefault, TerminalFacts.Plain);
+        var terminal = TerminalFacts.Plain with { IsInteractive = keyboard is not null };
+        var context = new ToolContext("mainstay", output, output, keyboard ?? TextReader.Null, variables.GetValueOrDefault, terminal);
         var code = ToolRegistry.Run(context, line.Split(' '));
         Assert.True(code == (exitCode ?? code), $"{line}: exit code {code}: {output}");
         return output.ToString();

@@ -82,9 +82,32 @@ public sealed class WaysToQuorumTests
         await AssertQuorumAsync(ring);
     }
 
+    [Fact]
+    public async Task A_node_that_boots_apart_while_the_question_is_open_is_not_declared_off()
+    {
+        using var ring = new LoopbackRing(2, "two_node: 1");
+        await ring.PowerOnAsync(1);
+        using var keyboard = new LateYes(() =>
+        {
+            ring.ReplaceKeyFile();
+            return ring.PowerOnAsync(2);
+        });
+
+        Assert.Contains("the cluster runs on 'node2'", ring.Run(1, "quorum unblock", exitCode: 1, keyboard), StringComparison.Ordinal);
+    }
+
     private static async Task AssertQuorumAsync(LoopbackRing ring)
     {
         await ring.UntilAsync(1, "quorum", status => status.HaveQuorum);
         Assert.DoesNotContain("has no quorum", ring.Run(1, "health", exitCode: null), StringComparison.Ordinal);
+    }
+
+    private sealed class LateYes(Func<Task> meanwhile) : TextReader
+    {
+        public override string ReadLine()
+        {
+            Task.Run(meanwhile).GetAwaiter().GetResult();
+            return "yes";
+        }
     }
 }

@@ -33,6 +33,9 @@ internal static class QuorumWaysOut
             ? Message.Of("unblock-all-present", "All nodes are present, and will go on without the votes that are missing")
             : Message.Of(
                 "unblock-confirmation", $"Unless {OptionNames.Quoted(missing):nodes} are powered off, shared data may be corrupted"));
+
+        // While the question was open, a missing node may have booted, or the arbiter may have given it the vote.
+        if (!session.Options.Has("yes") && !session.Options.Force) recovery.CheckUnblock();
         recovery.Unblock(missing);
         session.Emit(Report.Info("quorum-unblocked", "Quorum unblocked"));
         if (missing.Count == 0) return 0;
