@@ -139,6 +139,7 @@ public sealed class Executor : IAsyncDisposable
         _inputs.Writer.TryComplete();
         await _loop;
         await _timer.DisposeAsync();
+        Guards?.Dispose();
         Runtime.Services?.Dispose();
         Runtime.Addresses?.Dispose();
         _results.Writer.TryComplete();

@@ -21,7 +21,11 @@ public sealed class UnitGuardTests : IDisposable
 
     private string DropIn => Path.Combine(_folder, "web.service.d", UnitGuards.DropInName);
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose()
+    {
+        _guards.Dispose();
+        Directory.Delete(_folder, recursive: true);
+    }
 
     [Fact]
     public async Task A_standby_gets_its_guards_with_one_reload()
@@ -92,9 +96,24 @@ public sealed class UnitGuardTests : IDisposable
     {
         Assert.True(await IsGuardedAsync());
 
-        Create();
+        using var next = Create();
 
         Assert.False(File.Exists(Mark));
+    }
+
+    [Fact]
+    public async Task A_guard_ends_with_its_manager_although_nobody_cleans_up()
+    {
+        Assert.True(await IsGuardedAsync());
+
+        // This only closes a descriptor, as the kernel does for a killed process.
+        _guards.Dispose();
+
+        Assert.False(File.Exists(Mark));
+        using var next = Create();
+        next.Want([new GuardedService(["web"], ["web"])]);
+        await next.RenewAsync(CancellationToken.None);
+        Assert.True(File.Exists(Mark));
     }
 
     [Fact]

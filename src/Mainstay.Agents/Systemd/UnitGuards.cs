@@ -1,3 +1,6 @@
+using Mainstay.Agents.Processes;
+using Microsoft.Win32.SafeHandles;
+
 namespace Mainstay.Agents.Systemd;
 
 /// <summary>A service whose units only the cluster may start.</summary>
@@ -9,33 +12,41 @@ public sealed record GuardedService(IReadOnlyList<string> Resources, IReadOnlyLi
 /// Keeps systemd from starting the units of a service that the cluster does not run on this node. A drop-in skips each start while
 /// a mark exists, so deleting the mark lifts the guard at once, also on a full disk. In any doubt there is no guard. It is thread-safe.
 /// </summary>
-public sealed class UnitGuards
+/// <remarks>
+/// systemd sees the marks through a link to a descriptor of this process, so no guard outlives it. The manager's unit could not ensure
+/// that: the package of an earlier release replaces the unit before it kills the manager.
+/// </remarks>
+public sealed class UnitGuards : IDisposable
 {
     /// <summary>The name of the drop-in.</summary>
     public const string DropInName = "50-mainstay-guard.conf";
 
-    // mainstay-manager.service removes this folder, so that no guard outlives a killed manager.
-    private const string HostMarks = "/run/mainstay/guarded-units";
+    private const string HostLink = "/run/mainstay/guarded-units";
+    private const UnixFileMode Readable = FileWriteOptions.OwnerOnly | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
+    private const UnixFileMode Searchable = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
     private readonly Lock _gate = new();
     private readonly HashSet<int> _work = [];
     private readonly HashSet<string> _used = new(StringComparer.Ordinal);
     private readonly HashSet<string> _marked = new(StringComparer.Ordinal);
     private readonly HashSet<string> _withDropIn = new(StringComparer.Ordinal);
+    private readonly string _link;
     private readonly string _marks;
     private readonly string _unitFolder;
     private readonly Func<string, CancellationToken, Task<bool>> _isDown;
     private readonly Action _reload;
     private IReadOnlyList<GuardedService> _services = [];
+    private SafeFileHandle? _openMarks;
     private long _changes;
 
-    internal UnitGuards(string marks, string unitFolder, Func<string, CancellationToken, Task<bool>> isDown, Action reload)
+    internal UnitGuards(string link, string unitFolder, Func<string, CancellationToken, Task<bool>> isDown, Action reload)
     {
-        _marks = marks;
+        _link = link;
+        _marks = $"{link}.d";
         _unitFolder = unitFolder;
         _isDown = isDown;
         _reload = reload;
-        Try(() => _marked.UnionWith(Directory.GetFiles(marks).Select(file => Path.GetFileName(file))));
+        Try(() => _marked.UnionWith(Directory.GetFiles(_marks).Select(file => Path.GetFileName(file))));
         _withDropIn.UnionWith(_marked);
         LiftAll();
     }
@@ -45,7 +56,7 @@ public sealed class UnitGuards
     {
         var systemd = runtime.Systemd;
         if (!systemd.IsPresent) return null;
-        return new UnitGuards(HostMarks, SystemdManager.RuntimeFolder, IsDownAsync, () => _ = systemd.ReloadAsync(CancellationToken.None));
+        return new UnitGuards(HostLink, SystemdManager.RuntimeFolder, IsDownAsync, () => _ = systemd.ReloadAsync(CancellationToken.None));
 
         async Task<bool> IsDownAsync(string unit, CancellationToken cancellationToken)
         {
@@ -91,8 +102,14 @@ public sealed class UnitGuards
         }
     }
 
+    /// <summary>Ends all guards, as the end of the process does.</summary>
+    public void Dispose()
+    {
+        lock (_gate) _openMarks?.Dispose();
+    }
+
     /// <summary>Lifts the guard of a unit for a start outside the manager, as by <c>resource debug-start</c>.</summary>
-    internal static void LiftOnHost(string unit) => Try(() => File.Delete(Path.Combine(HostMarks, unit)));
+    internal static void LiftOnHost(string unit) => Try(() => File.Delete(Path.Combine(HostLink, unit)));
 
     /// <summary>Lifts all guards for an action that may start something, because any resource may need any unit.</summary>
     internal void Begin(int runId, ResourceAction action)
@@ -147,6 +164,7 @@ public sealed class UnitGuards
 
     private void Apply(HashSet<string> units)
     {
+        if (units.Count > 0 && _openMarks is null && !Try(LinkMarks)) return;
         var needsReload = false;
         foreach (var unit in _withDropIn.Except(units, StringComparer.Ordinal).ToList())
         {
@@ -166,18 +184,35 @@ public sealed class UnitGuards
         if (needsReload) _reload();
     }
 
+    private void LinkMarks()
+    {
+        Directory.CreateDirectory(_marks, Readable | Searchable);
+        var descriptor = NativeMethods.open(_marks, NativeMethods.O_CLOEXEC);
+        if (descriptor < 0) throw new IOException($"{_marks} cannot be opened");
+        var folder = new SafeFileHandle(descriptor, ownsHandle: true);
+        try
+        {
+            File.Delete(_link);
+            File.CreateSymbolicLink(_link, FormattableString.Invariant($"/proc/{Environment.ProcessId}/fd/{descriptor}"));
+            _openMarks = folder;
+        }
+        catch
+        {
+            folder.Dispose();
+            throw;
+        }
+    }
+
     // An assertion would be louder than a condition, but it would make the scripts of some packages fail.
     private void WriteDropIn(string unit) => Write(DropInOf(unit), $"""
         # Mainstay manages this unit. Only the cluster starts it on this node, except in maintenance.
         [Unit]
-        ConditionPathExists=!{MarkOf(unit)}
+        ConditionPathExists=!{Path.Combine(_link, unit)}
 
         """);
 
     private static void Write(string file, string text)
     {
-        const UnixFileMode Readable = FileWriteOptions.OwnerOnly | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
-        const UnixFileMode Searchable = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
         Directory.CreateDirectory(Path.GetDirectoryName(file)!, Readable | Searchable);
         File.WriteAllText(file, text);
         File.SetUnixFileMode(file, Readable);
