@@ -117,17 +117,28 @@ public sealed class LateMigrationTests
     public void A_target_that_stops_in_maintenance_with_the_service_is_not_taken_for_reset()
     {
         var cluster = BeginSlowMigration(hasDevice: false, durationMs: 2000);
-        Maintain("true");
+        Maintain(cluster, "true");
         cluster.RunFor(5000);
         cluster.StopManager(cluster[2]);
         cluster[2].StopRing();
-        Maintain("false");
+        Maintain(cluster, "false");
 
         AssertAtMostOne(cluster.WatchCopies("vm", 180_000));
         cluster.AssertRunsOn("vm", "node2");
+    }
 
-        void Maintain(string value) => cluster.Modify(
-            cluster[1], "crm_config", $"<cluster_property_set id='switches'>{Pair("maintenance-mode", value)}</cluster_property_set>");
+    [Fact]
+    public void The_service_keeps_running_on_the_target_while_the_source_cannot_be_fenced()
+    {
+        var cluster = BeginSlowMigration(hasDevice: false, durationMs: 2000);
+        Maintain(cluster, "true");
+        cluster.RunFor(5000);
+        cluster.StopManager(cluster[3]);
+        cluster[3].StopRing();
+        Maintain(cluster, "false");
+        cluster.RunFor(120_000);
+
+        cluster.AssertRunsOn("vm", "node2");
     }
 
     [Fact]
@@ -141,6 +152,9 @@ public sealed class LateMigrationTests
         Assert.Equal(0, cluster[2].ExitCode);
         AssertNeverReset(cluster[2]);
     }
+
+    private static void Maintain(SimCluster cluster, string value) => cluster.Modify(
+        cluster[1], "crm_config", $"<cluster_property_set id='switches'>{Pair("maintenance-mode", value)}</cluster_property_set>");
 
     /// <summary>The service begins to migrate from node3 to node2.</summary>
     private static SimCluster BeginSlowMigration(bool hasDevice, int durationMs = 200_000)

@@ -95,7 +95,13 @@ internal static class BegunMigrations
         if (step.Action.Task != "stop" || migration is not { Phase: MigrationPhase.Sent, IsConnection: false }) return null;
         if (state.FindNode(step.Action.NodeName) is not { IsMember: true, IsShuttingDown: false }) return null;
         var end = Array.Find([migration.Source, migration.Target], name => run.IsFencing(name) && state.FindRemote(name) is null);
-        return end is null ? null : Wait.ForFencing(end);
+        if (end is not null) return Wait.ForFencing(end);
+
+        // The fencing of the source has failed. Half a restart would leave the service down until that node is back.
+        if (state.FindNode(migration.Source) is not { Remote: null, IsMember: false } source) return null;
+        if (state.Copies.Find(migration.Resource, source.Id) is not { } copy) return null;
+        var isStartBlocked = run.Beginnings(migration.Resource).Any(start => CopyGate.Counts(state, copy, start.Action.NeedsFencing));
+        return isStartBlocked ? Wait.ForCopy(copy, "start", state) : null;
     }
 
     /// <summary>
