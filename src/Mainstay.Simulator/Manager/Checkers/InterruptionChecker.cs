@@ -29,11 +29,8 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
     /// <summary>The last <c>migrate_to</c> of each service whose <c>migrate_from</c> has not begun.</summary>
     private readonly Dictionary<string, AgentRun> _departures = new(StringComparer.Ordinal);
 
-    private readonly HashSet<SimHost> _leavingRemotes = [];
-
     public override void Recovered()
     {
-        _leavingRemotes.Clear();
         _services.Clear();
         _copies.Clear();
         _lostMigrations.Clear();
@@ -45,11 +42,6 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
     /// <summary>The result of a migration can be lost with the source's manager. Only a restart is safe then.</summary>
     public override void ManagerGone(SimHost node) =>
         _lostMigrations.UnionWith(_departures.Where(pair => pair.Value.Node == node).Select(pair => pair.Key));
-
-    public override void ShutdownOrdered(SimHost node)
-    {
-        if (node is SimRemoteHost) _leavingRemotes.Add(node);
-    }
 
     public override void InterruptionOrdered(string service) => _services.Add(service);
 
@@ -112,7 +104,7 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
         if (plans.Homes.TryGetValue(service, out var home) && home != host.Name) return Grounds.Required;
         var grounds = Grounds.None;
         if (_lostMigrations.Contains(service)) grounds = Grounds.Excused(Excuses.LostMigrationResult);
-        var hasLeavingSource = _departures.TryGetValue(service, out var departure) && _leavingRemotes.Contains(departure.Node);
+        var hasLeavingSource = _departures.GetValueOrDefault(service)?.Node is SimRemoteHost { IsShuttingDown: true };
         if (hasLeavingSource) grounds = grounds.Or(Grounds.Excused(Excuses.MigrationFromLeavingRemote));
         if (_hinderedLeaders.Contains((service, host))) grounds = grounds.Or(Grounds.Excused(Excuses.DependentCannotStart));
         grounds = grounds.Or(hosts.GroundsToEmpty(host, _beginnings.GetValueOrDefault((service, host))));

@@ -100,6 +100,9 @@ internal sealed class SimRemoteHost(SimCluster cluster, uint id, string name) : 
         ReviewContact();
     }
 
+    /// <summary>The daemon has asked the cluster to stop its resources.</summary>
+    public bool IsShuttingDown => _isShuttingDown;
+
     /// <summary>The daemon is asked to end, and asks the cluster to stop its resources first.</summary>
     public void StopDaemon()
     {
