@@ -65,7 +65,11 @@ internal sealed class MigrationChecker : ManagerChecker
             _begun[resource] = new MigrationGrounds(Cluster, resource, run.Node.Name, target);
         }
 
+        if (run.Action.Name == "start") _begun.Remove(resource);
         if (run.Action.Name != "stop" || !_begun.TryGetValue(resource, out var migration)) return;
+
+        // A stop of the empty source ends only a migration that has arrived. Otherwise the stop that does the harm follows.
+        if (!run.Node.Agents.IsActive(resource) && !migration.HasArrived) return;
         if (run.Node.Agents.IsActive(resource) && !_unwanted.Contains(resource))
         {
             var harm = $"{resource} is stopped on {run.Node.Name} while it is on its way";
@@ -80,6 +84,8 @@ internal sealed class MigrationChecker : ManagerChecker
 
     public override void Ended(AgentRun run)
     {
+        if (run is { Action.Name: "migrate_from", ExitCode: 0 }) _begun.GetValueOrDefault(run.Action.ResourceId)?.HasArrived = true;
+
         // An agent that fails is a reason.
         if (run.ExitCode == 0 || run is { Action.Name: "monitor", ExitCode: 7 or 8 }) return;
         Fail(run.Action.ResourceId);

@@ -24,32 +24,31 @@ internal sealed class MigrationGrounds
     {
         (_cluster, _service, Source, Target) = (cluster, service, source, target);
         _concerned.UnionWith([service, source, target]);
-        AddSupports();
+        Look();
     }
 
     public string Source { get; }
 
     public string Target { get; }
 
+    public bool HasArrived { get; set; }
+
     public void Note(string? subject)
     {
         _subjects.Add(subject);
-        AddSupports();
+        Look();
     }
 
     /// <summary>Whether there is a reason to give the migration up.</summary>
     /// <param name="hasFailed">Whether the service has ever failed, so that a cleanup can change its place.</param>
     public bool Exist(bool hasFailed)
     {
-        AddSupports();
+        Look();
         if (_subjects.Contains(null) || _concerned.Any(_subjects.Contains)) return true;
 
         // A member of 0.4.0 keeps the cluster from using the record that outlasts a refresh.
         var isMixed = _cluster.Nodes.Exists(node => node.OwnProtocol < HelloCommand.Release5Protocol);
         if (_subjects.Contains(Histories) && (hasFailed || isMixed)) return true;
-
-        // These faults can begin before the migration, and be noticed during it.
-        if (_cluster.Nodes.Exists(node => _concerned.Contains(node.Name) && !Works(node))) return true;
 
         // The return of a remote host is no event. It must have been away, or the service would not migrate to a worse host.
         return BetterHosts().Any(host => host is SimRemoteHost || _subjects.Contains(host.Name));
@@ -65,14 +64,18 @@ internal sealed class MigrationGrounds
         var score => int.Parse(score ?? "0", CultureInfo.InvariantCulture),
     };
 
-    /// <summary>An end that is remote needs its owner and its machine. A machine is stopped to fence its guest.</summary>
-    private void AddSupports()
+    private void Look()
     {
+        // An end that is remote needs its owner and its machine. A machine is stopped to fence its guest.
         foreach (var host in _cluster.Remotes.Where(host => host.Name == Source || host.Name == Target || host.Machine == _service))
         {
             _concerned.UnionWith(new[] { host.Name, host.Machine, host.Carrier?.Name }.OfType<string>());
             _concerned.UnionWith(host.Owners.Select(owner => owner.Name));
+            if (!host.IsListening || host.Owners.TrueForAll(host.IsCutFrom)) _subjects.Add(host.Name);
         }
+
+        // A fault can begin before the migration, and be noticed during it.
+        _subjects.UnionWith(_cluster.Nodes.Where(node => !Works(node)).Select(node => node.Name));
     }
 
     /// <summary>The other hosts that the constraints prefer to the target.</summary>
