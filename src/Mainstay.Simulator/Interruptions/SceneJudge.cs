@@ -71,7 +71,7 @@ internal sealed class SceneJudge(SceneCluster stage, SceneAdministrator administ
     public RightWait? FindWait()
     {
         if (!_cluster.Nodes.Exists(node => node.IsInGroup && _cluster.Ring.IsQuorate(node))) return RightWait.NoQuorum;
-        if (stage.Scene.Fencing == SceneFencing.Watchdog && faults.Stopped.Any(IsStranded)) return RightWait.StoppedWithServices;
+        if (stage.Scene.Fencing == SceneFencing.Watchdog && faults.Stopped.Any(MayHoldServices)) return RightWait.StoppedWithServices;
         if (faults.Stopped.Any(host => IsStranded(host) && host.Name == administrator.RefreshedHost)) return RightWait.UnconfirmedCopy;
         var isDown = IsWanted && _cluster.Where(Service).Count == 0;
         return isDown && stage.AllowedHosts.All(IsHarmed) ? RightWait.NoHostLeft : null;
@@ -92,6 +92,12 @@ internal sealed class SceneJudge(SceneCluster stage, SceneAdministrator administ
     private bool IsStranded(SimHost host) =>
         host is not SimRemoteHost { Machine: not null }
         && stage.Plans.Services.Exists(service => host.Agents.Find(service.Id) is { Life: not ServiceLife.Down });
+
+    /// <summary>An agent may move its service only in the second half of a migration, so the source counts until then.</summary>
+    private bool MayHoldServices(SimHost host) =>
+        IsStranded(host)
+        || (host.Agents.History.FindLast(call => call is $"migrate_to {Service}" or $"stop {Service}") == $"migrate_to {Service}"
+            && !_cluster.Hosts.Any(other => other.Agents.History.Contains($"migrate_from {Service}")));
 
     private bool IsHarmed(SimHost host) => faults.Harmed.Contains(host) && !IsServed(host);
 
