@@ -31,6 +31,9 @@ internal sealed class MemberTroubles : HostRecorder
     public Grounds GroundsToFence(SimNode node)
     {
         Look();
+
+        // Only a fencing ends the services that an orderly stop has left running, as in a maintenance.
+        if (HasStopped(node) && MayHoldServices(node)) return Grounds.Required;
         return Ledger.GroundsToFence(node).Or(Of(node).Stop is { IsUnseen: true } ? Grounds.Excused(Excuses.StoppedNodeFenced) : default);
     }
 
@@ -134,6 +137,11 @@ internal sealed class MemberTroubles : HostRecorder
     }
 
     private static bool HasStopped(SimNode node) => node is { IsRunning: false, ExitCode: 0 };
+
+    /// <summary>The source of a migration counts until its stop, and the owner of a connection leaves that behind too.</summary>
+    private static bool MayHoldServices(SimNode node) =>
+        node.Agents.Services.Any(service => service.Life != ServiceLife.Down)
+        || node.Core.State?.FindNode(node.Name)?.History.Values.All(LocalRest.IsStopped) == false;
 
     private Member Of(SimNode node)
     {
