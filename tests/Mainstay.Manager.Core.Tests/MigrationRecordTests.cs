@@ -86,7 +86,8 @@ public sealed class MigrationRecordTests
     public void The_manager_reports_a_migration_without_a_record_and_completes_it()
     {
         var (cluster, _, target) = Begin("node3 node2");
-        cluster.Mutation = ManagerMutation.MigrationsForgotten;
+        cluster.RunUntil(() => cluster[2].Core.State!.Migrations is [{ Phase: MigrationPhase.Sent }], "the first half is on record");
+        cluster[2].Core.State!.Data.Migrations = null;
         cluster.RunUntil(() => target.Agents.History.Contains("migrate_from vm"), "the service has arrived");
 
         Assert.Contains(cluster.Violations, violation => violation.StartsWith("MIG-2", StringComparison.Ordinal));
