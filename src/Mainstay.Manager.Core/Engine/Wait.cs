@@ -54,6 +54,9 @@ internal enum WaitKind
     /// <summary>A migration has taken the resource from this node, so a monitor would miss it.</summary>
     MigrationSource,
 
+    /// <summary>The <c>migrate_to</c> of the resource has not ended.</summary>
+    FirstHalf,
+
     /// <summary>A remote node has no connection.</summary>
     Connection,
 
@@ -105,7 +108,8 @@ internal readonly record struct Wait(WaitKind Kind)
     /// the next plan decides again.
     /// </summary>
     public bool NeedsRunningAction =>
-        Kind is WaitKind.Copy or WaitKind.PromotedCopy or WaitKind.Connection or WaitKind.MigrationTarget or WaitKind.MigrationSource;
+        Kind is WaitKind.Copy or WaitKind.PromotedCopy or WaitKind.Connection
+            or WaitKind.MigrationTarget or WaitKind.MigrationSource or WaitKind.FirstHalf;
 
     /// <summary>Whether the action only stands in line, as most do when many resources start.</summary>
     public bool IsForLimit => Limit > 0;
@@ -144,6 +148,8 @@ internal readonly record struct Wait(WaitKind Kind)
     public static Wait ForMigrationTarget(string node) => new(WaitKind.MigrationTarget) { Node = node };
 
     public static Wait ForMigrationSource(string node) => new(WaitKind.MigrationSource) { Node = node };
+
+    public static Wait ForFirstHalf() => new(WaitKind.FirstHalf);
 
     public static Wait ForConnection(string? node) => new(WaitKind.Connection) { Node = node };
 

@@ -51,6 +51,7 @@ internal static class WaitText
                 $"a live migration may have put it on {node:node} after the reset of that node. Start the cluster there, "
                 + $"or switch the node off and run 'mainstay stonith confirm {node:node}'"),
             WaitKind.MigrationSource => Message.Of("wait-migration-source", $"a live migration has taken it from {node:node}"),
+            WaitKind.FirstHalf => Message.Of("wait-first-half", "the first half of the live migration has not ended"),
             WaitKind.Connection => Message.Of("wait-connection", $"the cluster has no connection to {node:node}"),
             WaitKind.ConnectionChange => Message.Of(
                 "wait-connection-change", $"the connection to {node:node} is being started, moved or stopped"),

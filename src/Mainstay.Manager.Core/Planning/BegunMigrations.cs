@@ -49,6 +49,7 @@ internal static class BegunMigrations
     public static Wait? FindWait(GraphRun run, Step step, uint nodeId, ReplicatedState state)
     {
         if (!state.Data.AllSpeakRelease5) return state.AwaitsTargetsProbe(run, step, nodeId) ? Wait.ForMigrationProbe() : null;
+        if (LacksFirstHalf(step, state)) return Wait.ForFirstHalf();
         if (state.Migrations.Count == 0 || step.IsProbe) return null;
         foreach (var migration in state.Migrations.Where(migration => migration.Resource == step.Resource))
         {
@@ -65,6 +66,12 @@ internal static class BegunMigrations
             migration.MayDeliver && migration.Target == node.Name && state.IsAwaited(migration));
         return incoming is null ? null : Wait.ForAction(incoming.Order, state);
     }
+
+    /// <summary>The scheduler can plan the second half without the first, if the target's connection moves in the same plan.</summary>
+    private static bool LacksFirstHalf(Step step, ReplicatedState state) =>
+        step.Action is { Task: "migrate_from", Resource: { } agent }
+        && !RemoteNodeList.IsConnectionAgent(agent.Class, agent.Provider, agent.Type)
+        && !state.Migrations.Any(migration => migration.Resource == step.Resource && migration.Phase != MigrationPhase.Sending);
 
     private static Wait? FindWait(Migration migration, GraphRun run, Step step, ReplicatedState state)
     {
