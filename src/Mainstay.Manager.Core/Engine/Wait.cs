@@ -48,7 +48,7 @@ internal enum WaitKind
     /// <summary>The target of a half-done migration has not been probed.</summary>
     MigrationProbe,
 
-    /// <summary>A migration may have put the resource on a node that nothing can reset (<see cref="MigrationTarget.OutOfReach"/>).</summary>
+    /// <summary>A migration may have put it on a node that nothing can reset (<see cref="MigrationTarget.OutOfReach"/>).</summary>
     MigrationTarget,
 
     /// <summary>A migration has taken the resource from this node, so a monitor would miss it.</summary>

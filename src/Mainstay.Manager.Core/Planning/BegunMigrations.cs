@@ -128,7 +128,10 @@ internal static class BegunMigrations
 
         if (!run.HasOpenProbes) return null;
         var probe = run.Steps.FirstOrDefault(step =>
-            step.IsProbe && IsUnderWay(step) && concerned.Contains(step.Resource) && state.FindNode(step.Action.NodeName)?.IsMember == true);
+            step.IsProbe
+            && IsUnderWay(step)
+            && concerned.Contains(step.Resource)
+            && state.FindNode(step.Action.NodeName)?.IsMember == true);
         return probe is null ? null : Wait.ForProbe(probe);
     }
 

@@ -115,7 +115,7 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses, Prom
         && BootOf(wait.Target, node.Incarnation) is { } boot
         && boot != wait.Boot;
 
-    /// <summary>Why the wait proves no reset; null if it does. A member that joins can bring a promise that is newer than the wait.</summary>
+    /// <summary>Why the wait proves no reset; null if it does. A joining member can bring a promise that is newer than the wait.</summary>
     private Message? FindDoubt(Wait wait)
     {
         if (!replica.WithdrawsPromises) return null;

@@ -16,7 +16,11 @@ internal sealed partial class ReplicatedState
         foreach (var migration in migrations)
         {
             // A stop would not tell whether the service has left. A target that died in the migration would be fenced twice.
-            if (migration is { IsSourceProbeDue: true, MayDeliver: true }) Probe(migration, migration.Source, expected: 0, seconds, effects);
+            if (migration is { IsSourceProbeDue: true, MayDeliver: true })
+            {
+                Probe(migration, migration.Source, expected: 0, seconds, effects);
+            }
+
             migration.IsSourceProbeDue = false;
             if (migration is { IsHearsay: true, MayDeliver: false, IsTargetInDoubt: true })
             {

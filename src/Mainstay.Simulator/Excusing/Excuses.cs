@@ -102,7 +102,8 @@ internal static class Excuses
     public static Excuse MigrationFromLeavingRemote { get; } = Define(
         "migration-from-leaving-remote", "cluster", "NEED-1",
         "A service is restarted because its remote source was told to shut down in the first half of a live migration.",
-        new StatedReason("The scheduler never migrates from a remote node that shuts down, so the request alone would cost a restart too."));
+        new StatedReason(
+            "The scheduler never migrates from a remote node that shuts down, so the request alone would cost a restart too."));
 
     public static Excuse DependentCannotStart { get; } = Define(
         "dependent-cannot-start", "cluster", "NEED-1",

@@ -245,7 +245,8 @@ internal sealed class SimAgents(SimCluster cluster, SimHost node)
         run.ExitCode = run.IsTimedOut ? 1 : run.Course.ExitCode != 0 ? Refuse(run) : Do(run);
         run.ExitCode = Misjudge(run.Action) ?? run.ExitCode;
         if ((run.Action.Name, run.ExitCode) is ("stop", 0) or ("monitor", 7)) _started.Remove(run.Action.ResourceId);
-        if ((run.Action.Name, run.ExitCode) is ("start" or "monitor" or "migrate_from", 0 or 8)) _started[run.Action.ResourceId] = run.Action;
+        var isRunning = (run.Action.Name, run.ExitCode) is ("start" or "monitor" or "migrate_from", 0 or 8);
+        if (isRunning) _started[run.Action.ResourceId] = run.Action;
         if (cluster.IsLogging) History.Add($"{run.Action.Name} {run.Action.ResourceId}");
         cluster.Note(
             $"AGENT {run.Action.ResourceId} {run.Action.Name} on {node.Name}: {run.ExitCode}{(run.IsTimedOut ? " (killed)" : "")}");
