@@ -18,7 +18,8 @@ public sealed record ProtectedUnits(string Group, IReadOnlyList<string> Units)
     public static IEnumerable<ProtectedUnits> On(XDocument cib, string node) =>
         from id in Limits(cib).Where(IsMark).Select(limit => limit.Value("rsc")).OfType<string>().Distinct(StringComparer.Ordinal)
         where IsProbed(cib, id, node)
-        join top in Section(cib, "resources").Elements("group") on id equals top.Id()
+        from top in Section(cib, "resources").Elements("group")
+        where top.Id() == id
         let units = top.Elements("primitive").Select(EffectiveResource.Of).Where(member => member.Class == "systemd")
         where units.Any()
         select new ProtectedUnits(id, [.. units.Select(member => member.Type!)]);

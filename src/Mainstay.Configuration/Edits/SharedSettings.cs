@@ -1,7 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Configuration.Checks;
-using EffectiveResource = Mainstay.Cib.EffectiveResource;
 using ResourceSetting = Mainstay.Cib.ResourceSetting;
 using Score = Mainstay.Cib.Score;
 

@@ -16,7 +16,8 @@ internal static class CopyMarks
     /// <param name="doubted">The copies that have kept the last plan from a start, although their histories show them.</param>
     public static void Decorate(CibDocument document, ReplicatedState state, IEnumerable<PossibleCopy> doubted)
     {
-        var marks = Find(state, doubted).ToLookup(mark => state.Data.Nodes[mark.NodeId].CibId, mark => mark.Element);
+        var marks = Find(state, doubted)
+            .ToLookup(mark => state.Data.Nodes[mark.NodeId].CibId, mark => mark.Element, StringComparer.Ordinal);
         if (marks.Count == 0) return;
         foreach (var node in document.PackedRoot.Elements("status").Elements("node_state"))
         {

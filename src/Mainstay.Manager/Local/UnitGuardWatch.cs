@@ -26,7 +26,8 @@ internal sealed class UnitGuardWatch(UnitGuards guards, string node)
         return
         [
             .. from service in services
-               join top in cib.Section("resources")!.Elements("group") on service.Group equals top.Id()
+               from top in cib.Section("resources")!.Elements("group")
+               where top.Id() == service.Group
                let members = top.Elements("primitive")
                where !members.Append(top).Any(HasHold)
                select new GuardedService([.. members.Select(member => member.Id()!)], service.Units),

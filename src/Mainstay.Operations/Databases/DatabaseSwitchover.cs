@@ -3,7 +3,6 @@ using Mainstay.Api;
 using Mainstay.Databases.Core;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
-using CibDocument = Mainstay.Cib.CibDocument;
 using CibUpgrade = Mainstay.Cib.CibUpgrade;
 
 namespace Mainstay.Operations.Databases;

@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Cib;
 using Mainstay.Manager.Core;
 using Mainstay.Simulator.Manager;
 

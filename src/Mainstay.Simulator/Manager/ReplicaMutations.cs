@@ -1,5 +1,3 @@
-using Mainstay.Manager.Core;
-
 namespace Mainstay.Simulator.Manager;
 
 /// <summary>Breaks the rules about the replicated state, by changing it without a command.</summary>

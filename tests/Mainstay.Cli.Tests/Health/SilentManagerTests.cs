@@ -31,7 +31,11 @@ public sealed class SilentManagerTests : IDisposable
     [Fact]
     public void A_manager_without_its_socket_is_not_called_stopped()
     {
-        var start = new ProcessStartInfo("sh", ["-c", "read line", "mainstay-manager"]) { RedirectStandardInput = true };
+        var start = new ProcessStartInfo("sh", ["-c", "read line", "mainstay-manager"])
+        {
+            RedirectStandardInput = true,
+            UseShellExecute = false,
+        };
         using var manager = Process.Start(start)!;
         File.WriteAllText(Path.Combine(_folder, "mainstay-manager.pid"), $"{manager.Id}");
 

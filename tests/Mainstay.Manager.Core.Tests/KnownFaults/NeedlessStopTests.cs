@@ -1,4 +1,3 @@
-using Mainstay.Simulator.Manager;
 using Mainstay.Testing;
 using static Mainstay.Manager.Core.Tests.KnownFaults.Scenes;
 

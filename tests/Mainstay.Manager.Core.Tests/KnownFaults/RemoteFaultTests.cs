@@ -1,6 +1,4 @@
-using Mainstay.Simulator.Manager;
 using Mainstay.Testing;
-using static Mainstay.Manager.Core.Tests.KnownFaults.Scenes;
 
 namespace Mainstay.Manager.Core.Tests.KnownFaults;
 

@@ -73,9 +73,9 @@ internal sealed class CombinedConfiguration
 
     private void HideFromProbes(ServicePlans plans)
     {
-        var tops = plans.Services.Where(service => service.Kind != ServiceKind.Hopeless).Select(service => service.Top).Distinct();
+        var tops = plans.Services.Where(service => service.Kind != ServiceKind.Hopeless).Select(service => service.Top);
         var own = _configuration.Element("resources")!.Elements().Where(top => !top.Is("bundle") && !IsMachine(top));
-        foreach (var id in tops.Intersect(own.Select(top => top.Id()!)))
+        foreach (var id in tops.Intersect(own.Select(top => top.Id()!), StringComparer.Ordinal))
         {
             _configuration.Element("constraints")!.Add(XElement.Parse($"""
                 <rsc_location id="{id}-unprobed" rsc="{id}" resource-discovery="never">
