@@ -35,7 +35,7 @@ public sealed class CheckpointTests
         _watchdogOption _race _withheld _urgent _hasUrgentChange _ownCopies _copies _deviceRuns _waitBoard
         _end _hasUnprobedServices _hasWithdrawn _knowsPromises
         _deliveredAtMs _graceDueMs _isTickUnderWay
-        _declaredAt _witnessed _outlived _hasInheritedServices _quorumLostAtMs _mayHaveHadRival
+        _declaredAt _witnessed _outlived _hasInheritedServices _quorumLostAtMs _mayHaveHadRival _mayHaveArrival
         """;
 
     /// <summary>The parts of the core whose fields are stored without a prefix.</summary>
