@@ -133,6 +133,9 @@ internal sealed partial class SimNode : SimHost
     /// <summary>The configuration whose alerts are followed.</summary>
     public string? AlertSource { get; private set; }
 
+    /// <summary>The state of the manager that has ended last.</summary>
+    public ReplicatedState? LastState { get; private set; }
+
     public ManagerCore Core => _core ?? throw new InvalidOperationException($"{Name} does not run");
 
     public void PowerOn() => PowerOn(managerStartMs: 0);
@@ -389,6 +392,7 @@ internal sealed partial class SimNode : SimHost
     private void StopProcess()
     {
         Watchdog.ManagerGone();
+        LastState = _core?.State;
         _core = null;
         EndRecording();
         IsHung = false;

@@ -141,7 +141,7 @@ internal sealed class MemberTroubles : HostRecorder
     /// <summary>The source of a migration counts until its stop, and the owner of a connection leaves that behind too.</summary>
     private static bool MayHoldServices(SimNode node) =>
         node.Agents.Services.Any(service => service.Life != ServiceLife.Down)
-        || node.Core.State?.FindNode(node.Name)?.History.Values.All(LocalRest.IsStopped) == false;
+        || node.LastState?.FindNode(node.Name)?.History.Values.All(LocalRest.IsStopped) == false;
 
     private Member Of(SimNode node)
     {
