@@ -119,7 +119,7 @@ public sealed class ManagerMutationTests
 
     [Theory]
     [InlineData(nameof(ManagerMutation.None), "")]
-    [InlineData(nameof(ManagerMutation.PendingForgotten), "MIG-1: vm is stopped")]
+    [InlineData(nameof(ManagerMutation.MigrationsGivenUp), "MIG-1: vm is stopped")]
     public void A_live_migration_goes_on_whatever_else_changes(string rule, string found)
     {
         var mutation = Enum.Parse<ManagerMutation>(rule);

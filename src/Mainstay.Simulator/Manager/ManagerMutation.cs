@@ -15,6 +15,9 @@ internal enum ManagerMutation
     /// <summary>The cluster keeps no record of a live migration.</summary>
     MigrationsForgotten,
 
+    /// <summary>A new plan replaces a begun migration by a restart.</summary>
+    MigrationsGivenUp,
+
     /// <summary>A scheduler that fails means that there is nothing to do.</summary>
     FailedPlanIsEmpty,
 

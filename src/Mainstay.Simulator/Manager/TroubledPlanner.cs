@@ -47,6 +47,9 @@ internal sealed class TroubledPlanner(ITransitionPlanner planner, ManagerMutatio
                 cib.Section("resources")?.Elements().First(resource => resource.Id() == "guest").Element("meta_attributes")?
                     .Add(XElement.Parse(ServicePlans.GuestSetting("guest")));
                 break;
+            case ManagerMutation.MigrationsGivenUp when HasBegunMigration(cib):
+                Forget(cib, "allow-migrate", "configuration");
+                break;
             case ManagerMutation.StickinessIgnored:
                 Forget(cib, "resource-stickiness", "configuration");
                 break;
@@ -57,6 +60,9 @@ internal sealed class TroubledPlanner(ITransitionPlanner planner, ManagerMutatio
                 break;
         }
     }
+
+    private static bool HasBegunMigration(CibDocument cib) =>
+        cib.Root.Descendants("lrm_rsc_op").Any(operation => operation.Value("operation") == "migrate_to");
 
     private static void Forget(CibDocument cib, string attribute, string part = "status") => cib.Root.Element(part)?
         .Descendants("nvpair")
