@@ -18,6 +18,29 @@ public sealed class AwaitedProbesTests
         Assert.Empty(cluster.Violations);
     }
 
+    [Theory]
+    [InlineData("is-managed", "false")]
+    [InlineData("maintenance", "true")]
+    public void A_service_stays_up_while_an_unmanaged_one_that_it_needs_is_looked_for(string name, string value)
+    {
+        var plans = new ServicePlans();
+        plans.AddDevice(3, isUnfencing: false);
+        plans.AddSingle("db");
+        plans.AddSingle("web");
+        var cluster = new SimCluster(3, plans.ToXml(3));
+        cluster.StartAll();
+        cluster.RunUntilIdle();
+        Modify(cluster, "constraints", "<rsc_order id='after-db' first='db' then='web'/>");
+        var setting = $"<meta_attributes id='db-hold'><nvpair id='db-hold-1' name='{name}' value='{value}'/></meta_attributes>";
+        Modify(cluster, "resources", $"<primitive id='db'>{setting}</primitive>");
+
+        Refresh(cluster);
+        cluster.RunFor(10_000);
+
+        Assert.DoesNotContain(cluster.Nodes, node => node.Agents.History.Contains("stop web"));
+        Assert.Single(cluster.Where("web"));
+    }
+
     [Fact]
     public void The_address_of_a_database_that_is_found_dead_is_restarted()
     {
@@ -55,6 +78,13 @@ public sealed class AwaitedProbesTests
 
         Assert.Single(cluster.Nodes, other => other.Agents.IsPromoted("db"));
         Assert.Empty(cluster.Violations);
+    }
+
+    private static void Modify(SimCluster cluster, string scope, string xml)
+    {
+        var change = new CibChange { Operation = "modify", Scope = scope, AllowCreate = true, Xml = xml };
+        cluster[1].Request(id => new ChangeCib(id, change, IsDryRun: false));
+        cluster.RunFor(1000);
     }
 
     private static SimNode StopAnotherManager(SimCluster cluster, SimNode primary)
