@@ -21,6 +21,11 @@ public sealed class InterruptionSearchTests
     [InlineData("leave/pair/watchdog/always")]
     public void A_small_sample_breaks_no_rule(string scene) => AssertSound(new EnumerationSettings { Pattern = scene, Sample = 40 });
 
+    [Theory]
+    [InlineData("migrate/remote/watchdog/never/after/maintenance@remote2+stop@node1")] // An owner stops with only a connection.
+    [InlineData("reprobe/pair/device/never/before/unmanage+cleanup-failure")] // A dependent of an unmanaged service stays up.
+    public void A_case_that_has_found_a_fault_breaks_no_rule(string name) => AssertSound(new EnumerationSettings { Pattern = name });
+
     [Fact]
     [Suite(Suite.Long)]
     public void A_sample_of_all_cases_breaks_no_rule() =>

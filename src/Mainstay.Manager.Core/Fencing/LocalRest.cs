@@ -20,6 +20,14 @@ internal static class LocalRest
     public static bool RunsServices(IEnumerable<ResourceHistory> histories) =>
         histories.Any(history => history.Class != "stonith" && !IsStopped(history));
 
+    /// <summary>Whether a resource may run on when its manager has ended. The connection to a remote node ends with the manager.</summary>
+    public static bool OutlivesManager(ResourceHistory history) =>
+        history is { Class: not "stonith", IsConnection: false } && !IsStopped(history);
+
+    /// <summary>Whether the action may begin a resource that runs on when its manager has ended.</summary>
+    public static bool OutlivesManager(InFlightAction action) =>
+        action is { Class: not "stonith", IsConnection: false } && Begins(action.Task);
+
     /// <summary>Whether the last action of a resource is a failed stop or demotion.</summary>
     public static bool HasFailedToStop(ResourceHistory history)
     {

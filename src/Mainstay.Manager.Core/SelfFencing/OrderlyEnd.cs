@@ -32,7 +32,7 @@ internal sealed class OrderlyEnd(
     /// <summary>Another node may leave. One of an earlier release closes its watchdog without a word, so each member notes that.</summary>
     public void NoteLeaving(NodeRecord node)
     {
-        if (LocalRest.RunsServices(node.History.Values)) promises.Withdraw(node.Id, PromiseText.Closed(node.Name));
+        if (node.History.Values.Any(LocalRest.OutlivesManager)) promises.Withdraw(node.Id, PromiseText.Closed(node.Name));
     }
 
     /// <summary>This node may leave.</summary>
@@ -121,7 +121,7 @@ internal sealed class OrderlyEnd(
     /// <summary>Whether a stop of the node would leave a service running, as far as that can be known beforehand.</summary>
     private static bool HasUnmanaged(ReplicatedState state, NodeRecord node)
     {
-        var active = node.History.Where(entry => LocalRest.RunsServices([entry.Value])).ToList();
+        var active = node.History.Where(entry => LocalRest.OutlivesManager(entry.Value)).ToList();
         if (active.Count == 0) return false;
         if (node.HasTransientMaintenance || active.Exists(entry => LocalRest.HasFailedToStop(entry.Value))) return true;
         return active.Exists(entry => state.Managed.IsLeftAlone(entry.Key, node.Name));

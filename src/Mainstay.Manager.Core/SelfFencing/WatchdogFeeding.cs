@@ -21,8 +21,12 @@ internal sealed class WatchdogFeeding(
     /// <summary>Whether it is certain that no resource runs on this node.</summary>
     public bool IsAtRest => !_isUnsure && LocalRest.IsAtRest(executor);
 
-    /// <summary>Whether something shows that a service runs here. A node that has just booted is merely unsure.</summary>
-    public bool KnowsOfServices => _hasUnprobedServices || _mayHaveArrival || !LocalRest.IsAtRest(executor);
+    /// <summary>Whether something shows that a service would outlive this manager. A node that has just booted is merely unsure.</summary>
+    public bool KnowsOfServices =>
+        _hasUnprobedServices
+        || _mayHaveArrival
+        || executor.History.Values.Any(LocalRest.OutlivesManager)
+        || executor.Pending.Any(LocalRest.OutlivesManager);
 
     /// <summary>Whether an earlier manager has run services under the watchdog, and this node has not been at rest since.</summary>
     public bool HasInheritedServices => _hasInheritedServices;
@@ -49,7 +53,7 @@ internal sealed class WatchdogFeeding(
         if (executor.History.GetValueOrDefault(resource) is not { Class: not "stonith" } history) return;
         if (LocalRest.IsStopped(history)) return;
         _isUnsure = true;
-        _hasUnprobedServices = true;
+        _hasUnprobedServices |= LocalRest.OutlivesManager(history);
     }
 
     /// <summary>Once the cluster has probed this node, the executor knows everything that runs here.</summary>
