@@ -15,11 +15,15 @@ internal sealed class SceneAdministrator(SceneCluster stage)
 
     /// <summary>The newest change of each subject that has not been acknowledged.</summary>
     private readonly Dictionary<string, Func<SimNode, CibChange>> _open = new(StringComparer.Ordinal);
+    private bool _isWindowOpen;
 
     /// <summary>The host that a refresh has named; null if none has.</summary>
     public string? RefreshedHost { get; private set; }
 
     public bool HasDeleted { get; private set; }
+
+    /// <summary>Whether the service was deleted in a window, so that it may be meant to run on.</summary>
+    public bool HasDeletedInWindow { get; private set; }
 
     /// <summary>All changes have been acknowledged.</summary>
     public bool IsContent => _open.Count == 0;
@@ -33,6 +37,7 @@ internal sealed class SceneAdministrator(SceneCluster stage)
     {
         _cluster.Notify(static checker => checker.InterruptionOrdered(SceneCluster.Service));
         HasDeleted = true;
+        HasDeletedInWindow = _isWindowOpen;
         Change(OfService, via =>
         {
             var configuration = new XElement(via.Core.State!.Configuration.Root.Element("configuration")!);
@@ -44,6 +49,7 @@ internal sealed class SceneAdministrator(SceneCluster stage)
     /// <summary>Opens or closes the window of a maintenance or of an unmanaged service.</summary>
     public void SetWindow(Interruption window, bool isOpen)
     {
+        _isWindowOpen = isOpen;
         if (window.Kind == InterruptionKind.Unmanage)
         {
             if (!HasDeleted) Change(OfWindow, _ => Modify("resources", ServiceMeta("is-managed", isOpen ? "false" : "true")));

@@ -15,6 +15,7 @@ internal sealed class SceneHostFaults : ManagerChecker
     /// <summary>The hosts whose daemons were told to stop, until these have ended.</summary>
     private readonly HashSet<SimHost> _stopping = [];
     private readonly HashSet<SimHost> _stopped = [];
+    private readonly HashSet<SimHost> _lostAfterStop = [];
     private readonly HashSet<SimHost> _harmed = [];
 
     /// <summary>The hosts that have had a fault or were told to stop.</summary>
@@ -22,6 +23,9 @@ internal sealed class SceneHostFaults : ManagerChecker
 
     /// <summary>The hosts whose daemons have stopped in order, and that have kept their power since.</summary>
     public IReadOnlySet<SimHost> Stopped => _stopped;
+
+    /// <summary>The hosts that have lost their power after an orderly stop with services. The cluster cannot know of the loss.</summary>
+    public IReadOnlySet<SimHost> LostAfterStop => _lostAfterStop;
 
     public IReadOnlySet<SimHost> Stopping => _stopping;
 
@@ -58,6 +62,8 @@ internal sealed class SceneHostFaults : ManagerChecker
     {
         Harm(host, ManagerFault.PowerLoss, ManagerFault.RemotePowerLoss);
         host.RestartsAfterFencing = false;
+        var hasServices = host.Agents.Services.Any(service => service.Life != ServiceLife.Down);
+        if (_stopped.Contains(host) && hasServices && host is not SimRemoteHost { Machine: not null }) _lostAfterStop.Add(host);
         if (host is SimRemoteHost { Machine: { } machine } guest) guest.Carrier?.Agents.Crash(machine);
         else host.PowerOff();
     }
@@ -86,6 +92,7 @@ internal sealed class SceneHostFaults : ManagerChecker
     public void Revive()
     {
         _stopped.Clear();
+        _lostAfterStop.Clear();
         foreach (var host in Cluster.Hosts)
         {
             host.RestartsAfterFencing = true;

@@ -44,7 +44,7 @@ internal sealed class SceneJudge(SceneCluster stage, SceneAdministrator administ
     public SceneFlaw? FindFlaw()
     {
         var hosts = _cluster.Hosts.Where(host => host.Agents.Find(Service) is { Life: not ServiceLife.Down }).ToList();
-        var runsOn = hosts.FirstOrDefault()?.Name;
+        var runsOn = hosts.Find(host => !IsLeftAlone(host))?.Name;
         if (administrator.HasDeleted && runsOn is not null) return new SceneFlaw("DEL-1", $"{Service} is deleted, but runs on {runsOn}");
         if (IsDisabled && runsOn is not null) return Late($"{Service} is disabled, but runs on {runsOn}");
         if (IsWanted && FindLack(Service) is { } lack) return lack;
@@ -71,7 +71,8 @@ internal sealed class SceneJudge(SceneCluster stage, SceneAdministrator administ
     public RightWait? FindWait()
     {
         if (!_cluster.Nodes.Exists(node => node.IsInGroup && _cluster.Ring.IsQuorate(node))) return RightWait.NoQuorum;
-        if (stage.Scene.Fencing == SceneFencing.Watchdog && faults.Stopped.Any(MayHoldServices)) return RightWait.StoppedWithServices;
+        var isUnfenceable = faults.Stopped.Any(MayHoldServices) || faults.LostAfterStop.Count > 0;
+        if (stage.Scene.Fencing == SceneFencing.Watchdog && isUnfenceable) return RightWait.StoppedWithServices;
         if (faults.Stopped.Any(host => IsStranded(host) && host.Name == administrator.RefreshedHost)) return RightWait.UnconfirmedCopy;
         var isDown = IsWanted && _cluster.Where(Service).Count == 0;
         return isDown && stage.AllowedHosts.All(IsHarmed) ? RightWait.NoHostLeft : null;
@@ -98,6 +99,12 @@ internal sealed class SceneJudge(SceneCluster stage, SceneAdministrator administ
         IsStranded(host)
         || (host.Agents.History.FindLast(call => call is $"migrate_to {Service}" or $"stop {Service}") == $"migrate_to {Service}"
             && !_cluster.Hosts.Any(other => other.Agents.History.Contains($"migrate_from {Service}")));
+
+    /// <summary>
+    /// The cluster hands back a service that was deleted in a window, once its history is gone (docs/concepts/resources.md).
+    /// A new connection erases the history of a remote node.
+    /// </summary>
+    private bool IsLeftAlone(SimHost host) => administrator.HasDeletedInWindow && host is SimRemoteHost && faults.Harmed.Count > 0;
 
     private bool IsHarmed(SimHost host) => faults.Harmed.Contains(host) && !IsServed(host);
 
