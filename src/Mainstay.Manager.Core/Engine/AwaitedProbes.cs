@@ -26,7 +26,7 @@ internal static class AwaitedProbes
         // Without quorum, all starts are blocked whatever the probes find.
         if (state.Data.Quorum.IsQuorate && !run.Beginnings(resource).Any())
         {
-            step.AwaitedProbe = run.BlockedStarts.ProbesThatMaySpare(resource, state).FirstOrDefault(probe => probe.IsOpen);
+            step.AwaitedProbe = run.BlockedStarts.ProbesThatMaySpare(resource).FirstOrDefault(probe => probe.IsOpen);
         }
 
         return step.AwaitedProbe is not null;

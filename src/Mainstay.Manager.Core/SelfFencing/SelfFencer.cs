@@ -104,7 +104,10 @@ internal sealed class SelfFencer
     public void EndWrite(long ticket, bool isSuccess)
     {
         _promises.EndWrite(ticket, isSuccess, _replica.Now.MonotonicMs);
-        if (_promises.OwedMs > 0) _lease.Hurry();
+
+        // A node without a watchdog reports too, because a peer keeps a shorter promise until it hears of the write.
+        var isAwaited = _replica.WithdrawsPromises && _promises.All.Any(promise => promise.Status == WatchdogStatus.Armed);
+        if (_promises.OwedMs > 0 || isAwaited) _lease.Hurry();
         _end.EndWrite();
     }
 
