@@ -19,9 +19,10 @@ public sealed class AwaitedProbesTests
     }
 
     [Theory]
-    [InlineData("is-managed", "false")]
-    [InlineData("maintenance", "true")]
-    public void A_service_stays_up_while_an_unmanaged_one_that_it_needs_is_looked_for(string name, string value)
+    [InlineData("is-managed", "false", "<rsc_order id='needs' first='db' then='web'/>")]
+    [InlineData("is-managed", "false", "<rsc_colocation id='needs' rsc='web' with-rsc='db' score='INFINITY'/>")]
+    [InlineData("maintenance", "true", "<rsc_colocation id='needs' rsc='web' with-rsc='db' score='INFINITY'/>")]
+    public void A_service_stays_up_while_an_unmanaged_one_that_it_needs_is_looked_for(string name, string value, string constraint)
     {
         var plans = new ServicePlans();
         plans.AddDevice(3, isUnfencing: false);
@@ -30,9 +31,10 @@ public sealed class AwaitedProbesTests
         var cluster = new SimCluster(3, plans.ToXml(3));
         cluster.StartAll();
         cluster.RunUntilIdle();
-        Modify(cluster, "constraints", "<rsc_order id='after-db' first='db' then='web'/>");
+        Modify(cluster, "constraints", constraint);
         var setting = $"<meta_attributes id='db-hold'><nvpair id='db-hold-1' name='{name}' value='{value}'/></meta_attributes>";
         Modify(cluster, "resources", $"<primitive id='db'>{setting}</primitive>");
+        cluster.Nodes.ForEach(node => node.Agents.History.Clear());
 
         Refresh(cluster);
         cluster.RunFor(10_000);

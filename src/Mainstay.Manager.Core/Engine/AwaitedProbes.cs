@@ -11,7 +11,7 @@ internal static class AwaitedProbes
     /// <summary>
     /// Whether an action stops or demotes a resource whose next start or promotion waits for a pending probe.
     /// </summary>
-    public static bool Delay(GraphRun run, Step step, uint nodeId, ReplicatedState state)
+    public static bool Delay(GraphRun run, Step step, uint nodeId, ReplicatedState state, ResourceFamilies families)
     {
         if (!run.HasOpenProbes || step.Action.Task is not ("stop" or "demote") || step.Resource is not { } resource) return false;
         if (step.AwaitedProbe is { IsOpen: true }) return true;
@@ -26,10 +26,18 @@ internal static class AwaitedProbes
         // Without quorum, all starts are blocked whatever the probes find.
         if (state.Data.Quorum.IsQuorate && !run.Beginnings(resource).Any())
         {
-            step.AwaitedProbe = run.BlockedStarts.ProbesThatMaySpare(resource).FirstOrDefault(probe => probe.IsOpen);
+            step.AwaitedProbe = run.BlockedStarts.ProbesThatMaySpare(resource).FirstOrDefault(probe => probe.IsOpen)
+                ?? FindUnmanagedRelative(run, step, state, families);
         }
 
         return step.AwaitedProbe is not null;
+    }
+
+    /// <summary>A plan cannot start an unmanaged resource that it takes for stopped, so it stops the dependents for good.</summary>
+    private static Step? FindUnmanagedRelative(GraphRun run, Step stop, ReplicatedState state, ResourceFamilies families)
+    {
+        var family = families.Find(stop.Resource!);
+        return run.UnmanagedProbes(state).Find(probe => probe.IsOpen && families.Find(probe.Resource!) == family);
     }
 
     /// <summary>

@@ -98,6 +98,7 @@ internal sealed class GraphRun
     private readonly SortedDictionary<uint, Queue<Step>> _deferredProbes = [];
     private OrdinalMap<List<Step>>? _beginnings;
     private List<Step>? _fencings;
+    private List<Step>? _unmanagedProbes;
     private int _fired;
     private int _openProbes;
 
@@ -212,6 +213,10 @@ internal sealed class GraphRun
             }
         }
     }
+
+    /// <summary>The probes of resources that the cluster leaves alone on their nodes.</summary>
+    public List<Step> UnmanagedProbes(ReplicatedState state) => _unmanagedProbes ??=
+        [.. _steps.Values.Where(step => step.IsProbe && state.Managed.IsLeftAlone(step.Resource ?? "", step.Action.NodeName ?? ""))];
 
     /// <summary>Whether a fencing that takes a node down is under way, or waits for no other step.</summary>
     public bool IsFencing(string node)

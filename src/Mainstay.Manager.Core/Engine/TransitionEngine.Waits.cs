@@ -36,7 +36,7 @@ internal sealed partial class TransitionEngine
         if (ConnectionOrders.AwaitsConnection(run, step, state)) return Wait.ForConnection(action.NodeName);
         if (run.UnseenGuests.Delay(step, nodeId, state)) return Wait.ForUnseenGuest();
         if (run.UnaskedRemotes.FindAwaited(step, nodeId, state) is { } unasked) return Wait.ForConnection(unasked);
-        if (AwaitedProbes.Delay(run, step, nodeId, state)) return Wait.ForProbe(step.AwaitedProbe!);
+        if (AwaitedProbes.Delay(run, step, nodeId, state, _families)) return Wait.ForProbe(step.AwaitedProbe!);
         if (BegunMigrations.FindWait(run, step, nodeId, state) is { } migration) return migration;
 
         // A notification that is not sent again needs no room.
