@@ -222,6 +222,7 @@ internal sealed class CaseRun
 
     private void PlayWayOut()
     {
+        if (_judge.HasHandedBack) _cluster.LetPass(Excuses.DeletedInMaintenance, "the deleted service runs on");
         if (_judge.FindLastFlaw() is null) return;
         _cluster.Note($"WAY OUT");
         _faults.Revive();

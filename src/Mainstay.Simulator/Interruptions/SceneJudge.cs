@@ -78,6 +78,9 @@ internal sealed class SceneJudge(SceneCluster stage, SceneAdministrator administ
         return isDown && stage.AllowedHosts.All(IsHarmed) ? RightWait.NoHostLeft : null;
     }
 
+    /// <summary>Whether the deleted service runs on, as the manual allows.</summary>
+    public bool HasHandedBack => _cluster.Hosts.Any(host => IsLeftAlone(host) && host.Agents.IsActive(Service));
+
     private bool IsWanted => !IsDisabled && !administrator.HasDeleted;
 
     private static SceneFlaw Late(string text) => new("LIVE-1", text);
