@@ -62,6 +62,7 @@ public sealed class CampaignSeedTests
     [InlineData(256260383268951UL, "--profile=combined")] // A refresh and the end of a standby come during a migrate_to.
     [InlineData(546714987560228UL, "--profile=self-fencing --time=4m")] // The arbiter's vote leaves a node, which is then paused.
     [InlineData(9100093UL, "--profile=combined --bursts=25")] // A node without a watchdog stores a longer promise before a split.
+    [InlineData(2930901716687944UL, "--profile=remote --time=2m --bursts=50")] // A migration follows that of its target's connection.
     [InlineData(187UL, "--profile=remote --time=2m --bursts=30")] // A service and the connection to its target move in one plan.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)

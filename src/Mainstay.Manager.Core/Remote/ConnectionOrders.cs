@@ -22,6 +22,22 @@ internal static class ConnectionOrders
     }
 
     /// <summary>
+    /// Lets the old owner of a migrated connection end it without waiting for a service's migration to the remote node.
+    /// No plan has the first half of that migration before this stop, so both would wait for ever.
+    /// </summary>
+    public static void FreeOldOwners(IReadOnlyDictionary<int, Step> steps, ReplicatedState state)
+    {
+        foreach (var stop in steps.Values.Where(step => step.Action.Task == "stop"))
+        {
+            if (state.FindRemote(stop.Resource) is not { Remote: { IsUp: true, Owner: not 0 } remote } node) continue;
+            if (state.NodeName(remote.Owner) == stop.Action.NodeName) continue;
+            stop.Inputs = [.. stop.Inputs.Where(input => !IsArrival(steps.GetValueOrDefault(input)?.Action, node.Name))];
+        }
+
+        static bool IsArrival(GraphAction? action, string node) => action?.Task == "migrate_from" && action.NodeName == node;
+    }
+
+    /// <summary>
     /// A plan restarts a machine whose connection has failed to start. The connection's stop ends that failure, so a new
     /// plan would leave the dead machine alone, and would try the connection until every member has banned it.
     /// </summary>
