@@ -118,10 +118,15 @@ internal sealed class WatchdogFeeding(
         checkpoint.Keep(ref _isLapsed);
     }
 
-    /// <summary>An idle cluster has probed this node, unless the probes still wait for an unfencing that has failed.</summary>
+    /// <summary>
+    /// An idle cluster has probed this node, unless the probes still wait for an unfencing that has failed, or a service is not
+    /// probed before its maintenance ends.
+    /// </summary>
     private bool HasBeenProbed(ReplicatedState state)
     {
         if (!state.IsIdle) return false;
+        var own = state.Copies.All.Where(copy => copy.NodeId == replica.Identity.NodeId && copy.Fate != CopyFate.Deleted);
+        if (state.Data.AllSpeakRelease5 && own.Any(state.IsUnrecorded)) return false;
         if (!replica.Options(state).Boolean("fencing-enabled")) return true;
         return state.Data.Nodes.TryGetValue(replica.Identity.NodeId, out var node) && !state.AwaitsUnfencing(node);
     }
