@@ -24,6 +24,9 @@ internal interface IReplicaContext
     /// <summary>The ring's latest report of quorum; null while there is none.</summary>
     RingQuorum? RingQuorum { get; }
 
+    /// <summary>Whether the ring's configuration has a quorum device.</summary>
+    bool HasQuorumDevice { get; }
+
     /// <summary>The protocol of this core. It is older if the core emulates a member of an earlier release.</summary>
     int Protocol { get; }
 

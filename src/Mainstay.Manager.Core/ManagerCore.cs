@@ -119,6 +119,8 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
 
     RingQuorum? IReplicaContext.RingQuorum => _ringQuorum;
 
+    bool IReplicaContext.HasQuorumDevice => _selfFencer.Timings.DeviceTimeoutMs > 0;
+
     int IReplicaContext.Protocol => Protocol;
 
     bool IReplicaContext.SharesPromises => SharesPromises;

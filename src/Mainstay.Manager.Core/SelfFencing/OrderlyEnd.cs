@@ -102,7 +102,7 @@ internal sealed class OrderlyEnd(
         foreach (var node in state.RingNodes.Where(node => node.IsMember && node.Id != Self))
         {
             if (promises.Find(node.Name) is not { Status: WatchdogStatus.Armed }) continue;
-            if (QuorumOverlap.IsPartOfEveryQuorum(replica, id => id == node.Id || Stays(id))) continue;
+            if (QuorumOverlap.IsPartOfEveryLaterQuorum(replica, id => id == node.Id || Stays(id))) continue;
             if (HasUnmanaged(state, node)) promises.Withdraw(node.Id, PromiseText.Unheard(node.Name, replica.Identity.NodeName));
         }
 
@@ -112,7 +112,7 @@ internal sealed class OrderlyEnd(
     /// <summary>The absent nodes that count on this node's promise, if they can have quorum without the others; otherwise null.</summary>
     private List<string>? FindAbsentHolders()
     {
-        if (promises.IsUntold || QuorumOverlap.IsPartOfEveryQuorum(replica, CanKnow)) return null;
+        if (promises.IsUntold || QuorumOverlap.IsPartOfEveryLaterQuorum(replica, CanKnow)) return null;
         return [.. replica.Directory.Values.Where(node => !CanKnow(node.NodeId)).Select(node => node.Name)];
 
         bool CanKnow(uint id) => replica.Group.Contains(id) || promises.HasStoredWithdrawal(id);

@@ -63,7 +63,12 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
         var isWeaker = promises.OwedMs != (promises.Own?.DownWithinMs ?? 0);
         if (!isWeaker && !promises.IsBroken) return;
         var isBroken = !CanKeepBinding(watchdog);
-        var isStillOwed = isWeaker && replica.SharesPromises && !promises.IsUntold && !IsPartOfEveryQuorum(promises.IsStoredBy);
+
+        // A node that was told to go on alone must be able to start services, even with a worse watchdog.
+        var isKnown = isBroken
+            ? IsPartOfEveryQuorum(promises.IsStoredBy)
+            : QuorumOverlap.IsPartOfEveryLaterQuorum(replica, promises.IsStoredBy);
+        var isStillOwed = isWeaker && replica.SharesPromises && !promises.IsUntold && !isKnown;
 
         // Earlier releases forget a promise that they cannot keep.
         if (!isStillOwed || (isBroken && !replica.WithdrawsPromises)) promises.Relax();

@@ -17,6 +17,20 @@ internal static class QuorumOverlap
     }
 
     /// <summary>
+    /// The same for the quorums of nodes that return later. They expect all votes, even if an administrator has lowered the number
+    /// here. A quorum device may then give one node a majority.
+    /// </summary>
+    public static bool IsPartOfEveryLaterQuorum(IReplicaContext replica, Func<uint, bool> isAmongThem)
+    {
+        if (!IsPartOfEveryQuorum(replica, isAmongThem)) return false;
+        var listedVotes = VotesOf(replica, replica.Directory.Keys);
+        var isLowered = replica.RingQuorum!.ExpectedVotes < listedVotes + (replica.HasQuorumDevice ? 1 : 0);
+        if (!isLowered || !replica.WithdrawsPromises) return true;
+        var otherVotes = listedVotes - VotesOf(replica, replica.Directory.Keys.Where(isAmongThem));
+        return replica.HasQuorumDevice ? otherVotes == 0 : 2 * otherVotes < listedVotes;
+    }
+
+    /// <summary>
     /// Whether the members would have quorum without the ring nodes that have no manager. Those nodes vote, but they do
     /// not pass on the promises that they have stored.
     /// </summary>

@@ -14,6 +14,9 @@ internal abstract class SimRing(SimCluster cluster)
     /// <summary>The quorum device; null where there is none.</summary>
     public SimQuorumDevice? Device { get; set; }
 
+    /// <summary>The expected votes that an administrator has set; null for those of the configuration.</summary>
+    public int? LoweredVotes { get; set; }
+
     /// <summary>The ring's timeouts; null for a model that forms at once. Setting them on a running ring is a reload.</summary>
     public abstract RingTimings? Timings { get; set; }
 
@@ -22,7 +25,7 @@ internal abstract class SimRing(SimCluster cluster)
 
     protected SimCluster Cluster { get; } = cluster;
 
-    protected int ExpectedVotes => Cluster.Nodes.Count + (Device is null ? 0 : 1);
+    protected int ExpectedVotes => LoweredVotes ?? (Cluster.Nodes.Count + (Device is null ? 0 : 1));
 
     /// <summary>The part of the network in which a node is.</summary>
     protected Func<SimNode, int> SideOf { get; private set; } = _ => 0;
