@@ -46,6 +46,28 @@ public sealed class PromiseEndTests
     }
 
     [Fact]
+    public void The_waiting_node_does_not_count_on_the_old_promise_after_its_own_stop()
+    {
+        var cluster = StopAndEndMaintenance();
+        StopCluster(cluster, cluster[2]);
+
+        StartCluster(cluster[2]);
+
+        AssertLeftRunning(cluster, judge: cluster[2]);
+    }
+
+    [Fact]
+    public void The_waiting_node_can_stop_too()
+    {
+        var cluster = StopAndEndMaintenance();
+
+        StopCluster(cluster, cluster[2]);
+
+        Assert.Equal(0, cluster[2].ExitCode);
+        cluster.AssertRunsOn("db", "node1");
+    }
+
+    [Fact]
     public void A_confirmation_ends_the_wait()
     {
         var cluster = StopAndEndMaintenance();
@@ -136,6 +158,43 @@ public sealed class PromiseEndTests
 
         AssertNeverReset(cluster[1]);
         Assert.Equal(wayOut == "the absent node returns", cluster[1].Agents.IsActive("db"));
+    }
+
+    [Fact]
+    public void Lowered_votes_do_not_end_the_promise_that_a_lost_site_has_stored()
+    {
+        var cluster = StartWithWatchdogs(ServiceOn("node1"), nodes: 2);
+        cluster[2].PowerOff();
+        cluster.Ring.LoweredVotes = 1;
+        cluster.CutOffArbiter(cluster[1]);
+        cluster.RunFor(TakeoverMs);
+        SetMaintenance(cluster, cluster[1], "cluster", isOn: true);
+        Assert.Equal("watchdog-holds-stop", cluster[1].Core.GetStatus().StopObstacle?.Code);
+
+        cluster[1].Request(id => new ShutDown(id));
+        cluster.RunFor(TakeoverMs);
+
+        Assert.True(cluster[1] is { IsRunning: true, Watchdog.Device.IsCounting: true }, cluster.Tail());
+        cluster.AssertRunsOn("db", "node1");
+    }
+
+    [Fact]
+    public void A_node_does_not_count_as_empty_while_a_service_in_maintenance_is_not_probed()
+    {
+        var plans = new ServicePlans();
+        plans.AddSingle("db");
+        plans.Locate("db", "node1", "10", discovery: "never");
+        var cluster = StartWithWatchdogs(plans, nodes: 3);
+        SetMaintenance(cluster, cluster[2], "resource", isOn: true);
+        cluster.Refresh(cluster[2], "db");
+        cluster.RunFor(10_000);
+
+        cluster.Isolate(cluster[1]);
+        cluster.RunFor(TakeoverMs);
+        SetMaintenance(cluster, cluster[2], "resource", isOn: false);
+
+        AssertAtMostOne(cluster.WatchCopies("db", 30_000));
+        Assert.Single(cluster.Where("db"));
     }
 
     [Fact]

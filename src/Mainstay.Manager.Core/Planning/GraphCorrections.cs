@@ -21,7 +21,12 @@ internal static class GraphCorrections
         }
 
         if (runsRemotes) ConnectionOrders.Loosen(steps);
-        if (runsRemotes && state is { Data.AllSpeakRelease5: true }) ConnectionOrders.FreeOldOwners(steps, state);
+        if (state is { Data.AllSpeakRelease5: true })
+        {
+            ConnectionOrders.FreeOldOwners(steps, state);
+            FinalShutdown.Loosen(steps, state);
+        }
+
         CycleBreaking.Break(steps);
         ProbeDependencies.Add(steps);
         if (runsRemotes && state is not null)
