@@ -86,15 +86,19 @@ internal sealed partial class ReplicatedState
     private void ReviewMigrations()
     {
         if (Data.Migrations is not { } migrations) return;
-        migrations.ForEach(Review);
+        var running = Data.InFlight.Values.ToLookup(action => action.ResourceId, StringComparer.Ordinal);
+        foreach (var migration in migrations) Review(migration, running[migration.Resource]);
         migrations.RemoveAll(migration => migration.IsOver);
         if (migrations.Count == 0) Data.Migrations = null;
     }
 
-    private void Review(Migration migration)
+    /// <param name="migration">The migration.</param>
+    /// <param name="running">The actions of its resource that are under way.</param>
+    private void Review(Migration migration, IEnumerable<InFlightAction> running)
     {
         var source = FindNode(migration.Source);
         var target = FindNode(migration.Target);
+        var onTarget = running.Where(action => action.NodeId == target?.Id);
 
         // Without fencing, the cluster takes a lost node for down.
         var isSourceLost = source is null or { IsMember: false, RingSince: 0 };
@@ -111,13 +115,13 @@ internal sealed partial class ReplicatedState
         }
 
         if (target is { IsMember: true, IsFenced: false }) migration.ReachTarget();
-        if (migration.IsConnection && IsHandOverStuck(migration, source, target)) migration.Break();
+        if (migration.IsConnection && IsHandOverStuck(migration, source, target, onTarget)) migration.Break();
         if (!migration.MayDeliver) return;
 
         migration.WasUnanswered |= !IsAwaited(migration);
         if (target is null) return;
         migration.IsTargetUnguarded |= !target.IsMember && Data.Quorum.IsCurrent;
-        NoteEarlyActions(migration, target);
+        foreach (var action in onTarget) migration.NoteEarlyAttempt(action.TransitionKey);
         foreach (var fencing in Data.Fencing.Values)
         {
             if (fencing.Target == target.Name && fencing.Attempts.Count > 0) migration.NoteEarlyAttempt(fencing.Id);
@@ -136,10 +140,10 @@ internal sealed partial class ReplicatedState
     /// Whether the migration of a connection cannot go on. Its source still holds the connection, so nothing needs recovery. A
     /// source that has lost its history is probed, because a guest's services are unknown until then.
     /// </summary>
-    private bool IsHandOverStuck(Migration migration, NodeRecord? source, NodeRecord? target)
+    private bool IsHandOverStuck(Migration migration, NodeRecord? source, NodeRecord? target, IEnumerable<InFlightAction> onTarget)
     {
         if (migration.Phase == MigrationPhase.Sending) return !IsAwaited(migration);
-        if (migration.Phase != MigrationPhase.Sent || IsTakingOver(target, migration.Resource)) return false;
+        if (migration.Phase != MigrationPhase.Sent || onTarget.Any(action => action.Task == "migrate_from")) return false;
         return source is not { IsMember: true } || target is not { IsMember: true } || !source.History.ContainsKey(migration.Resource);
     }
 
