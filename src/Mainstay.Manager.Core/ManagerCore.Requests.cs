@@ -135,6 +135,13 @@ public sealed partial class ManagerCore
             return;
         }
 
+        // A member of 0.4.0 would not check the further right that a confirmation needs, and the replicas would differ.
+        if (request.ConfirmsStopped && !state.Data.AllSpeakRelease5 && IsLimited(request.User))
+        {
+            outbox.Add(new Respond(request.Id, ReplicatedState.NeedsPrivilege));
+            return;
+        }
+
         // An older manager would erase such a record all the same, and the replicas would differ.
         var allCanKeep = _rollCall.AllSpeak(HelloCommand.SharedPromisesProtocol);
         Send(
