@@ -95,7 +95,7 @@ internal static class Excuses
         new StatedReason("A machine that is half migrated to that member can only be restarted."));
 
     public static Excuse LostMigrationResult { get; } = Define(
-        "lost-migration-result", "cluster", "NEED-1",
+        "lost-migration-result", "cluster", "HEALTHY-2, NEED-1",
         "A service is restarted after the manager on its source died in the first half of a live migration.",
         new StatedReason("The result of the migration is lost, so only a restart is safe."));
 

@@ -21,6 +21,12 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
     /// <summary>The member to which each machine was last told to migrate.</summary>
     private readonly Dictionary<string, string> _destinations = new(StringComparer.Ordinal);
 
+    /// <summary>The source of each machine whose migration has not reached its second half.</summary>
+    private readonly Dictionary<string, SimHost> _sources = new(StringComparer.Ordinal);
+
+    /// <summary>The machines whose source has lost its manager in that time.</summary>
+    private readonly HashSet<string> _lostMigrations = new(StringComparer.Ordinal);
+
     public override void Recovered()
     {
         var attributes = Cluster[1].Core.GetAttributes();
@@ -30,6 +36,14 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
         _inStandby.Clear();
         _withFailures.Clear();
         _destinations.Clear();
+        _sources.Clear();
+        _lostMigrations.Clear();
+    }
+
+    public override void ManagerGone(SimHost node)
+    {
+        _lostMigrations.UnionWith(_sources.Where(source => source.Value == node).Select(source => source.Key));
+        base.ManagerGone(node);
     }
 
     public override void StandbyOrdered(string node)
@@ -58,11 +72,14 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
     public override void Submitted(SimHost node, RunAction action)
     {
         if (action.Name == "migrate_to") _destinations[action.ResourceId] = action.Parameters["CRM_meta_migrate_target"];
+        if (action.Name == "migrate_to") _sources[action.ResourceId] = node;
+        if (action.Name is "migrate_from" or "start") _sources.Remove(action.ResourceId);
         if (action.Name != "stop") return;
         var guest = Cluster.Remotes.Find(host => host.Machine == action.ResourceId && host.Carrier == node);
         if (guest is null || _inStandby.Contains(node.Name)) return;
         var isTurnedAway = _destinations.TryGetValue(action.ResourceId, out var destination) && _inStandby.Contains(destination);
-        Check(guest, "stopped", isTurnedAway ? Excuses.GuestBesideStandby : null);
+        var ofMigration = _lostMigrations.Contains(action.ResourceId) ? Excuses.LostMigrationResult : null;
+        Check(guest, "stopped", isTurnedAway ? Excuses.GuestBesideStandby : ofMigration);
     }
 
     public override void Resetting(SimHost node) => Check(node, "reset", null);

@@ -41,6 +41,10 @@ internal sealed class MemberTroubles : HostRecorder
     {
         Look();
 
+        // A manager that is stopped before it has joined cannot stop the services that it has inherited.
+        var hasServices = node.Agents.Services.Any(service => service.Life != ServiceLife.Down);
+        if (HasStopped(node) && node.LastState is null && hasServices) return Grounds.Required;
+
         // A timer can take twice its timeout, and the kernel feeds it once more when a killed manager's descriptor closes.
         var watchdogMs = 4L * Math.Max(node.Watchdog.Device.TimeoutMs, Cluster.Devices.Sbd is null ? 0 : SimSbd.WatchdogMs);
         var grounds = Ledger.GroundsToReset(node, watchdogMs);
