@@ -63,6 +63,9 @@ public sealed class CampaignSeedTests
     [InlineData(546714987560228UL, "--profile=self-fencing --time=4m")] // The arbiter's vote leaves a node, which is then paused.
     [InlineData(9100093UL, "--profile=combined --bursts=25")] // A node without a watchdog stores a longer promise before a split.
     [InlineData(2930901716687944UL, "--profile=remote --time=2m --bursts=50")] // A migration follows that of its target's connection.
+    [InlineData(1264449708221432UL, "--profile=storm --bursts=25")] // A start is ready just when its node has been fenced.
+    [InlineData(547086077726908UL, "--profile=combined --bursts=25")] // The loser of a split cannot connect to a remote node.
+    [InlineData(2130812223856857UL, "--profile=remote --time=2m --bursts=25")] // A maintenance begins after a connection has failed.
     [InlineData(187UL, "--profile=remote --time=2m --bursts=30")] // A service and the connection to its target move in one plan.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)

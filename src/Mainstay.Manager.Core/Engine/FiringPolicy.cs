@@ -215,6 +215,8 @@ internal sealed class FiringPolicy
     /// </summary>
     private static string? FindFencedNode(ReplicatedState state, uint node, GraphAction action)
     {
+        // A fenced node stays a member until the ring notices its loss. A plan from before its fencing must start nothing there.
+        if (LocalRest.Begins(action.Task) && state.Data.Nodes.GetValueOrDefault(node) is { IsFenced: true } fenced) return fenced.Name;
         if (!state.HasFencingUnderWay) return null;
         if (!state.Data.Quorum.IsQuorate && !LocalRest.Begins(action.Task)) return null;
         var name = state.NodeName(node);

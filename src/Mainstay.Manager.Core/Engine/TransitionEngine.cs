@@ -432,7 +432,9 @@ internal sealed partial class TransitionEngine
             return true;
         }
 
-        step.Wait = firing.Policy.FindFencingWait(firing.State, target, operation);
+        step.Wait = ConnectionOrders.FindLostOwner(run, target, firing.State) is { } owner
+            ? Wait.ForFencing(owner)
+            : firing.Policy.FindFencingWait(firing.State, target, operation);
         if (step.Wait is not null) return false;
         var command = ClusterActions.Fence(step, operation, run.Graph, firing.State, firing.Policy.TwoNodeDelayMs, firing.WallMs);
         var isRemote = firing.Policy.RunsRemotes && firing.State.ConfiguredRemotes.Contains(target);

@@ -10,12 +10,16 @@ internal static class ConnectionHistory
     {
         var records = history.Entries.Values;
         if (state.FindRemote(connection)?.Remote is not { } remote) return records;
-        if (remote is { IsInMaintenance: true, Owner: not 0 } && OvercomeFailure(connection, history) is { } failure)
+        if (remote.Owner != 0 && OvercomeFailure(connection, history) is { } failure && IsUnmanaged())
         {
             records = [.. records.Where(record => record.Id != failure.Id)];
         }
 
         return state.FindAbandonedHandOver(member, connection) is { } handOver ? BeforeHandOver(records, handOver) : records;
+
+        // The record of the node follows the configuration only with the next plan.
+        bool IsUnmanaged() =>
+            remote.IsInMaintenance == true || (state.Data.AllSpeakRelease5 && state.Managed.IsLeftAlone(connection, member.Name));
     }
 
     /// <summary>The records without the first half of a migration that was given up, and without the monitors that it ended.</summary>

@@ -68,6 +68,17 @@ internal static class ConnectionOrders
     }
 
     /// <summary>
+    /// The member whose fencing must come before that of a remote node. In a split, that owner may still serve the healthy node,
+    /// and may win the race.
+    /// </summary>
+    public static string? FindLostOwner(GraphRun run, string target, ReplicatedState state)
+    {
+        if (state.FindRemote(target)?.Remote is not { Owner: 0, OwnerLostAt: not null } remote) return null;
+        var owner = state.NodeName(remote.LastOwner);
+        return state.Data.AllSpeakRelease5 && run.IsFencing(owner) ? owner : null;
+    }
+
+    /// <summary>
     /// The member whose fencing the migration of a connection must wait for. It may be the target of an earlier
     /// migration, and may still connect. The new owner would take that for a failure of the healthy remote node.
     /// </summary>
