@@ -46,6 +46,89 @@ public sealed class PossibleCopiesTests
         AssertAtMostOne(copies);
     }
 
+    [Fact]
+    public void Without_fencing_the_service_of_a_remote_node_that_has_left_in_maintenance_is_not_started_again()
+    {
+        var setup = new RemoteSetup { Remotes = 1, Singles = 1 };
+        var plans = setup.Compose(3);
+        plans.Options["stonith-enabled"] = "false";
+        var cluster = StartWithRemotes(setup, plans);
+        cluster.SetProperty(cluster[1], "maintenance-mode", "true");
+        cluster.RunFor(5000);
+        cluster.Remotes[0].StopDaemon();
+        cluster.RunFor(5000);
+
+        cluster.SetProperty(cluster[1], "maintenance-mode", "false");
+        cluster.WatchCopies("svc1", 180_000);
+
+        cluster.AssertRunsOn("svc1", "remote1");
+        Assert.Contains(AwaitedCopies(cluster[1]), copy => copy is { Resource.Id: "svc1", Node.Name: "remote1" });
+    }
+
+    [Fact]
+    public void A_service_is_not_stopped_for_a_move_whose_start_a_stale_entry_would_refuse()
+    {
+        var plans = ServiceOn("node1");
+        plans.Options["stonith-enabled"] = "false";
+        var cluster = Start(new SimCluster(3, plans.ToXml(3)));
+        cluster.SetProperty(cluster[2], "maintenance-mode", "true");
+        cluster.StopManager(cluster[1]);
+        cluster[1].PowerOff();
+        cluster[2].Agents.Service("db").Life = ServiceLife.Up;
+        cluster.Refresh(cluster[2], "db", "node2");
+        cluster.SetDefault(cluster[2], "rsc_defaults", "resource-stickiness", "100");
+        cluster.SetProperty(cluster[2], "maintenance-mode", "false");
+        cluster.RunFor(10_000);
+
+        cluster.Prefer(cluster[2], "db", "node3", score: 500);
+        cluster.RunFor(30_000);
+        cluster.AssertRunsOn("db", "node2");
+        Assert.Contains(cluster[2].Core.GetStatus().Waits, wait => wait.Reason.Code == "wait-absent-copy");
+
+        Confirm(cluster, "node1");
+        cluster.RunFor(5000);
+        cluster.AssertRunsOn("db", "node3");
+    }
+
+    [Fact]
+    public void The_dependents_of_a_service_that_may_run_under_its_old_name_stay_up()
+    {
+        var plans = new ServicePlans();
+        plans.AddGroup("site", "ip", "db", "web");
+        var cluster = StartWithDevice(plans, nodes: 3);
+        var host = cluster.Nodes.Single(node => node.Agents.IsActive("db"));
+        cluster.SetDefault(host, "rsc_defaults", "resource-stickiness", "100");
+        cluster.SetProperty(host, "maintenance-mode", "true");
+        var resources = host.Core.GetCib().Root.Descendants("resources").Single().ToString();
+        var renamed = resources.Replace("id=\"db\"", "id=\"shop\"", StringComparison.Ordinal);
+        cluster.Change(host, new CibChange { Operation = "replace", Scope = "resources", Xml = renamed });
+        cluster.Refresh(host, resource: null);
+        cluster.RunFor(5000);
+
+        cluster.SetProperty(host, "maintenance-mode", "false");
+        cluster.RunFor(30_000);
+
+        cluster.AssertRunsOn("web", host.Name);
+        Assert.Empty(cluster.Where("shop"));
+        Assert.Equal("db", Assert.Single(AwaitedCopies(host)).Mark.OldName);
+    }
+
+    [Fact]
+    public void A_machine_that_was_moved_by_hand_keeps_the_entries_of_its_guest()
+    {
+        var setup = new RemoteSetup { Remotes = 0, Guests = 1, Singles = 1 };
+        var cluster = StartWithRemotes(setup, setup.Compose(3));
+        var guest = cluster.Remotes[0];
+        var state = cluster[1].Core.State!;
+        var missed = new OperationRecord { Operation = "monitor", ExitCode = 7, CallId = 1000, Key = $"{guest.Machine}_monitor_0" };
+        var probe = new ResultCommand { NodeId = guest.Carrier!.Id, ResourceId = guest.Machine!, Class = "ocf", Record = missed };
+
+        state.Apply(guest.Carrier.Id, probe, []);
+
+        Assert.Empty(state.Copies.OfPrimitive(guest.Machine!));
+        Assert.Single(state.Copies.OfPrimitive("svc1"));
+    }
+
     /// <summary>The simulated agents find a service by its resource's name, so each name is one copy of the same service.</summary>
     [Fact]
     public void A_service_that_is_renamed_on_a_node_in_maintenance_is_not_started_again()
@@ -217,6 +300,7 @@ public sealed class PossibleCopiesTests
     [InlineData("0.4.0", "10", true)]
     [InlineData("0.4.0", "-INFINITY", false)]
     [InlineData("0.5.0", "10", false)]
+    [InlineData("0.10.0", "10", false)]
     public void An_upgraded_manager_shows_an_older_coordinator_the_service_that_it_would_not_probe(string other, string score, bool isShown)
     {
         var plans = new ServicePlans();
@@ -228,7 +312,7 @@ public sealed class PossibleCopiesTests
         PossibleCopy[] running = [new("db", 2), new("web", 2)];
 
         var identity = new ManagerIdentity(2, "node2", "run", "cluster");
-        var probes = MixedClusterCopies.AssumedProbes(running, configuration, "0.5.0", identity, seconds: 1);
+        var probes = MixedClusterCopies.AssumedProbes(running, configuration, identity, seconds: 1);
 
         Assert.Equal(isShown ? ["db"] : [], probes.Select(probe => probe.ResourceId));
     }

@@ -11,6 +11,8 @@ internal sealed class CopyGate(ReplicatedState state)
 {
     /// <summary>The copies of clones that this round has ordered. The table gets them when the ring has delivered the order.</summary>
     private readonly PossibleCopies _ordered = new([]);
+    private ILookup<string, PossibleCopy>? _byNewName;
+    private bool? _hasLastingCopy;
 
     /// <summary>
     /// Whether a copy keeps others from starting. The exceptions are those that the administrator has made.
@@ -24,7 +26,8 @@ internal sealed class CopyGate(ReplicatedState state)
             null => false,
             { IsMember: true } => true,
             { Remote: { } remote } node =>
-                state.ConfiguredRemotes.Contains(node.Name) && (needsFencing || remote.Facts?.Container is not null),
+                state.ConfiguredRemotes.Contains(node.Name)
+                && (needsFencing || remote.Facts?.Container is not null || remote.HasLeftServices == true),
             var node => !state.IsRemoved(node) && (needsFencing || node.IsExpectedDown || node.RingSince > 0),
         };
 
@@ -44,6 +47,25 @@ internal sealed class CopyGate(ReplicatedState state)
         return Beyond(allowed, others.Where(copy => copy.Resource == resource.Id)) ?? FindOldName(action, nodeId, isShared);
     }
 
+    /// <summary>
+    /// The copy that would keep a working resource down after this stop of a move or a restart; null if there is none. It may
+    /// refuse the start of the resource itself, or of one that the resource needs.
+    /// </summary>
+    public PossibleCopy? FindRivalOfRestart(GraphRun run, Step stop, uint nodeId)
+    {
+        if (stop is not { Action.Task: "stop", Resource: { } resource } || !state.Data.Quorum.IsQuorate) return null;
+        if (state.Copies.Deleted.Count == 0 && !state.RingNodes.Any(HasLeft)) return null;
+        if (!(_hasLastingCopy ??= state.Copies.All.Any(IsLasting))) return null;
+        if (state.RingNodes.Any(node => node is { IsMember: true, IsShuttingDown: true })) return null;
+        if (!AwaitedProbes.HasNoFailure(state, nodeId, resource)) return null;
+
+        // The instances of a clone make room for each other.
+        return run.WithUnfinishedInputs(run.Beginnings(resource))
+            .Where(step => step.Action.Task == "start" && step.Action.Attribute("CRM_meta_clone") is null)
+            .Select(start => FindRival(start.Action, state.FindNode(start.Action.NodeName)?.Id ?? 0))
+            .FirstOrDefault(rival => rival is not null && IsLasting(rival));
+    }
+
     /// <summary>Counts an action that is fired.</summary>
     public void CountFired(GraphAction action, uint nodeId)
     {
@@ -53,6 +75,15 @@ internal sealed class CopyGate(ReplicatedState state)
 
     private static int Number(GraphAction action, string name) =>
         int.TryParse(action.Attribute(name), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? Math.Max(1, number) : 1;
+
+    private static bool HasLeft(NodeRecord node) => node is { Remote: null, IsMember: false, IsExpectedDown: true };
+
+    /// <summary>Whether only an administrator can end an entry, because no plan probes, stops or fences it.</summary>
+    private bool IsLasting(PossibleCopy copy)
+    {
+        if (copy is { Fate: CopyFate.LeftAlone, RenamedTo: not null }) return state.IsUnrecorded(copy);
+        return HasLeft(state.Data.Nodes[copy.NodeId]) && (state.IsUnrecorded(copy) || !state.TimelessOptions.Boolean("fencing-enabled"));
+    }
 
     /// <summary>Returns one of the copies if they leave no room. It prefers one that no history shows, because that is the news.</summary>
     private PossibleCopy? Beyond(int allowed, IEnumerable<PossibleCopy> others)
@@ -66,8 +97,10 @@ internal sealed class CopyGate(ReplicatedState state)
     private PossibleCopy? FindOldName(GraphAction action, uint nodeId, bool isShared)
     {
         if (state.Copies.Deleted.Count == 0) return null;
-        var name = InstanceName.Base(action.Resource!.Id);
-        return state.Copies.Deleted.FirstOrDefault(copy =>
-            copy.RenamedTo?.Contains(name) == true && (!isShared || copy.NodeId == nodeId) && Counts(state, copy, action.NeedsFencing));
+        _byNewName ??= state.Copies.Deleted
+            .SelectMany(copy => copy.RenamedTo ?? [], (copy, name) => (Copy: copy, Name: name))
+            .ToLookup(renamed => renamed.Name, renamed => renamed.Copy, StringComparer.Ordinal);
+        return _byNewName[InstanceName.Base(action.Resource!.Id)]
+            .FirstOrDefault(copy => (!isShared || copy.NodeId == nodeId) && Counts(state, copy, action.NeedsFencing));
     }
 }

@@ -58,7 +58,8 @@ internal static class CopyMarks
         var node = state.Data.Nodes[copy.NodeId];
         if (node.IsMember) return state.IsUnrecorded(copy);
         if (!CopyGate.Counts(state, copy, isFencing)) return false;
-        return node.Remote is null ? node.IsExpectedDown || !isFencing : state.IsUnrecorded(copy);
+        if (node.Remote is null) return node.IsExpectedDown || !isFencing;
+        return state.IsUnrecorded(copy) || (!isFencing && node.Remote.HasLeftServices == true);
     }
 
     /// <summary>

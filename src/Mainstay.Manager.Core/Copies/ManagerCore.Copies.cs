@@ -15,7 +15,7 @@ public sealed partial class ManagerCore
         var configuration = isSound ? CibDocument.ParsePrinted(_stored.Xml).Document : null;
         _ownCopies.Inherit(running, configuration);
         if (configuration is null) return;
-        var assumed = MixedClusterCopies.AssumedProbes(_ownCopies.Inherited, configuration, Release, _identity, _now.EpochSeconds);
+        var assumed = MixedClusterCopies.AssumedProbes(_ownCopies.Inherited, configuration, _identity, _now.EpochSeconds);
         foreach (var result in assumed) _executor.Assume(result);
     }
 

@@ -9,18 +9,19 @@ namespace Mainstay.Manager.Core;
 /// </summary>
 internal static class MixedClusterCopies
 {
+    private static readonly Version FirstWithTable = new(0, 5);
+
     /// <summary>Returns the results of the probes that this manager assumes.</summary>
     /// <param name="copies">What the last manager has left running.</param>
     /// <param name="configuration">The configuration on this node's disk.</param>
-    /// <param name="release">The release of this manager.</param>
     /// <param name="identity">This manager.</param>
     /// <param name="seconds">The time, in seconds since 1970.</param>
     public static IEnumerable<ResultCommand> AssumedProbes(
-        IEnumerable<PossibleCopy> copies, CibDocument configuration, string release, ManagerIdentity identity, long seconds)
+        IEnumerable<PossibleCopy> copies, CibDocument configuration, ManagerIdentity identity, long seconds)
     {
         var options = configuration.Section("crm_config")?.Descendants("nvpair") ?? [];
         var coordinator = options.FirstOrDefault(pair => pair.Value("name") == "dc-version")?.Value("value");
-        if (coordinator is null || coordinator == BootstrapChanges.VersionOf(release)) return [];
+        if (!Version.TryParse(coordinator?.Split('-')[0], out var release) || release >= FirstWithTable) return [];
 
         // A false match only leaves the check to the monitor. Clones are left out, because the role of an instance is not known.
         var unprobed = UnprobedPlaces.Read(configuration)

@@ -102,6 +102,10 @@ internal sealed partial class ReplicatedState
         var copy = CopyFor(node, command.ResourceId, command.Class, command.Provider, command.Type);
         switch (CopyEvidence.Of(record, IsIgnored(command)))
         {
+            // A machine that was moved by hand is missed on one node before it is found on the other.
+            case CopyNews.Gone when record.Operation == "monitor" && GuestsIn(copy.Resource).Exists(guest => guest!.IsMember):
+                Copies.Remove(copy.Resource, copy.NodeId);
+                break;
             case CopyNews.Gone:
                 EndCopy(copy);
                 break;

@@ -44,7 +44,7 @@ internal static class AwaitedProbes
     /// Whether the resource has no failure. A failed resource is stopped at once, so that it is ready to start when the
     /// probe ends.
     /// </summary>
-    private static bool HasNoFailure(ReplicatedState state, uint nodeId, string resource) =>
+    public static bool HasNoFailure(ReplicatedState state, uint nodeId, string resource) =>
         state.Data.Nodes.TryGetValue(nodeId, out var node)
         && node.History.TryGetValue(resource, out var history)
         && !history.Entries.Values.Any(entry => entry is not { Operation: "monitor", IntervalMs: 0 } && ReplicatedState.IsFailed(entry));

@@ -33,6 +33,7 @@ internal sealed partial class TransitionEngine
         if (ConnectionOrders.FindLostMember(run, action, state) is { } lost) return Wait.ForFencing(lost);
         if (Connecting.FindLostMember(run, step, state) is { } dialling) return Wait.ForFencing(dialling);
         if (firing.Gate.FindRival(action, nodeId) is { } rival) return Wait.ForCopy(rival, action.Task, state);
+        if (firing.Gate.FindRivalOfRestart(run, step, nodeId) is { } later) return Wait.ForCopy(later, "start", state);
         if (ConnectionOrders.AwaitsConnection(run, step, state)) return Wait.ForConnection(action.NodeName);
         if (run.UnseenGuests.Delay(step, nodeId, state)) return Wait.ForUnseenGuest();
         if (run.UnaskedRemotes.FindAwaited(step, nodeId, state) is { } unasked) return Wait.ForConnection(unasked);
@@ -47,7 +48,8 @@ internal sealed partial class TransitionEngine
     private void Skip(GraphRun run, Step step, ActionRoute route, Firing firing)
     {
         run.Skip(step);
-        if (firing.Gate.FindRival(step.Action, route.NodeId) is { } rival) Rivals.Add(rival, firing.State);
+        var rival = firing.Gate.FindRival(step.Action, route.NodeId) ?? firing.Gate.FindRivalOfRestart(run, step, route.NodeId);
+        if (rival is not null) Rivals.Add(rival, firing.State);
     }
 
     /// <summary>Why the current plan must leave the resource of a step alone; null if it is free.</summary>

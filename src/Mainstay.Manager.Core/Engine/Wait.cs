@@ -39,6 +39,9 @@ internal enum WaitKind
     /// <summary>The resource may be promoted on as many nodes as it allows.</summary>
     PromotedCopy,
 
+    /// <summary>The resource may still run on a node that has left in order, where no probe can look.</summary>
+    AbsentCopy,
+
     /// <summary>The resource may be active in a guest whose machine has not been found (<see cref="UnseenGuests"/>).</summary>
     UnseenGuest,
 
@@ -108,7 +111,7 @@ internal readonly record struct Wait(WaitKind Kind)
     /// the next plan decides again.
     /// </summary>
     public bool NeedsRunningAction =>
-        Kind is WaitKind.Copy or WaitKind.PromotedCopy or WaitKind.Connection
+        Kind is WaitKind.Copy or WaitKind.PromotedCopy or WaitKind.AbsentCopy or WaitKind.Connection
             or WaitKind.MigrationTarget or WaitKind.MigrationSource or WaitKind.FirstHalf;
 
     /// <summary>Whether the action only stands in line, as most do when many resources start.</summary>
@@ -136,8 +139,12 @@ internal readonly record struct Wait(WaitKind Kind)
 
     public static Wait ForArrival(string node) => new(WaitKind.Arrival) { Node = node };
 
-    public static Wait ForCopy(PossibleCopy rival, string task, ReplicatedState state) =>
-        new(task == "promote" ? WaitKind.PromotedCopy : WaitKind.Copy) { Resource = rival.Resource, Node = state.NodeName(rival.NodeId) };
+    public static Wait ForCopy(PossibleCopy rival, string task, ReplicatedState state)
+    {
+        var hasLeft = state.Data.Nodes.GetValueOrDefault(rival.NodeId) is { IsMember: false, IsExpectedDown: true };
+        var kind = hasLeft ? WaitKind.AbsentCopy : task == "promote" ? WaitKind.PromotedCopy : WaitKind.Copy;
+        return new(kind) { Resource = rival.Resource, Node = state.NodeName(rival.NodeId) };
+    }
 
     public static Wait ForUnseenGuest() => new(WaitKind.UnseenGuest);
 

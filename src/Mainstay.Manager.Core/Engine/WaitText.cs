@@ -41,6 +41,10 @@ internal static class WaitText
             WaitKind.Arrival => Message.Of("wait-arrival", $"a live migration to {node:node} must end before that node is fenced"),
             WaitKind.Copy => Message.Of("wait-copy", $"{resource:resource} may still run on {node:node}"),
             WaitKind.PromotedCopy => Message.Of("wait-promoted-copy", $"{resource:resource} may still be promoted on {node:node}"),
+            WaitKind.AbsentCopy => Message.Of(
+                "wait-absent-copy",
+                $"{resource:resource} may still run on {node:node}. Bring that node back, or make sure that the service has stopped there "
+                + $"and run 'mainstay resource refresh {InstanceName.Base(resource):name} node={node:node} --strict --confirm-stopped'"),
             WaitKind.UnseenGuest => Message.Of(
                 "wait-unseen-guest", "the resource may still run in a guest whose machine has not been found"),
             WaitKind.Probe => Message.Of(

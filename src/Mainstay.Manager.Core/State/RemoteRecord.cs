@@ -33,6 +33,9 @@ internal sealed class RemoteRecord
     /// <summary>Whether a plan has put the node into maintenance; null if no plan has set this yet.</summary>
     public bool? IsInMaintenance { get; set; }
 
+    /// <summary>True if the daemon has stopped during a maintenance, and so has left its services running; otherwise null.</summary>
+    public bool? HasLeftServices { get; set; }
+
     /// <summary>The orderly shutdown that has ended the last connection; otherwise null.</summary>
     public RemoteLeave? Leave { get; set; }
 

@@ -151,6 +151,7 @@ internal sealed partial class ReplicatedState
 
         remote.FormerOwner = 0;
         remote.UpAt = Data.Position;
+        remote.HasLeftServices = null;
         remote.FencedAt = 0;
         if (!remote.IsUp) effects.Add(new RemoteNodeChanged(node.Name, remote.Owner, IsUp: true));
         remote.IsUp = true;
@@ -201,6 +202,7 @@ internal sealed partial class ReplicatedState
         if (command.Change == ConnectionChange.Released && remote.Facts is { } facts)
         {
             remote.Facts = facts with { SelfResetMs = 0 };
+            if (Data.AllSpeakRelease5) remote.HasLeftServices = true;
         }
 
         var followsMachine = remote.Owner == member && (HasMachineLeft(remote, member) || ReturnsToMachine(node, member));

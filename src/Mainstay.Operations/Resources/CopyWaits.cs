@@ -7,8 +7,13 @@ namespace Mainstay.Operations.Resources;
 public static class CopyWaits
 {
     /// <summary>The copies that wait for an administrator. The fencing of a lost node ends the others.</summary>
-    public static IEnumerable<AwaitedCopy> Find(ClusterState state) =>
-        state.AwaitedCopies.Where(copy => !copy.Node.Unclean || !state.Options.FencingEnabled);
+    public static IEnumerable<AwaitedCopy> Find(ClusterState state) => state.AwaitedCopies
+        .Concat(state.UnreachableCopies.Where(copy => copy.Resource.IsManaged && RunsElsewhere(copy)))
+        .Where(copy => !copy.Node.Unclean || !state.Options.FencingEnabled);
+
+    /// <summary>Whether the resource runs on another node, so that only its next start will wait.</summary>
+    public static bool RunsElsewhere(AwaitedCopy copy) =>
+        copy is { Mark.OldName: null, Resource.IsUnique: true } && copy.Resource.ActiveNodes.Any(node => node != copy.Node);
 
     /// <summary>The configured id of the resource that waits.</summary>
     public static string ResourceOf(AwaitedCopy copy) => ResourceStatus.BaseId(copy.Mark.Resource);
@@ -22,6 +27,8 @@ public static class CopyWaits
         { Resource.IsUnique: false } => Message.Of(
             "copy-promoted",
             $"{ResourceOf(copy):resource} may still be promoted on {copy.Node:node}, so no other node takes over that role."),
+        _ when RunsElsewhere(copy) => Message.Of(
+            "copy-beside", $"{ResourceOf(copy):resource} may also still run on {copy.Node:node}, so it cannot move or restart."),
         _ => Message.Of("copy-unseen", $"{ResourceOf(copy):resource} may still run on {copy.Node:node}, so it starts on no other node."),
     };
 

@@ -12,7 +12,8 @@ internal sealed partial class HistoryPass
         var isReachable = node is { Online: true, Pending: false, Unclean: false };
         if (mark.OldName is not null)
         {
-            if (resource.IsManaged && !resource.Top.IsActiveAnywhere) state.AwaitedCopyList.Add(new AwaitedCopy(resource, node, mark));
+            var isActive = (resource.IsUnique ? resource : resource.Top).IsActiveAnywhere;
+            if (resource.IsManaged && !isActive) state.AwaitedCopyList.Add(new AwaitedCopy(resource, node, mark));
             return;
         }
 
@@ -29,10 +30,9 @@ internal sealed partial class HistoryPass
 
         // The same plan may connect to a remote node, and then probe it.
         if (!resource.IsUnique || resource.IsActiveAnywhere || node.IsRemoteOrGuest) return;
-        if (node.Unclean && state.Options.FencingEnabled) return;
 
-        // What depends on the resource runs on, and is not stopped for a start that the manager would refuse.
-        resource.IsManaged = false;
+        // What depends on the resource runs on, and is not stopped for a start that the manager would refuse. A fencing ends the copy.
+        resource.IsManaged = node.Unclean && state.Options.FencingEnabled;
         resource.CurrentRole = mark.IsPromoted ? Role.Promoted : resource.Top.IsPromotable ? Role.Unpromoted : Role.Started;
         AddActive(resource, node, failed: false);
     }

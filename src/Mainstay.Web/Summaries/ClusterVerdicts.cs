@@ -109,7 +109,8 @@ public sealed class ClusterVerdicts(ClusterView state, Words words, Func<long, s
     }
 
     public static bool IsOutage(HealthFinding finding) =>
-        finding.Code is "service-down" or "service-unpromoted" or "resource-blocked" or "possible-copy";
+        finding.Code is "service-down" or "service-unpromoted" or "resource-blocked"
+        || finding is { Code: "possible-copy", Severity: HealthSeverity.Critical };
 
     // An acceptance silences a warning, but the cluster would still not survive.
     private static bool IsWarning(HealthFinding finding) => finding is { Severity: HealthSeverity.Warning }

@@ -33,7 +33,8 @@ internal static class CopyRules
     private static HealthFinding FindingOf(ClusterFacts cluster, AwaitedCopy copy)
     {
         // A running plan may be about to connect to the node, or to stop the service under its old name.
-        var severity = cluster.Status is { Transition.IsRunning: true } ? HealthSeverity.Warning : HealthSeverity.Critical;
+        var isOutage = cluster.Status is not { Transition.IsRunning: true } && !CopyWaits.RunsElsewhere(copy);
+        var severity = isOutage ? HealthSeverity.Critical : HealthSeverity.Warning;
         var service = ResourceFamily.TopOf(copy.Resource).Id;
         var command = copy switch
         {
