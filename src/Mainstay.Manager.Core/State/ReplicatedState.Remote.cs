@@ -243,10 +243,13 @@ internal sealed partial class ReplicatedState
     {
         if (!Data.AllSpeakRelease5 || guest.Remote!.Facts?.Container is not { } machine) return false;
         if (HasFailed(Data.Nodes[member], guest.Name)) return false;
-        return RingNodes.Any(host =>
-            host.Id != member && host.IsMember && EntryOf(host, machine, "last") is { Operation: "start" } && !HasFailed(host, machine));
+        return RingNodes.Any(host => host.Id != member && host.IsMember && Runs(host) && !HasFailed(host, machine));
 
-        static bool HasFailed(NodeRecord node, string resource) => EntryOf(node, resource, "last_failure") is not null;
+        bool Runs(NodeRecord host) => EntryOf(host, machine, "last") is { Operation: "start" } or { Operation: "monitor", ExitCode: 0 };
+
+        // A probe that finds the resource running, as after a refresh, is recorded like a failure.
+        static bool HasFailed(NodeRecord node, string resource) =>
+            EntryOf(node, resource, "last_failure") is not (null or { Operation: "monitor", IntervalMs: 0, ExitCode: 0 });
     }
 
     /// <summary>Records that no member is connected to the node. Its resources keep their last known state.</summary>
