@@ -13,6 +13,7 @@ internal static class LossReason
         }
 
         if (NoQuorum(state) is { } noQuorum) return (LossCause.NoQuorum, noQuorum);
+        if (state.Options.MaintenanceMode && NotManaged(resource) is { } paused) return (LossCause.NotManaged, paused);
         if (Unfenced(state, lost) is { } unfenced) return (LossCause.FencingImpossible, unfenced);
         if (!state.NodeList.Exists(n => n.IsAvailable))
         {
