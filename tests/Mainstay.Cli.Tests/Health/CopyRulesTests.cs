@@ -52,6 +52,34 @@ public sealed class CopyRulesTests
         Assert.DoesNotContain(_cluster.Check().Findings, finding => finding.Code == "possible-copy");
     }
 
+    [Fact]
+    public void A_copy_beside_a_running_service_is_a_warning()
+    {
+        _cluster.Record("start", result: 0);
+        Leave(expected: "down");
+        Mark(new CopyMark("web"));
+
+        var finding = Assert.Single(_cluster.Check().Findings, finding => finding.Code == "possible-copy");
+
+        Assert.Equal(HealthSeverity.Warning, finding.Severity);
+        Assert.Equal("web may also still run on n3, so it cannot move or restart.", finding.Summary.Text);
+    }
+
+    [Fact]
+    public void An_unmanaged_service_on_two_nodes_is_critical()
+    {
+        _cluster.Record("start", result: 0);
+        var history = _cluster.Cib.Descendants("lrm").First(lrm => lrm.Descendants("lrm_resource").Any(web => web.Attribute("id")!.Value == "web"));
+        Third.Elements("lrm").Remove();
+        Third.Add(new XElement(history));
+        var primitive = _cluster.Cib.Descendants("primitive").Single(web => web.Attribute("id")!.Value == "web");
+        primitive.Add(XElement.Parse("<meta_attributes id='m'><nvpair id='m1' name='maintenance' value='true'/></meta_attributes>"));
+
+        var finding = Assert.Single(_cluster.Check().Findings, finding => finding.Code == "runs-twice");
+
+        Assert.Equal(HealthSeverity.Critical, finding.Severity);
+    }
+
     private void Mark(CopyMark mark) => Third.Add(new XElement(CopyMark.ListElement, mark.ToXml()));
 
     private void Leave(string expected)

@@ -74,6 +74,19 @@ internal sealed class ServiceRules(ClusterFacts cluster)
     private static bool Runs(ClusterResource primitive) =>
         !primitive.IsFailed && primitive.ActiveNodes.Any(node => node.Online);
 
+    /// <summary>The cluster ends the second copy of a managed resource by itself, and a live migration is listed on both nodes.</summary>
+    private static bool RunsTwice(ClusterResource primitive) =>
+        primitive is { IsManaged: false, IsBlocked: false, IsFailed: false, IsRemoved: false, IsImplicit: false, AgentClass: not "stonith" }
+        && primitive.ActiveNodes.Count(node => node.Online) > 1;
+
+    private static HealthFinding OfSecondCopy(ClusterResource service, ClusterResource primitive)
+    {
+        var nodes = Message.Join(ListStyle.And, primitive.ActiveNodes.Select(node => node.Name));
+        return Finding(service.Id, "runs-twice", Critical, "mainstay explain", Message.Of(
+            "health-runs-twice",
+            $"{primitive.Id:resource} runs on {nodes:nodes} at once, and is not managed. Stop the copy with the older data by hand."));
+    }
+
     private static bool IsWanted(ClusterResource primitive) =>
         primitive is { IsRemoved: false, IsImplicit: false, AgentClass: not "stonith" }
         && !ResourceStatus.IsDisabled(primitive);
@@ -93,6 +106,7 @@ internal sealed class ServiceRules(ClusterFacts cluster)
                 "problem-resource-blocked", $"{id:resource} is blocked: make sure that it has stopped, then clean it up."));
         }
 
+        if (all.Find(RunsTwice) is { } twice) yield return OfSecondCopy(service, twice);
         var wanted = all.FindAll(IsWanted);
         if (OfUnmanaged(service, wanted) is { } unmanaged) yield return unmanaged;
         if (cluster.State.Options.Values!.Boolean("stop-all-resources")) yield break;
