@@ -129,6 +129,36 @@ public sealed class PossibleCopiesTests
         Assert.Single(state.Copies.OfPrimitive("svc1"));
     }
 
+    [Theory]
+    [InlineData("cluster")]
+    [InlineData("node")]
+    [InlineData("node until its reboot")]
+    [InlineData("resource")]
+    public void A_service_that_was_moved_by_hand_is_not_started_again(string scope)
+    {
+        var cluster = StartWithDevice(ServiceOn("node1"), nodes: 3);
+        SetMaintenance("true");
+        cluster[1].Agents.Crash("db");
+        cluster[2].Agents.Service("db").Life = ServiceLife.Up;
+
+        SetMaintenance("false");
+
+        AssertAtMostOne(cluster.WatchCopies("db", 60_000));
+        Assert.Single(cluster.Where("db"));
+
+        void SetMaintenance(string value)
+        {
+            var pair = Pair("maintenance", value);
+            var meta = $"<primitive id='db'><meta_attributes id='own'>{pair}</meta_attributes></primitive>";
+            var attribute = $"<node id='1'><instance_attributes id='own'>{pair}</instance_attributes></node>";
+            if (scope == "cluster") cluster.SetProperty(cluster[1], "maintenance-mode", value);
+            else if (scope == "node") cluster.Modify(cluster[1], "nodes", attribute);
+            else if (scope == "resource") cluster.Modify(cluster[1], "resources", meta);
+            else cluster.SetAttribute(cluster[1], "maintenance", value);
+            cluster.RunFor(1000);
+        }
+    }
+
     /// <summary>The simulated agents find a service by its resource's name, so each name is one copy of the same service.</summary>
     [Fact]
     public void A_service_that_is_renamed_on_a_node_in_maintenance_is_not_started_again()

@@ -16,6 +16,7 @@ internal sealed class ManagedResources
     private readonly List<XElement> _bundles;
     private HashSet<string?>? _nodesInMaintenance;
     private ClusterOptionValues? _options;
+    private bool? _leavesAnyAlone;
 
     public ManagedResources(CibDocument configuration)
     {
@@ -26,6 +27,9 @@ internal sealed class ManagedResources
     }
 
     public CibDocument Configuration { get; }
+
+    /// <summary>Whether any setting takes a resource out of the cluster's hands.</summary>
+    public bool LeavesAnyAlone => _leavesAnyAlone ??= Options.Boolean("maintenance-mode") || Unmanages(Configuration.Configuration);
 
     /// <summary>All members must come to the same result, so rules about the time see a fixed date.</summary>
     private ClusterOptionValues Options => _options ??= ClusterOptions.Read(Configuration, new CibDateTime(0));

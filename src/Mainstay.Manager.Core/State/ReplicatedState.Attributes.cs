@@ -126,6 +126,7 @@ internal sealed partial class ReplicatedState
         effects?.Add(new Noted(TraceTopic.Attribute, SettingText(node, name, old, wanted), node.Name, name));
         if (kind.IsPrivate) return;
         if (name == "shutdown" && node.IsShuttingDown) DoubtMigrationsTo(node);
+        if (name == "maintenance" && CibBoolean.IsTrue(old)) DoubtTakenBack((_, host) => host == node);
         if (Data.Dampenings.TryGetValue(name, out var dampening))
         {
             dampening.Shown.TryAdd(node.Id, present);

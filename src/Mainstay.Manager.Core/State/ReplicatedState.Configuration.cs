@@ -206,6 +206,7 @@ internal sealed partial class ReplicatedState
             _resourceElements = null;
             EndCopiesWithoutFencing();
             FollowDeletions(before, effects);
+            DoubtTakenBack(before);
             ForgetRemovedRemotes(RemoteNodes);
             Data.Configuration = prepared.Configuration;
             Data.NumUpdates = _configuration.Version.NumUpdates;

@@ -238,7 +238,7 @@ internal sealed class ServicePlans
                 + $"<op id=\"{id}-p\" name=\"monitor\" interval=\"{monitorSeconds - 1}s\" timeout=\"20s\" role=\"Promoted\"/>"
             : $"<op id=\"{id}-m\" name=\"monitor\" interval=\"{monitorSeconds}s\" timeout=\"20s\"/>";
         var attributes = meta.Length > 0 ? $"<meta_attributes id=\"{id}-meta\">{meta}</meta_attributes>" : "";
-        return $"<primitive id=\"{id}\" class=\"ocf\" provider=\"sim\" type=\"{SimAgentType.For(id).Name}\">{attributes}"
+        return $"<primitive id=\"{id}\" class=\"ocf\" provider=\"heartbeat\" type=\"{SimAgentType.For(id).Name}\">{attributes}"
             + $"<operations>{monitors}</operations></primitive>";
     }
 
