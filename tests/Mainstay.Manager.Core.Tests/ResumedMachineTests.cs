@@ -100,10 +100,15 @@ public sealed class ResumedMachineTests
     }
 
     /// <summary>Mutant stays-fenced: the vote comes back to a node that has fenced the other one before.</summary>
-    [Fact]
-    public void A_node_that_gets_the_vote_back_waits_for_the_other_one_again()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_node_that_gets_the_vote_back_waits_for_the_other_one_again(bool hasFailingDevice)
     {
-        var cluster = StartWithWatchdogs(ServiceOn("node1"), nodes: 2);
+        var plans = ServiceOn("node1");
+        if (hasFailingDevice) plans.AddDevice(2, isUnfencing: false);
+        var cluster = StartWithWatchdogs(plans, nodes: 2);
+        cluster.Devices.Mood = DeviceMood.Fails;
         var (first, second) = (cluster[1], cluster[2]);
         cluster.Isolate(second);
         cluster.RunFor(TakeoverMs);
@@ -117,6 +122,24 @@ public sealed class ResumedMachineTests
 
         AssertAtMostOne(cluster.WatchCopies("db", TakeoverMs));
         cluster.AssertRunsOn("db", first.Name);
+    }
+
+    [Fact]
+    public void A_return_of_the_vote_does_not_switch_a_stopped_host_off()
+    {
+        var plans = ServiceOn("node1");
+        plans.AddDevice(2, isUnfencing: false);
+        var cluster = StartWithWatchdogs(plans, nodes: 2);
+        cluster.StopManager(cluster[2]);
+        cluster[2].StopRing();
+        cluster.CutOffArbiter(cluster[1]);
+        cluster.RunFor(TakeoverMs);
+
+        cluster.Ring.Device!.CutOff.Clear();
+        cluster.Ring.Form();
+
+        cluster.RunUntil(() => cluster[1].Agents.IsActive("db"), "the service runs again", TakeoverMs);
+        AssertNeverReset(cluster[2]);
     }
 
     [Fact]

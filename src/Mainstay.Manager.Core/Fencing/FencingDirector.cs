@@ -33,6 +33,7 @@ internal static class FencingDirector
     public static FencingStep Next(ReplicatedState state, FencingOperation operation, long? resetWaitMs)
     {
         if (operation.Running is not null) return FencingWait.Instance;
+        if (NextForRival(state, operation, resetWaitMs) is { } ofRival) return ofRival;
 
         // The set of required unfencing devices is known only after all members have replied.
         if (operation.Action == "on" && !IsQueryComplete(operation)) return FencingWait.Instance;
@@ -93,6 +94,14 @@ internal static class FencingDirector
         && !operation.Attempts.Exists(attempt => attempt.IsSuccess)
         && !state.IsCurrent(operation.Target, operation.Incarnation)
         && state.IsMember(TargetId(state, operation));
+
+    /// <summary>A rival is most likely a host that an administrator has stopped, so its watchdog comes before the devices.</summary>
+    private static FencingStep? NextForRival(ReplicatedState state, FencingOperation operation, long? resetWaitMs)
+    {
+        if (operation is not { Action: not "on", Waiting.Count: 0 } || state.FindNode(operation.Target)?.IsRival != true) return null;
+        var wait = operation.Attempts.Find(attempt => attempt is { IsSuccess: true, Device: SelfFencing.Device });
+        return wait is null ? AwaitReset(state, operation, level: 0, operation.Action, resetWaitMs) : Success(state, operation, wait);
+    }
 
     private static bool IsQueryComplete(FencingOperation operation) => operation.Asked.Count == 0 || operation.IsQueryOver;
 

@@ -188,9 +188,6 @@ internal sealed class SelfFencer
     public List<uint>? FindRivals(ReplicatedState state, RingQuorum quorum)
     {
         if (!state.Data.AllSpeakRelease5 || state.Data.Quorum.IsQuorate || !quorum.IsQuorate || !_waits.MayHaveHadRival) return null;
-
-        // A rival would have used the device on this node. And the device would reset a host that an administrator has stopped.
-        if (SelfFencing.HasFenceDevice(state.Configuration)) return null;
         var rivals = state.RingNodes
             .Where(node => node is { IsMember: false, IsExpectedDown: true } && !quorum.Members.Contains(node.Id))
             .Where(node => SelfFencing.WaitFor(state, _promises, node.Name) is not null)

@@ -82,10 +82,6 @@ internal static class SelfFencing
     public static bool IsInForce(ReplicatedState state) =>
         Option(state.TimelessOptions) != 0 && NeedsMajority(state.Data.Quorum, state.TimelessOptions);
 
-    /// <summary>Whether the configuration has a fence device other than the pseudo device.</summary>
-    public static bool HasFenceDevice(CibDocument configuration) => EffectiveResource.Primitives(configuration.Section("resources"))
-        .Any(primitive => primitive is { IsFenceDevice: true, Type: not "fence_watchdog" });
-
     private static bool IsCountedOn(ReplicatedState state, NodeRecord node)
     {
         if (node.SelfResetMs is null or 0) return false;

@@ -31,6 +31,9 @@ internal sealed class NodeRecord
     /// <summary>Whether the node was fenced and the ring has not noticed its loss yet. It is treated as down.</summary>
     public bool IsFenced { get; set; }
 
+    /// <summary>True from its <see cref="QuorumCommand.Rivals"/> entry until it is fenced or has joined; otherwise null.</summary>
+    public bool? IsRival { get; set; }
+
     /// <summary>Its manager went away while the node stayed on the ring.</summary>
     public bool IsManagerLost { get; set; }
 

@@ -380,6 +380,7 @@ internal sealed partial class ReplicatedState
 
         // The ring may take a moment to notice that the node is gone.
         node.IsFenced = node.IsMember;
+        node.IsRival = null;
         node.IsExpectedDown = true;
         node.IsManagerLost = false;
         ForgetAttributes(node);

@@ -167,6 +167,7 @@ internal sealed partial class ReplicatedState
         node.IsManagerLost = false;
         node.IsExpectedDown = false;
         node.IsFenced = false;
+        node.IsRival = null;
         WithdrawFencing(node, effects);
         if (!node.IsMember)
         {
@@ -240,6 +241,7 @@ internal sealed partial class ReplicatedState
     {
         if (Data.Nodes.GetValueOrDefault(id) is not { IsMember: false, IsExpectedDown: true } node) return;
         node.IsExpectedDown = false;
+        node.IsRival = true;
         var text = Message.Of(
             "event-rival-fenced-again",
             $"Node {node.Name:node} must be fenced again: it may have had the quorum device's vote, and may run services");
