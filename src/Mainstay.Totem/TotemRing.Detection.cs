@@ -10,6 +10,9 @@ namespace Mainstay.Totem;
 /// </content>
 public sealed partial class TotemRing
 {
+    /// <summary>The member whose join has begun this round of Gather, if that join seemed needless.</summary>
+    private NodeId _suspect = NodeId.None;
+
     /// <summary>
     /// A Mainstay node announces itself right after synchronisation. The announcement arrives within this many token
     /// visits, even if it is retransmitted.
@@ -240,6 +243,21 @@ public sealed partial class TotemRing
             && !Statistics.LastTokenReceived.IsNever
             && _now - Statistics.LastTokenReceived <= patience
             && CanExcludeMember();
+    }
+
+    /// <summary>
+    /// Counts a needless demand once all members have answered it from this ring. Until then, its sender may merely have been
+    /// the first to notice that another member has restarted.
+    /// </summary>
+    private bool GivesUpSuspect()
+    {
+        if (_suspect == NodeId.None || !_members.IsSubsetOf(_consensus)) return false;
+        var node = _suspect;
+        _suspect = NodeId.None;
+        Rule(TotemRule.RestlessMemberNoted);
+        if (!IsOneTooMany(node, HoldOutCause.Restless)) return false;
+        GiveUp(node, GatherReason.PeerStalled);
+        return true;
     }
 
     /// <summary>

@@ -49,6 +49,7 @@ public sealed partial class TotemRing
         _tokenHeld = false;
         _tokenParked = false;
         _wasRestProposed = false;
+        _suspect = NodeId.None;
         _procSet.Add(Self);
         _consensus.SetTo(Self);
         SetState(TotemState.Gather);
@@ -237,17 +238,9 @@ public sealed partial class TotemRing
             return;
         }
 
-        if (IsRestless(join))
-        {
-            Rule(TotemRule.RestlessMemberNoted);
-            if (IsOneTooMany(join.Sender, HoldOutCause.Restless))
-            {
-                GiveUp(join.Sender, GatherReason.PeerStalled);
-                return;
-            }
-        }
-
+        var seemsRestless = IsRestless(join);
         EnterGather(Merge(join) ? GatherReason.MergeDuringJoin : GatherReason.JoinInOperational, join.Sender);
+        if (seemsRestless) _suspect = join.Sender;
         NoteAgreement(join);
     }
 
@@ -278,6 +271,7 @@ public sealed partial class TotemRing
     /// <summary>spec/totem.md section 5.4.</summary>
     private void JoinInGather(in JoinPacket join)
     {
+        if (ShowsThatSenderLeft(join) || join.RingSequence > _ring.Sequence) _suspect = NodeId.None;
         if (ShowsThatSenderLeft(join) && IsReturningOnceTooOften(join.Sender))
         {
             return;
@@ -304,7 +298,7 @@ public sealed partial class TotemRing
         {
             Rule(TotemRule.JoinAgreed);
             _consensus.Add(join.Sender);
-            CommitIfAgreed();
+            if (!GivesUpSuspect()) CommitIfAgreed();
         }
     }
 

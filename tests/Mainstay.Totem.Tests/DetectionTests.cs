@@ -235,6 +235,22 @@ public sealed class DetectionTests
         Assert.Equal([new NodeId(2)], cluster[3].Ring.HeldOutAt(cluster.Now).Select(held => held.Node));
     }
 
+    [Fact]
+    public void A_member_that_is_the_first_to_notice_a_restart_is_not_blamed_for_it()
+    {
+        var cluster = Form(4, isUniform: true);
+        foreach (var restarted in new uint[] { 3, 4, 3 })
+        {
+            cluster[restarted].Crash();
+            cluster[2].Force();
+            Restart(cluster, restarted, after: 50);
+            cluster.RunUntil(() => HaveRing(cluster, 1, 2, 3, 4), "a ring of all", milliseconds: 500);
+            cluster.Run(TimeSpan.FromMilliseconds(300));
+        }
+
+        Assert.False(IsHeldOut(cluster, 1, 2));
+    }
+
     /// <summary>
     /// It is back before it is missed. Without looking at that it was held out and a member all the same, and each restart a new ring.
     /// </summary>
