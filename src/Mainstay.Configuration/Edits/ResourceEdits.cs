@@ -14,8 +14,12 @@ public static class ResourceEdits
     public static void Add(ICibDraft draft, XElement resource) => CibTree.Section(draft.Cib, "resources").Add(resource);
 
     /// <summary>Sets parameters of the agent.</summary>
-    public static void SetParameters(ICibDraft draft, XElement primitive, IReadOnlyDictionary<string, string> values) =>
+    public static void SetParameters(ICibDraft draft, XElement primitive, IReadOnlyDictionary<string, string> values)
+    {
+        var address = AddressChecks.AddressOf(primitive);
         NvSetEditor.Set(primitive, "instance_attributes", values, draft.Ids);
+        if (address is not null) AddressChecks.Follow(draft, primitive, address);
+    }
 
     /// <summary>Sets meta attributes. A hold of a container also reaches the members that have a value of their own.</summary>
     public static void SetMeta(ICibDraft draft, XElement resource, IEnumerable<KeyValuePair<string, string>> values)

@@ -32,6 +32,20 @@ public sealed class IneffectiveInputTests : IDisposable
         Assert.Equal(before, File.ReadAllText(_pcs.CibPath));
     }
 
+    [Fact]
+    public void A_check_follows_the_address_of_its_group_and_any_other_target_is_told()
+    {
+        Assert.Equal(0, _pcs.Run("resource create ip ocf:mainstay:Address ip=192.0.2.1 --force"));
+        Assert.Equal(0, _pcs.Run("resource create check ocf:mainstay:HttpCheck url=http://shop/ connect_to=192.0.2.1 --force"));
+        Assert.Equal(0, _pcs.Run("resource group add web ip check"));
+
+        Assert.Equal(0, _pcs.Run("resource update ip ip=192.0.2.2 --force"));
+        Assert.DoesNotContain("192.0.2.1", File.ReadAllText(_pcs.CibPath));
+
+        Assert.Equal(0, _pcs.Run("resource update check connect_to=192.0.2.3 --force"));
+        Assert.Contains("connects to 192.0.2.3, but its service has the address 192.0.2.2", _pcs.Error);
+    }
+
     [Theory]
     [InlineData("resource meta d target-role=Off", "'Off' is not a valid value of target-role")]
     [InlineData("resource meta d target-role=Promoted", "only promotable clones")]
