@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using Mainstay.Client;
 using Mainstay.Operations.Local;
+using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Resources;
 
@@ -57,11 +58,12 @@ public sealed class ResourceRestart(OperationContext context, IReadOnlyList<stri
     {
         // An instance of a clone may come back on another node, but the other instances must not hide its absence.
         var expectedInstances = node is null ? 0 : CountInstances();
+        var members = RunningMembers();
         var stuck = StopAndRelease();
         Wait();
         if (stuck.Count > 0) return RestartOutcome.NotStopped;
         if (node is not null && CountInstances() < expectedInstances) return RestartOutcome.NotStarted;
-        var haveStarted = ids.All(id => IsRunning(context, id, nodeName: null));
+        var haveStarted = ids.All(id => IsRunning(context, id, nodeName: null)) && RunningMembers().IsSupersetOf(members);
         return haveStarted ? RestartOutcome.Restarted : RestartOutcome.NotStarted;
     }
 
@@ -87,6 +89,14 @@ public sealed class ResourceRestart(OperationContext context, IReadOnlyList<stri
             ReleaseAll(holds);
         }
     }
+
+    /// <summary>The primitives that run and have not failed. A group counts as running as long as one of its members does.</summary>
+    private HashSet<string> RunningMembers() => ids
+        .SelectMany(id => ResourceSelection.Open(context, id).Instances())
+        .SelectMany(ResourceStatus.Primitives)
+        .Where(primitive => primitive is { IsFailed: false, ActiveNodes.Count: > 0 })
+        .Select(ResourceStatus.Name)
+        .ToHashSet(StringComparer.Ordinal);
 
     private int CountInstances() => ids.SelectMany(id => ResourceSelection.Open(context, id).Locations()).Count();
 
