@@ -2,6 +2,7 @@ using Mainstay.Operations.Fencing;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Nodes;
 using Mainstay.Operations.Quorum;
+using Mainstay.Operations.Resources;
 using Mainstay.Operations.Ring;
 using Mainstay.Operations.Sites;
 
@@ -193,6 +194,7 @@ public sealed class ClusterMembers(HostSession session)
         if (!isReplaced) change.GuardFencing();
         var leaving = change.Members.FindAll(names.Contains);
         RequireSafelyDown(names.Except(leaving, StringComparer.Ordinal));
+        RequireNoServiceLeft(names);
         var quorumLoss = Report.Error(
             "node-removal-loses-quorum", "Removing the node(s) will cause a loss of the quorum");
         if (QuorumGuard.CheckLeaving(session.Peers, leaving, quorumLoss) is { } risk) session.Overridable(risk);
@@ -270,6 +272,22 @@ public sealed class ClusterMembers(HostSession session)
                 "lost-node-not-fenced",
                 $"{node.Name:node} was lost and has not been fenced: make sure that it is off, then 'stonith "
                 + $"confirm {node.Name:_}'"));
+        }
+    }
+
+    // A stop leaves unmanaged services running, and the removal would erase the cluster's memory of them.
+    private void RequireNoServiceLeft(IReadOnlyList<string> names)
+    {
+        if (session.Peers.Local.Status() is null) return;
+        var state = ResourceSelection.OpenOptional(session.Context, id: null).State;
+        foreach (var name in names)
+        {
+            var services = CopyWaits.LeftOn(state, name).ToList();
+            if (services.Count == 0) continue;
+            session.Overridable(Report.Error(
+                "removed-node-keeps-services",
+                $"{Message.Join(ListStyle.And, services):resources} would go on running on {name:node}, and would then be started "
+                + $"a second time: end the maintenance or manage them, with the cluster running on that node"));
         }
     }
 

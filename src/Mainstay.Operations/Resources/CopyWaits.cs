@@ -15,6 +15,15 @@ public static class CopyWaits
     public static bool RunsElsewhere(AwaitedCopy copy) =>
         copy is { Mark.OldName: null, Resource.IsUnique: true } && copy.Resource.ActiveNodes.Any(node => node != copy.Node);
 
+    /// <summary>The services that may run on a node, and that a stop of the cluster there would not end.</summary>
+    public static IEnumerable<string> LeftOn(ClusterState state, string node) => state.Resources
+        .SelectMany(ResourceStatus.Primitives)
+        .Where(primitive => primitive.AgentClass != "stonith" && ResourceStatus.Agent(primitive) != "ocf:pacemaker:remote")
+        .Where(primitive => primitive.ActiveNodes.Any(host => host.Name == node && (!primitive.IsManaged || !host.Online)))
+        .Select(ResourceStatus.Name)
+        .Concat(state.UnreachableCopies.Where(copy => copy.Node.Name == node).Select(ResourceOf))
+        .Distinct(StringComparer.Ordinal);
+
     /// <summary>The configured id of the resource that waits.</summary>
     public static string ResourceOf(AwaitedCopy copy) => ResourceStatus.BaseId(copy.Mark.Resource);
 
