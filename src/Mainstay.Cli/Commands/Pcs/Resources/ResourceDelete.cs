@@ -44,6 +44,7 @@ internal static class ResourceDelete
 
         if (isFence || session.Store.KnowsNodes) FencingGuard.CheckRemoval(session, resources);
         if (!session.IsLive) WarnOfMissingStop(session);
+        else if (!isFence) WarnOfUnmanaged(session, resources);
         StopAndRemove(session, args);
         return 0;
     }
@@ -107,6 +108,24 @@ internal static class ResourceDelete
         session.Emit(Report.Warning(
             "deleted-without-stop",
             "Resources are not going to be stopped before deletion because the command does not run on a live cluster"));
+    }
+
+    private static void WarnOfUnmanaged(PcsSession session, List<XElement> resources)
+    {
+        var properties = CibTree.Section(session.Cib, "crm_config");
+        var isInMaintenance = properties.Descendants("nvpair").Any(pair => Has(pair, "maintenance-mode", true));
+        foreach (var resource in resources.Where(resource => isInMaintenance || resource.Descendants("nvpair").Any(Unmanages)))
+        {
+            session.Emit(Report.Warning(
+                "deleted-while-unmanaged",
+                $"'{resource.Id():id}' is not managed, but the cluster stops a deleted service as soon as it is out of maintenance mode. "
+                + $"To keep it running, delete it in that mode, and run 'mainstay resource refresh' before you end the mode"));
+        }
+
+        static bool Unmanages(XElement pair) => Has(pair, "is-managed", false) || Has(pair, "maintenance", true);
+
+        static bool Has(XElement pair, string name, bool value) =>
+            pair.Text("name") == name && Mainstay.Cib.CibBoolean.Parse(pair.Text("value")) == value;
     }
 
     private static void Disable(PcsSession session, IReadOnlyList<string> ids)
