@@ -139,6 +139,7 @@ public sealed class CombinedSimulationTests
         CombinedFeature.StoppedManagers => [@"(?s)ends \(0\)((?!START).)*ends \(0\)((?!START).)*CibChanged"],
         CombinedFeature.TwoNode => ["node2 .* is not acknowledged yet(?s:.*)DEVICE fence reboot node2"],
         CombinedFeature.Deletions => ["CHANGE extra =  through(?s:.*)AGENT extra stop"],
+        CombinedFeature.Unprobed => [@"^(?!(?s:.*)AGENT db monitor on node\d: 7)(?s:.*)AGENT db monitor on node\d: 0"],
         _ => throw new ArgumentOutOfRangeException(nameof(feature), feature, "name the effects of this feature"),
     };
 

@@ -24,6 +24,7 @@ public sealed class InterruptionSearchTests
     [Theory]
     [InlineData("migrate/remote/watchdog/never/after/maintenance@remote2+stop@node1")] // An owner stops with only a connection.
     [InlineData("reprobe/pair/device/never/before/unmanage+cleanup-failure")] // A dependent of an unmanaged service stays up.
+    [InlineData("leave/pair/watchdog/always/order-start/maintenance+undo")] // A maintenance ends just as a node leaves.
     public void A_case_that_has_found_a_fault_breaks_no_rule(string name) => AssertSound(new EnumerationSettings { Pattern = name });
 
     [Fact]

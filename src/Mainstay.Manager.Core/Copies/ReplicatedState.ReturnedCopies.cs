@@ -20,7 +20,9 @@ internal sealed partial class ReplicatedState
     private void DoubtTakenBack(Func<string, NodeRecord, bool> wasLeftAlone)
     {
         if (!Data.AllSpeakRelease5) return;
-        foreach (var node in Data.Nodes.Values.Where(node => node.IsMember))
+
+        // A node that shuts down may leave before its probes, and its entries would then block every start.
+        foreach (var node in Data.Nodes.Values.Where(node => node is { IsMember: true, IsShuttingDown: false }))
         {
             foreach (var (resource, history) in node.History)
             {

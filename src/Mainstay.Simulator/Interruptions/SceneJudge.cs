@@ -105,9 +105,10 @@ internal sealed class SceneJudge(SceneCluster stage, SceneAdministrator administ
 
     /// <summary>
     /// The cluster hands back a service that was deleted in a window, once its history is gone (docs/concepts/resources.md).
-    /// A new connection erases the history of a remote node.
+    /// A new manager has no history, and a new connection erases that of a remote node.
     /// </summary>
-    private bool IsLeftAlone(SimHost host) => administrator.HasDeletedInWindow && host is SimRemoteHost && faults.Harmed.Count > 0;
+    private bool IsLeftAlone(SimHost host) =>
+        administrator.HasDeletedInWindow && (faults.Harmed.Contains(host) || (host is SimRemoteHost && faults.Harmed.Count > 0));
 
     private bool IsHarmed(SimHost host) => faults.Harmed.Contains(host) && !IsServed(host);
 

@@ -25,6 +25,9 @@ internal sealed class JudgedCluster
         if (hasWatchdogs) Plans.Options[SelfFencingFaults.Option] = SelfFencingFaults.Automatic;
         AddServices();
         var cib = XElement.Parse(Plans.ToXml(_nodes));
+
+        // The seeds of past wrong predictions depend on their timing, which the probes after a maintenance would change.
+        foreach (var provider in cib.Descendants("primitive").Attributes("provider")) provider.Value = "sim";
         _configuration = cib.Element("configuration")!;
         if (!hasWatchdogs || OneIn(3)) AddFencing();
         AddConstraints();
