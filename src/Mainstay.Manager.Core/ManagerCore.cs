@@ -193,7 +193,7 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
     {
         ObserveResult(outcome, outbox);
         if (OwnCopies.TryDiscardFailure(executor, outcome, outbox)) return;
-        var result = executor.Finish(outcome, _now.WallMs);
+        var result = executor.Finish(ReplicatedState.ForgiveSecondProbe(outcome), _now.WallMs);
         if (result is null || Mode == ReplicaMode.Disconnected) return;
 
         // A cancellation causes no event, so the history shows it only if it has a message of its own.

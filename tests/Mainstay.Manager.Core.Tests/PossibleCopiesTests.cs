@@ -159,6 +159,32 @@ public sealed class PossibleCopiesTests
         }
     }
 
+    [Theory]
+    [InlineData("runs", "monitor monitor stop start")]
+    [InlineData("has ended", "monitor monitor monitor start")]
+    public void A_refresh_does_not_forget_the_copy_with_the_old_parameters(string fate, string calls)
+    {
+        var cluster = StartWithDevice(ServiceOn("node1"), nodes: 3);
+        cluster.SetProperty(cluster[1], "maintenance-mode", "true");
+        var parameters = $"<instance_attributes id='new'>{Pair("hard", "2")}</instance_attributes>";
+        cluster.Modify(cluster[1], "resources", $"<primitive id='db'>{parameters}</primitive>");
+        cluster.RunFor(1000);
+        var agents = cluster[1].Agents;
+        agents.History.Clear();
+
+        // The probe with the new parameters misses the service.
+        if (fate == "runs") agents.FailOnce["db_monitor"] = 7;
+        else agents.Crash("db");
+        cluster.Refresh(cluster[1], "db");
+        cluster.RunFor(1000);
+        cluster.SetProperty(cluster[1], "maintenance-mode", "false");
+        cluster.RunFor(1000);
+
+        var ofService = agents.History.Where(call => call.EndsWith(" db", StringComparison.Ordinal)).Select(call => call.Split(' ')[0]);
+        Assert.StartsWith(calls, string.Join(' ', ofService), StringComparison.Ordinal);
+        cluster.AssertRunsOn("db", "node1");
+    }
+
     /// <summary>The simulated agents find a service by its resource's name, so each name is one copy of the same service.</summary>
     [Fact]
     public void A_service_that_is_renamed_on_a_node_in_maintenance_is_not_started_again()

@@ -95,13 +95,17 @@ internal sealed partial class ReplicatedState
     /// <param name="node">The node on which the agent has run.</param>
     /// <param name="command">The result.</param>
     /// <param name="action">The action; null if no plan has waited for this result.</param>
-    private void NoteCopyResult(NodeRecord node, ResultCommand command, InFlightAction? action)
+    /// <param name="effects">Receives the effects.</param>
+    private void NoteCopyResult(NodeRecord node, ResultCommand command, InFlightAction? action, List<Effect> effects)
     {
         if (!IsService(command.Class, command.Provider, command.Type)) return;
         var record = command.Record;
         var copy = CopyFor(node, command.ResourceId, command.Class, command.Provider, command.Type);
         switch (CopyEvidence.Of(record, IsIgnored(command)))
         {
+            case CopyNews.Gone when TryProbeAgain(copy, action, record.LastChange, effects):
+                return;
+
             // A machine that was moved by hand is missed on one node before it is found on the other.
             case CopyNews.Gone when record.Operation == "monitor" && GuestsIn(copy.Resource).Exists(guest => guest!.IsMember):
                 Copies.Remove(copy.Resource, copy.NodeId);

@@ -69,7 +69,7 @@ internal sealed partial class ReplicatedState
         if (action is null && IsSameResult(node, command)) return;
         RecordWithMigrations(node, command, action, effects);
         Confirm(node, command);
-        NoteCopyResult(node, command, action);
+        NoteCopyResult(node, command, action, effects);
         StatusChanged();
 
         // With on-fail=ignore, the failure of a planned action is not counted. A later run of a monitor always counts.
