@@ -7,9 +7,10 @@
  * large  | three-restart    | -DNODES=3 -DRINGS=2
  * mutant | terms-only       | -DNODES=2 -DRESTARTS=0 -DTERMS_ONLY
  * mutant | same-run-only    | -DNODES=2 -DSAME_RUN_ONLY
+ * mutant | unseen-run       | -DNODES=2 -DUNSEEN_RUN
  * mutant | mutual-cancels   | -DNODES=2 -DMUTUAL_CANCELS
  * mutant | any-order        | -DNODES=2 -DANY_ORDER
- * mutant | no-outlived      | -DNODES=3 -DRINGS=2 -DRESTARTS=0 -DNO_OUTLIVED
+ * mutant | no-outlived      | -DNODES=3 -DRINGS=3 -DRESTARTS=0 -DNO_OUTLIVED
  * mutant | idle-witness     | -DNODES=2 -DIDLE_WITNESS
  * mutant | stays-fenced     | -DNODES=2 -DRINGS=4 -DRESTARTS=0 -DSTAYS_FENCED
  * limit  | witness-is-gone  | -DNODES=2 -DRINGS=4 -DWITHOUT_WITNESS
@@ -72,8 +73,10 @@ bool wins;
 
 #ifdef SAME_RUN_ONLY
 #define IsMeant(judge, target)      HasFenced(judge, target)
-#else
+#elif defined(UNSEEN_RUN)
 #define IsMeant(judge, target)      (HasFenced(judge, target) || node[target].inherited)
+#else
+#define IsMeant(judge, target)      (HasFenced(judge, target) || node[target].inherited || IsMutual(judge, target))
 #endif
 
 #ifdef NO_OUTLIVED
@@ -171,8 +174,11 @@ inline AwaitsFencedNode() {
         }
     };
 
-    /* A woken node may have started the services of a node that it has misjudged. If it is overtaken itself, it has to go. */
-    assert((doomed & ~overtaken & ~(AreTwoBusy && overtaken == 0 -> misjudged : 0)) == 0);
+    /*
+     * A woken node may have started the services of a node that it has misjudged, or may be about to if that node has lost
+     * quorum since. If it is overtaken itself, it has to go.
+     */
+    assert((doomed & ~overtaken & ~(AreTwoBusy && overtaken == 0 -> misjudged : misjudged & ~quorum)) == 0);
     EACH(a) { if :: HAS(doomed, a) -> Rest(a); RestartManager(a) :: else fi };
     set = set & ~doomed
 }
