@@ -67,6 +67,7 @@ public sealed class CampaignSeedTests
     [InlineData(547086077726908UL, "--profile=combined --bursts=25")] // The loser of a split cannot connect to a remote node.
     [InlineData(2130812223856857UL, "--profile=remote --time=2m --bursts=25")] // A maintenance begins after a connection has failed.
     [InlineData(9200038UL, "--profile=combined --bursts=25")] // After a refresh, a connection returns to the member of its container.
+    [InlineData(1232182737201860UL, "--profile=combined --bursts=40")] // A node that has fenced its witness is reset only once.
     [InlineData(187UL, "--profile=remote --time=2m --bursts=30")] // A service and the connection to its target move in one plan.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)

@@ -36,27 +36,6 @@ public sealed class ResumedMachineTests
         Assert.Contains("\"blue\"", successor.Core.GetCib().ToXml(), StringComparison.Ordinal);
     }
 
-    /// <summary>Mutant unseen-run: the witness has never met the manager that has started the services.</summary>
-    [Fact]
-    public void A_resumed_machine_is_reset_although_it_had_booted_during_the_split()
-    {
-        var cluster = StartWithWatchdogs(ServiceOn("node1"), nodes: 2);
-        var (paused, successor) = (cluster[1], cluster[2]);
-        cluster.Isolate(successor);
-        cluster.CutOffArbiter(successor);
-        paused.PowerOff();
-        paused.PowerOn();
-        cluster.RunUntil(() => paused.Agents.IsActive("db"), "the booted node runs the service", TakeoverMs);
-
-        cluster.Ring.Device!.CutOff.Clear();
-        PauseAndCutOff(cluster, paused);
-        cluster.RunUntil(() => successor.Agents.IsActive("db"), "the other node has taken over", TakeoverMs);
-        Resume(cluster, paused, restartsManager: false);
-
-        Assert.DoesNotContain("stop db", successor.Agents.History);
-        Assert.False(paused.IsPowered, cluster.Tail());
-    }
-
     /// <summary>Mutant any-order: the paused node believes that it has had quorum ever since it fenced the other one.</summary>
     [Fact]
     public void A_paused_witness_does_not_reset_the_node_that_has_fenced_it_later()

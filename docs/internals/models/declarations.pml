@@ -7,13 +7,13 @@
  * large  | three-restart    | -DNODES=3 -DRINGS=2
  * mutant | terms-only       | -DNODES=2 -DRESTARTS=0 -DTERMS_ONLY
  * mutant | same-run-only    | -DNODES=2 -DSAME_RUN_ONLY
- * mutant | unseen-run       | -DNODES=2 -DUNSEEN_RUN
  * mutant | mutual-cancels   | -DNODES=2 -DMUTUAL_CANCELS
  * mutant | any-order        | -DNODES=2 -DANY_ORDER
  * mutant | no-outlived      | -DNODES=3 -DRINGS=3 -DRESTARTS=0 -DNO_OUTLIVED
  * mutant | idle-witness     | -DNODES=2 -DIDLE_WITNESS
  * mutant | stays-fenced     | -DNODES=2 -DRINGS=4 -DRESTARTS=0 -DSTAYS_FENCED
  * limit  | witness-is-gone  | -DNODES=2 -DRINGS=4 -DWITHOUT_WITNESS
+ * limit  | unseen-run       | -DNODES=2 -DUNSEEN_RUN
  *
  * Two nodes have a quorum device, which may vote for either. One machine can be paused once, with its clocks.
  * It checks that only an overtaken node resets, and that such a node never joins a witness that runs services.
@@ -73,10 +73,8 @@ bool wins;
 
 #ifdef SAME_RUN_ONLY
 #define IsMeant(judge, target)      HasFenced(judge, target)
-#elif defined(UNSEEN_RUN)
-#define IsMeant(judge, target)      (HasFenced(judge, target) || node[target].inherited)
 #else
-#define IsMeant(judge, target)      (HasFenced(judge, target) || node[target].inherited || IsMutual(judge, target))
+#define IsMeant(judge, target)      (HasFenced(judge, target) || node[target].inherited)
 #endif
 
 #ifdef NO_OUTLIVED
@@ -111,8 +109,10 @@ bool wins;
 
 #ifdef WITHOUT_WITNESS
 #define MustKeepOut(judge, target)  (!HAS(overtaken, judge))
-#else
+#elif defined(UNSEEN_RUN)
 #define MustKeepOut(judge, target)  HAS(saw[judge], target)
+#else
+#define MustKeepOut(judge, target)  (HAS(saw[judge], target) && (HasFenced(judge, target) || node[target].inherited))
 #endif
 
 inline EndWitness(n) {

@@ -177,14 +177,13 @@ internal sealed class FencingDeclarations(
         if (witness.Declarations?.Witnessed.Contains(accused.NodeId) != true) return false;
         if (accused.IsLive && accused.Digest == witness.Digest) return false;
 
-        // The witness may never have met the manager that has fenced it, and then names an earlier one.
-        var isMutual = accused.Fenced?.ContainsKey(witness.NodeId) == true;
-        if (!HasFenced(witness, accused) && !isMutual && accused.Declarations is not { HasInheritedServices: true }) return false;
+        // A declaration of the accused node is no evidence here. It outlasts a reset, which would then be repeated for ever.
+        if (!HasFenced(witness, accused) && accused.Declarations is not { HasInheritedServices: true }) return false;
 
         // The witness may itself have been paused. The accused node has then joined the others, or has fenced the witness later.
         var orderedAt = OrderedAt(witness, accused.NodeId);
         if (orderedAt <= accused.Declarations?.Outlived) return false;
-        if (!isMutual) return true;
+        if (accused.Fenced?.ContainsKey(witness.NodeId) != true) return true;
         return witness.IsBusy && orderedAt > OrderedAt(accused, witness.NodeId);
     }
 
