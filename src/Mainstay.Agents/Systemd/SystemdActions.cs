@@ -117,7 +117,8 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         if (loadState.Values is ["not-found"]) return NotFound(_unit);
         UnitGuards.LiftOnHost(_unit);
         WriteDropIn();
-        var started = Judge(action, _unit, await _systemd.RunJobAsync("StartUnit", _unit, cancellationToken));
+        var job = await _systemd.RunJobAsync("StartUnit", _unit, cancellationToken, FreeFromStoppingManagerAsync);
+        var started = Judge(action, _unit, job);
         if (started.ExitCode != OcfExitCode.Success) return started;
 
         // systemd also reports a start as done if a condition is not met, or the program has already exited.
@@ -132,6 +133,17 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
 
         _life.NoteStart(startedAt);
         return started;
+    }
+
+    // The drop-in makes a start wait for the stop of the manager, which in turn waits for this start.
+    private async Task FreeFromStoppingManagerAsync()
+    {
+        foreach (var manager in UnitDropIn.Managers)
+        {
+            var path = await _systemd.LoadUnitAsync(manager, cancellationToken);
+            if (path.IsError || (await ReadStateAsync(path.Values[0])).Values is not ["deactivating"]) continue;
+            if (UnitDropIn.Remove(_unit)) await _systemd.ReloadAsync(cancellationToken);
+        }
     }
 
     // A service without the drop-in is better than none.

@@ -96,11 +96,16 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
     /// Queues a job (<c>StartUnit</c>, <c>StopUnit</c>, <c>RestartUnit</c>) and waits for its result (<c>done</c>,
     /// <c>failed</c>, <c>timeout</c> ...).
     /// </summary>
-    public async Task<BusReply> RunJobAsync(string method, string unit, CancellationToken cancellationToken)
+    /// <param name="method">The kind of job.</param>
+    /// <param name="unit">The unit.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <param name="whileWaiting">Is called now and then while the job waits for another one.</param>
+    public async Task<BusReply> RunJobAsync(
+        string method, string unit, CancellationToken cancellationToken, Func<Task>? whileWaiting = null)
     {
         var reply = await CallManagerAsync(method, [unit, "replace"], ReplyShape.ObjectPath, cancellationToken);
         if (reply.IsError) return reply;
-        var result = await EndOfJobAsync(reply.Values[0], cancellationToken);
+        var result = await EndOfJobAsync(reply.Values[0], whileWaiting, cancellationToken);
         return result.Length == 0
             ? BusReply.Failure(SdBusConnection.Disconnected, "the connection to the system bus was lost while the job ran")
             : new BusReply(string.Empty, string.Empty, [result]);
@@ -161,7 +166,7 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
             : connection.CallAsync(call).WaitAsync(cancellationToken);
     }
 
-    private async Task<string> EndOfJobAsync(string job, CancellationToken cancellationToken)
+    private async Task<string> EndOfJobAsync(string job, Func<Task>? whileWaiting, CancellationToken cancellationToken)
     {
         var end = WaitForJobAsync(job);
         while (true)
@@ -177,6 +182,7 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
 
                 // The job is gone. Its result is unknown, unless the signal has arrived in the meantime.
                 if (state.IsError) return end.IsCompleted ? await end : string.Empty;
+                if (state.Values is ["waiting"] && whileWaiting is not null) await whileWaiting();
             }
         }
     }
