@@ -18,7 +18,7 @@ public sealed record CheckPolicy
         "level-node-unknown", "level-device-not-found", "level-device-not-fencing",
         "clone-option-unsupported", "utilization-not-integer", "utilization-out-of-range",
         "operation-duplicate", "operation-value-invalid", "date-invalid", "date-range-reversed", "date-spec-invalid",
-        "node-not-found", "planning-pattern",
+        "node-not-found", "planning-pattern", "service-address-cloned",
     ];
 
     private static readonly string[] s_warnings =
@@ -27,7 +27,7 @@ public sealed record CheckPolicy
         "parameter-inside-value", "promoted-max-too-large", "rule-attribute-misspelt", "date-spec-never",
         "fence-node-misspelt", "fence-map-invalid", "fence-action-misspelt", "level-pattern-invalid", "level-duplicate",
         "order-loop", "colocation-with-itself", "constraint-needs-promotable", "constraint-duplicate",
-        "acl-xpath-invalid", "shared-setting-changed",
+        "acl-xpath-invalid", "shared-setting-changed", "claimed-twice", "address-cloned", "check-misses-address",
         "value-overridden", "value-dormant", "setting-inherited", "switch-without-effect",
         "unit-unchecked", "parameter-value-invalid", "password-empty", "alert-program-missing",
         "operation-cannot-recur", "monitor-not-recurring", "timeout-below-advice", "interval-origin-invalid",

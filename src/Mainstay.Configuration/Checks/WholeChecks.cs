@@ -40,6 +40,7 @@ internal static class WholeChecks
             .. problems.Select(problem => SettingChecks.ToFinding(problem)
                 .With("id", owners[problem.Id ?? ""].FirstOrDefault() ?? problem.Id)),
             .. DuplicateChecks.Check(cib.Document),
+            .. ClaimChecks.Check(CibTree.FindSection(cib.Document, "resources")),
             .. AddressChecks.FindStrays(cib.Document),
         ];
     }

@@ -31,6 +31,7 @@ public sealed class SameMistakeTests : IDisposable
         { "parameter-value-invalid", Create + "Server tls=ture", "primitive x Server params tls=ture", "" },
         { "parameter-value-invalid", Create + "Server mode=fats", "primitive x Server params mode=fats", "" },
         { "parameter-not-unique", Create + "Server root=/srv", "primitive x Server params root=/srv", "pcs crm apply" },
+        { "address-cloned", Create + "IPaddr2 ip=192.0.2.7 clone", "primitive x IPaddr2 params ip=192.0.2.7\nclone x-clone x", "" },
         { "fence-parameter-missing", "stonith create|x fence_test", "primitive x stonith:fence_test", "pcs apply" },
         { "fence-action-set", "stonith create|x fence_action action=on", "primitive x stonith:fence_action params action=on", "pcs apply" },
         { "operation-unknown", Create + "Dummy op monitr interval=5s", "primitive x Dummy op monitr interval=5s", "pcs apply" },

@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Api;
+using Mainstay.Configuration.Checks;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 
@@ -25,6 +26,7 @@ internal sealed class ServiceRules(ClusterFacts cluster)
         .. cluster.State.FailedOperations
             .Where(failure => !failure.IsMaskableProbe && !NodeRules.IsLostConnection(cluster.State, failure.ResourceId))
             .Select(OfFailure),
+        .. ClaimChecks.Check(cluster.Cib.Section("resources")).Select(OfClaim),
         .. Constraints.Where(constraint => constraint.Id().StartsWith("cli-", StringComparison.Ordinal)).Select(OfMove),
     ];
 
@@ -53,6 +55,9 @@ internal sealed class ServiceRules(ClusterFacts cluster)
             ? ResultText.ExitMessage(failure.ExitStatus)
             : ResultText.ExecutionMessage(failure.ExecutionStatus);
     }
+
+    private static HealthFinding OfClaim(Report claim) =>
+        Finding(claim.Message.ValueOf("id") ?? "", "claimed-twice", Warning, "mainstay resource config", claim.Message);
 
     private static HealthFinding OfMove(XElement constraint)
     {
