@@ -94,10 +94,14 @@ public sealed class ClusterDaemons(HostSession session)
     }
 
     /// <summary>Stops the cluster on nodes, whatever becomes of the quorum.</summary>
-    public void StopRegardless(IReadOnlyList<string> nodes)
+    /// <param name="nodes">The hosts.</param>
+    /// <param name="onLeft">Called with each host that has left services running, and with those.</param>
+    public void StopRegardless(IReadOnlyList<string> nodes, Action<string, IReadOnlyList<string>>? onLeft = null)
     {
         session.RefuseDuringRoutine();
-        Peers.Require(StopInOrder(nodes));
+        var left = new List<(string Host, IReadOnlyList<string> Services)>();
+        Peers.Require(StopInOrder(nodes, left));
+        foreach (var (host, services) in left) onLeft?.Invoke(host, services);
     }
 
     /// <summary>Stops the cluster on nodes and starts it again. Nothing is stopped unless all hosts answer.</summary>
@@ -190,20 +194,25 @@ public sealed class ClusterDaemons(HostSession session)
     }
 
     // All managers end before any ring does, so that resources stop under quorum.
-    private List<PeerAnswer<string>> StopInOrder(IReadOnlyList<string> nodes)
+    private List<PeerAnswer<string>> StopInOrder(IReadOnlyList<string> nodes, List<(string, IReadOnlyList<string>)>? left = null)
     {
         var managers = StopPart(nodes, "pacemaker");
-        foreach (var answer in managers) WarnOfUnmanaged(answer);
+        foreach (var answer in managers)
+        {
+            var services = StopAnswer.Read(answer.Value ?? "").Left;
+            if (services.Count == 0) continue;
+            WarnOfUnmanaged(answer.Name, services);
+            left?.Add((answer.Name, services));
+        }
+
         return [.. managers.Where(answer => answer.Failure is not null), .. StopPart(Succeeded(managers), "corosync")];
     }
 
-    private void WarnOfUnmanaged(PeerAnswer<string> answer)
+    private void WarnOfUnmanaged(string host, IReadOnlyList<string> left)
     {
-        var left = StopAnswer.Read(answer.Value ?? "").Left;
-        if (left.Count == 0) return;
         session.Emit(Report.Warning(
             "stop-leaves-unmanaged",
-            $"{answer.Name:host}: these resources are unmanaged or blocked, and were not stopped: "
+            $"{host:host}: these resources are unmanaged or blocked, and were not stopped: "
             + $"{Message.Join(ListStyle.Commas, left):resources}"));
     }
 

@@ -209,7 +209,8 @@ public sealed class ClusterMembers(HostSession session)
         var peers = session.Peers;
 
         // Until the others have the new list, a leaving node is only stopped: the command can be repeated, or the node started again.
-        new ClusterDaemons(session).StopRegardless(leaving);
+        var hasChecked = peers.Local.Status() is not null;
+        new ClusterDaemons(session).StopRegardless(leaving, hasChecked ? null : RefuseLeftServices);
         change.Members.RemoveAll(names.Contains);
         using var signals = session.HoldSignals();
         change.Commit();
@@ -282,14 +283,14 @@ public sealed class ClusterMembers(HostSession session)
         var state = ResourceSelection.OpenOptional(session.Context, id: null).State;
         foreach (var name in names)
         {
-            var services = CopyWaits.LeftOn(state, name).ToList();
-            if (services.Count == 0) continue;
-            session.Overridable(Report.Error(
-                "removed-node-keeps-services",
-                $"{Message.Join(ListStyle.And, services):resources} would go on running on {name:node}, and would then be started "
-                + $"a second time: end the maintenance or manage them, with the cluster running on that node"));
+            if (CopyWaits.LeftOn(state, name).ToList() is [_, ..] services) RefuseLeftServices(name, services);
         }
     }
+
+    private void RefuseLeftServices(string node, IReadOnlyList<string> services) => session.Overridable(Report.Error(
+        "removed-node-keeps-services",
+        $"{Message.Join(ListStyle.And, services):resources} would go on running on {node:node}, and would then be started "
+        + $"a second time: end the maintenance or manage them, with the cluster running on that node"));
 
     private RingChange Renamed(string old, string name)
     {

@@ -33,6 +33,16 @@ public sealed class MemberRemovalTests : IDisposable
         Assert.Empty(_hosts.Calls("cluster_destroy"));
     }
 
+    [Fact]
+    public void A_node_that_has_left_services_running_stays_a_member()
+    {
+        _hosts.Agent.Answers["cluster_stop"] = """{"left":["web"]}""";
+
+        Assert.Contains("web would go on running on n3", _hosts.Run("pcs cluster node remove n3", exitCode: 1));
+
+        Assert.Empty(_hosts.Calls("reload_corosync_conf|cluster_destroy"));
+    }
+
     [Theory]
     [InlineData("pcs cluster node remove n3")]
     [InlineData("pcs cluster destroy --all --yes")]
