@@ -16,8 +16,8 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
     /// <exception cref="ApiException">The change cannot be reverted.</exception>
     public List<ApiReport> Apply(DraftCib draft)
     {
-        var (before, after) = ReadChange();
         var present = draft.Cib;
+        var (before, after) = ReadChange(present);
         var reversal = Reversal.Of(before, after, present);
         var warnings = StrictChecks.Accept([.. CheckConflicts(reversal.Conflicts)]);
         CheckReferences(present, reversal.Cib);
@@ -46,7 +46,7 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
     private static IEnumerable<(string Id, string? Time)> Proofs(XDocument cib) =>
         ReservedRecords.Proofs(CibTree.Nodes(cib)).Select(pair => (CibTree.Id(pair), pair.Text("value")));
 
-    private (XDocument Before, XDocument After) ReadChange()
+    private (XDocument Before, XDocument After) ReadChange(XDocument present)
     {
         var log = new RevisionLog(session);
 
@@ -67,6 +67,10 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
         CheckSingleChange(revision);
         var before = WithoutTrials(log.Read(revision.Previous!));
         var after = WithoutTrials(log.Read(revision));
+
+        // The cluster has entered its members again after a change that has only removed their entries.
+        var isOnlyEntries = !Nodes(before).SetEquals(Nodes(after)) && Nodes(before).SetEquals(Nodes(present));
+        if (isOnlyEntries) CibTree.Section(after, "nodes").ReplaceNodes(CibTree.Nodes(present));
         CheckSameNodes(before, after);
         return (before, after);
     }

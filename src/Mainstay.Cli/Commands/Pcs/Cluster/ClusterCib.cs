@@ -64,6 +64,7 @@ internal static class ClusterCib
         }
 
         var pushed = Read(session, file, scope);
+        if (scope is null or "configuration" && !options.ContainsKey("diff-against")) RefuseForeign(session, pushed);
         var request = options.TryGetValue("diff-against", out var original)
             ? Difference(session, new CibFileSource(session.Context, original).Read(), pushed)
             : Replacement(session, pushed, scope);
@@ -161,6 +162,19 @@ internal static class ClusterCib
             Xml = element.ToString(SaveOptions.DisableFormatting),
             Client = session.Context.InvokedName,
         };
+    }
+
+    /// <summary>With a mistyped name, <c>-f</c> begins an empty file. A script that writes its whole file keeps the resources.</summary>
+    private static void RefuseForeign(PcsSession session, XDocument pushed)
+    {
+        if (!session.IsLive || session.Options.Force || pushed.Descendants("nodes").Elements().Any()) return;
+        var present = CibTree.Resources(session.Cib).Select(resource => resource.Id()).ToHashSet(StringComparer.Ordinal);
+        if (present.Count == 0 || present.Overlaps(pushed.Descendants("primitive").Select(resource => resource.Id()))) return;
+        var error = Report.Error(
+            "cib-push-foreign",
+            "the file has no node and no resource of this cluster, so it would delete all services: "
+            + "begin with a file from 'cluster cib FILE'");
+        throw new CommandFailure(error.AsForceable());
     }
 
     private static void RefuseOlder(PcsSession session, XDocument pushed)
