@@ -63,7 +63,10 @@ internal sealed class MemberTroubles : HostRecorder
 
     /// <summary>Whether the member may hold the connection of a remote node, now or when its new manager has joined.</summary>
     public bool MayOwn(SimNode node) =>
-        !Ledger.IsOpen(node) && !_inStandby.Contains(node) && Of(node).Stop is null && Of(node).LeavingRun != node.Run;
+        !Ledger.IsOpen(node) && !_inStandby.Contains(node) && Of(node).Stop is null && !IsLeaving(node);
+
+    /// <summary>Whether the member's latest manager was told to shut down.</summary>
+    public bool IsLeaving(SimNode node) => Of(node).LeavingRun == node.Run;
 
     public override void Recovered()
     {

@@ -26,7 +26,10 @@ internal abstract class RemoteRecorder : HostRecorder
 
     protected override void Observe()
     {
-        if (!Cluster.Nodes.Exists(Members.MayOwn)) Cluster.Remotes.ForEach(host => Ledger.Note(host, Excuses.NoOwnerLeft));
+        // The shutdown of the last running manager does not wait for one that is being restarted.
+        var isAnyLeaving = Cluster.Nodes.Exists(Members.IsLeaving);
+        var hasOwner = Cluster.Nodes.Exists(node => Members.MayOwn(node) && (node.IsRunning || !isAnyLeaving));
+        if (!hasOwner) Cluster.Remotes.ForEach(host => Ledger.Note(host, Excuses.NoOwnerLeft));
     }
 
     protected override bool Works(SimHost host) =>
