@@ -54,7 +54,7 @@ internal sealed partial class ReplicatedState
         Data.Lineage = round.Nonce;
         var spokeRelease5 = Data.AllSpeakRelease5;
         Data.AllSpeakRelease5 = hellos.TrueForAll(hello => hello.Protocol >= HelloCommand.Release5Protocol);
-        if (!Data.AllSpeakRelease5) ForgetLostStandIns();
+        if (!Data.AllSpeakRelease5) ForgetWhatRelease4Lacks();
         Data.Quorum.IsCurrent = false;
         Data.Durability.IsActive = false;
         ResetTerm(hellos, round);
@@ -235,6 +235,17 @@ internal sealed partial class ReplicatedState
         }
 
         UpdateTerm(command, effects);
+    }
+
+    /// <summary>A member of 0.4.0 drops the fields that it does not know, and the digests would differ.</summary>
+    private void ForgetWhatRelease4Lacks()
+    {
+        foreach (var node in Data.Nodes.Values)
+        {
+            node.IsRival = null;
+            node.Remote?.LostStandIns = null;
+            node.Remote?.HasLeftServices = null;
+        }
     }
 
     private void DoubtRival(uint id, List<Effect> effects)

@@ -20,10 +20,4 @@ internal sealed partial class ReplicatedState
             }
         }
     }
-
-    /// <summary>A member of release 0.4.0 has no such field, and the digests must agree.</summary>
-    private void ForgetLostStandIns()
-    {
-        foreach (var node in RemoteNodes) node.Remote!.LostStandIns = null;
-    }
 }
