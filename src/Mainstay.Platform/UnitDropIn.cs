@@ -11,6 +11,9 @@ public static class UnitDropIn
     private const UnixFileMode Readable = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
     private const UnixFileMode Searchable = UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
+    /// <summary>The units that a shutdown must stop before the service.</summary>
+    public static IReadOnlyList<string> Managers { get; } = ["mainstay-manager.service", "pacemaker.service", "pacemaker_remote.service"];
+
     /// <summary>Whether a unit has the drop-in.</summary>
     public static bool Exists(string unit) => File.Exists(Path.Combine(FolderOf(unit), OwnName));
 
@@ -18,7 +21,7 @@ public static class UnitDropIn
     public static void Write(string unit)
     {
         var text = $"[Unit]\nDescription=Cluster Controlled {unit}\n"
-            + "Before=mainstay-manager.service pacemaker.service pacemaker_remote.service\n";
+            + $"Before={string.Join(' ', Managers)}\n";
         if (unit.EndsWith(".service", StringComparison.Ordinal)) text += "\n[Service]\nRestart=no\n";
         var folder = FolderOf(unit);
         Directory.CreateDirectory(folder, Readable | Searchable);

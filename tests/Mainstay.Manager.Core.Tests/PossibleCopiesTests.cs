@@ -66,19 +66,17 @@ public sealed class PossibleCopiesTests
     }
 
     [Fact]
+    public void A_stale_entry_does_not_keep_two_found_copies_running()
+    {
+        var cluster = StartByHandBesideStaleEntry(2, 3);
+
+        AssertAtMostOne(cluster.Where("db"));
+    }
+
+    [Fact]
     public void A_service_is_not_stopped_for_a_move_whose_start_a_stale_entry_would_refuse()
     {
-        var plans = ServiceOn("node1");
-        plans.Options["stonith-enabled"] = "false";
-        var cluster = Start(new SimCluster(3, plans.ToXml(3)));
-        cluster.SetProperty(cluster[2], "maintenance-mode", "true");
-        cluster.StopManager(cluster[1]);
-        cluster[1].PowerOff();
-        cluster[2].Agents.Service("db").Life = ServiceLife.Up;
-        cluster.Refresh(cluster[2], "db", "node2");
-        cluster.SetDefault(cluster[2], "rsc_defaults", "resource-stickiness", "100");
-        cluster.SetProperty(cluster[2], "maintenance-mode", "false");
-        cluster.RunFor(10_000);
+        var cluster = StartByHandBesideStaleEntry(2);
 
         cluster.Prefer(cluster[2], "db", "node3", score: 500);
         cluster.RunFor(30_000);
@@ -159,12 +157,32 @@ public sealed class PossibleCopiesTests
         }
     }
 
+    [Fact]
+    public void The_end_of_a_maintenance_does_not_end_a_standby_after_a_failure()
+    {
+        var cluster = StartWithDevice(ServiceOn("node1"), nodes: 3);
+        cluster.Modify(cluster[1], "resources", "<op id='db-m' on-fail='standby'/>");
+        cluster.RunFor(1000);
+        cluster[1].Agents.Crash("db");
+        cluster.RunFor(30_000);
+        var host = Assert.Single(cluster.Where("db"));
+        Assert.NotEqual("node1", host);
+
+        cluster.SetProperty(cluster[1], "maintenance-mode", "true");
+        cluster.SetProperty(cluster[1], "maintenance-mode", "false");
+        cluster.RunFor(30_000);
+
+        cluster.AssertRunsOn("db", host);
+    }
+
     [Theory]
     [InlineData("runs", "monitor monitor stop start")]
     [InlineData("has ended", "monitor monitor monitor start")]
-    public void A_refresh_does_not_forget_the_copy_with_the_old_parameters(string fate, string calls)
+    public void A_refresh_does_not_forget_the_old_address(string fate, string calls)
     {
         var cluster = StartWithDevice(ServiceOn("node1"), nodes: 3);
+        cluster.Modify(cluster[1], "resources", "<primitive id='db' provider='mainstay' type='Address'/>");
+        cluster.RunFor(10_000);
         cluster.SetProperty(cluster[1], "maintenance-mode", "true");
         var parameters = $"<instance_attributes id='new'>{Pair("hard", "2")}</instance_attributes>";
         cluster.Modify(cluster[1], "resources", $"<primitive id='db'>{parameters}</primitive>");
@@ -371,6 +389,22 @@ public sealed class PossibleCopiesTests
         var probes = MixedClusterCopies.AssumedProbes(running, configuration, identity, seconds: 1);
 
         Assert.Equal(isShown ? ["db"] : [], probes.Select(probe => probe.ResourceId));
+    }
+
+    /// <summary>Without fencing, node1 is stopped during a maintenance, and is switched off with its service.</summary>
+    private static SimCluster StartByHandBesideStaleEntry(params uint[] nodes)
+    {
+        var plans = ServiceOn("node1");
+        plans.Options["stonith-enabled"] = "false";
+        var cluster = Start(new SimCluster(3, plans.ToXml(3)));
+        cluster.SetProperty(cluster[2], "maintenance-mode", "true");
+        cluster.StopManager(cluster[1]);
+        cluster[1].PowerOff();
+        foreach (var node in cluster.Nodes.Where(node => nodes.Contains(node.Id))) node.Agents.Service("db").Life = ServiceLife.Up;
+        cluster.SetDefault(cluster[2], "rsc_defaults", "resource-stickiness", "100");
+        cluster.SetProperty(cluster[2], "maintenance-mode", "false");
+        cluster.RunFor(10_000);
+        return cluster;
     }
 
     private static ServicePlans NeverProbedOnNode2()

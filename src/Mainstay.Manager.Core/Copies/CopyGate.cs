@@ -12,7 +12,6 @@ internal sealed class CopyGate(ReplicatedState state)
     /// <summary>The copies of clones that this round has ordered. The table gets them when the ring has delivered the order.</summary>
     private readonly PossibleCopies _ordered = new([]);
     private ILookup<string, PossibleCopy>? _byNewName;
-    private bool? _hasLastingCopy;
 
     /// <summary>
     /// Whether a copy keeps others from starting. The exceptions are those that the administrator has made.
@@ -47,25 +46,6 @@ internal sealed class CopyGate(ReplicatedState state)
         return Beyond(allowed, others.Where(copy => copy.Resource == resource.Id)) ?? FindOldName(action, nodeId, isShared);
     }
 
-    /// <summary>
-    /// The copy that would keep a working resource down after this stop of a move or a restart; null if there is none. It may
-    /// refuse the start of the resource itself, or of one that the resource needs.
-    /// </summary>
-    public PossibleCopy? FindRivalOfRestart(GraphRun run, Step stop, uint nodeId)
-    {
-        if (stop is not { Action.Task: "stop", Resource: { } resource } || !state.Data.Quorum.IsQuorate) return null;
-        if (state.Copies.Deleted.Count == 0 && !state.RingNodes.Any(HasLeft)) return null;
-        if (!(_hasLastingCopy ??= state.Copies.All.Any(IsLasting))) return null;
-        if (state.RingNodes.Any(node => node is { IsMember: true, IsShuttingDown: true })) return null;
-        if (!AwaitedProbes.HasNoFailure(state, nodeId, resource)) return null;
-
-        // The instances of a clone make room for each other.
-        return run.WithUnfinishedInputs(run.Beginnings(resource))
-            .Where(step => step.Action.Task == "start" && step.Action.Attribute("CRM_meta_clone") is null)
-            .Select(start => FindRival(start.Action, state.FindNode(start.Action.NodeName)?.Id ?? 0))
-            .FirstOrDefault(rival => rival is not null && IsLasting(rival));
-    }
-
     /// <summary>Counts an action that is fired.</summary>
     public void CountFired(GraphAction action, uint nodeId)
     {
@@ -75,15 +55,6 @@ internal sealed class CopyGate(ReplicatedState state)
 
     private static int Number(GraphAction action, string name) =>
         int.TryParse(action.Attribute(name), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? Math.Max(1, number) : 1;
-
-    private static bool HasLeft(NodeRecord node) => node is { Remote: null, IsMember: false, IsExpectedDown: true };
-
-    /// <summary>Whether only an administrator can end an entry, because no plan probes, stops or fences it.</summary>
-    private bool IsLasting(PossibleCopy copy)
-    {
-        if (copy is { Fate: CopyFate.LeftAlone, RenamedTo: not null }) return state.IsUnrecorded(copy);
-        return HasLeft(state.Data.Nodes[copy.NodeId]) && (state.IsUnrecorded(copy) || !state.TimelessOptions.Boolean("fencing-enabled"));
-    }
 
     /// <summary>Returns one of the copies if they leave no room. It prefers one that no history shows, because that is the news.</summary>
     private PossibleCopy? Beyond(int allowed, IEnumerable<PossibleCopy> others)

@@ -53,6 +53,16 @@ internal sealed class ManagedResources
         return primitive.Possible(EffectiveResource.MetaSet).Any(setting => Unmanages(setting.Name, setting.Value));
     }
 
+    /// <summary>Whether an <c>on-fail</c> of the resource may have an effect that outlasts the recovery, such as a standby.</summary>
+    public bool HasLastingFailures(string resource)
+    {
+        IEnumerable<XElement?> owners = [Configuration.Section("op_defaults"), .. FindPrimitive(resource)?.Operations ?? []];
+        return owners.OfType<XElement>()
+            .SelectMany(owner => owner.DescendantsAndSelf())
+            .Select(element => element.Value("name") == "on-fail" ? element.Value("value") : element.Value("on-fail"))
+            .Any(reaction => reaction is "standby" or "migrate" or "stop" or "fence");
+    }
+
     /// <summary>
     /// Returns a function that gives the new names of a deleted resource, or null for none. These are the resources that
     /// the later configuration adds with the same agent and parameters.

@@ -27,7 +27,10 @@ internal sealed partial class ReplicatedState
             foreach (var (resource, history) in node.History)
             {
                 if (!IsService(history) || !HasHarmlessProbe(history) || !Managed.Contains(resource)) continue;
-                if (Copies.Find(resource, node.Id) is not null) continue;
+                if (!LocalRest.IsStopped(history) || Copies.Find(resource, node.Id) is not null) continue;
+
+                // The scheduler takes an empty probe for the end of a failure, which must last until a cleanup here.
+                if (!AwaitedProbes.HasNoFailure(this, node.Id, resource) && Managed.HasLastingFailures(resource)) continue;
 
                 // The maintenance of one node also lets its services be moved to the others by hand.
                 var hosts = Copies.OfPrimitive(resource).Where(copy => !IsUnrecorded(copy)).Select(copy => Data.Nodes[copy.NodeId]);

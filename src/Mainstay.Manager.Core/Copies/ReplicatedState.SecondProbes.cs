@@ -1,8 +1,9 @@
 namespace Mainstay.Manager.Core;
 
 /// <content>
-/// An empty probe says nothing about a copy that was started with other parameters, such as the old address of a service. The cluster
-/// therefore probes again with those. If it finds the copy, the next plan sees a changed definition and restarts the resource.
+/// An empty probe of a changed address says nothing about the old one. The cluster therefore probes again with the old parameters.
+/// If it finds that address, the next plan sees a changed definition and restarts the resource. Other agents get no such probe,
+/// because a refresh is the way to disown what a wrong parameter has pointed at, such as a file system that was already mounted.
 /// </content>
 internal sealed partial class ReplicatedState
 {
@@ -26,6 +27,7 @@ internal sealed partial class ReplicatedState
     private bool TryProbeAgain(PossibleCopy copy, InFlightAction? first, long seconds, List<Effect> effects)
     {
         if (!Data.AllSpeakRelease5 || first is not { Task: "monitor", IntervalMs: 0 } || copy.Parameters is not { } old) return false;
+        if (first is not { Provider: "mainstay", Type: "Address" }) return false;
         if (!TransitionKey.TryParse(first.TransitionKey, out var key) || key.Action >= SecondProbeOffset) return false;
         if (old.Where(IsParameter).SequenceEqual(first.Attributes.Where(IsParameter))) return false;
 

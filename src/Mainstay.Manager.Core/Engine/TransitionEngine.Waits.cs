@@ -33,7 +33,7 @@ internal sealed partial class TransitionEngine
         if (ConnectionOrders.FindLostMember(run, action, state) is { } lost) return Wait.ForFencing(lost);
         if (Connecting.FindLostMember(run, step, state) is { } dialling) return Wait.ForFencing(dialling);
         if (firing.Gate.FindRival(action, nodeId) is { } rival) return Wait.ForCopy(rival, action.Task, state);
-        if (firing.Gate.FindRivalOfRestart(run, step, nodeId) is { } later) return Wait.ForCopy(later, "start", state);
+        if (firing.Refused.FindRival(run, step, _families) is { } later) return Wait.ForCopy(later, "start", state);
         if (ConnectionOrders.AwaitsConnection(run, step, state)) return Wait.ForConnection(action.NodeName);
         if (run.UnseenGuests.Delay(step, nodeId, state)) return Wait.ForUnseenGuest();
         if (run.UnaskedRemotes.FindAwaited(step, nodeId, state) is { } unasked) return Wait.ForConnection(unasked);
@@ -48,7 +48,7 @@ internal sealed partial class TransitionEngine
     private void Skip(GraphRun run, Step step, ActionRoute route, Firing firing)
     {
         run.Skip(step);
-        var rival = firing.Gate.FindRival(step.Action, route.NodeId) ?? firing.Gate.FindRivalOfRestart(run, step, route.NodeId);
+        var rival = firing.Gate.FindRival(step.Action, route.NodeId) ?? firing.Refused.FindRival(run, step, _families);
         if (rival is not null) Rivals.Add(rival, firing.State);
     }
 

@@ -463,7 +463,9 @@ internal sealed partial class TransitionEngine
 
         public long WallMs { get; } = wallMs;
 
-        public CopyGate Gate { get; } = new(state);
+        public CopyGate Gate => field ??= new(State);
+
+        public RefusedRestarts Refused => field ??= new(State, Gate);
 
         public List<Command> Commands { get; } = [];
 
