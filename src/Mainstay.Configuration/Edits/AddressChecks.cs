@@ -22,6 +22,13 @@ internal static class AddressChecks
         foreach (var check in address.Parent.Elements().Where(member => TargetOf(member) == before))
         {
             NvSetEditor.Set(check, EffectiveResource.ParameterSet, [new(Target, after)], draft.Ids);
+
+            // The check connects to an address in its URL, whatever its target is.
+            if (EffectiveResource.Of(check).Parameter("url") is { } url && url.Contains($"//{Literal(before)}", StringComparison.Ordinal))
+            {
+                NvSetEditor.Set(check, EffectiveResource.ParameterSet, [new("url", WithHost(url, before, after))], draft.Ids);
+            }
+
             draft.Emit(Report.Info("check-follows-address", $"The check '{check.Id():id}' now connects to {after:address}"));
         }
     }
@@ -37,7 +44,20 @@ internal static class AddressChecks
         select Report.Warning(
             "check-misses-address",
             $"the check '{check.Id():id}' connects to {target:target}, but its service has the address {addresses[0]:address}. "
-            + $"If the check fails, it stops the service: set its parameter connect_to");
+            + $"If the check fails, it stops the service: correct its parameters connect_to and url");
+
+    private static string Literal(string address) => address.Contains(':', StringComparison.Ordinal) ? $"[{address}]" : address;
+
+    /// <summary>Replaces the host of a URL if it is the old address, and keeps the rest as it was written.</summary>
+    private static string WithHost(string url, string before, string after)
+    {
+        var start = url.IndexOf("//", StringComparison.Ordinal) + "//".Length;
+        var length = url.AsSpan(start).IndexOfAny("/?#") is >= 0 and var end ? end : url.Length - start;
+        var authority = url.Substring(start, length);
+        var host = Literal(before);
+        var isOld = authority == host || authority.StartsWith($"{host}:", StringComparison.Ordinal);
+        return isOld ? $"{url[..start]}{Literal(after)}{url[(start + host.Length)..]}" : url;
+    }
 
     private static string? TargetOf(XElement resource) =>
         IsOfAgent(resource, "HttpCheck") ? EffectiveResource.Of(resource).Parameter(Target) : null;
