@@ -18,7 +18,7 @@ public sealed record CheckPolicy
         "level-node-unknown", "level-device-not-found", "level-device-not-fencing",
         "clone-option-unsupported", "utilization-not-integer", "utilization-out-of-range",
         "operation-duplicate", "operation-value-invalid", "date-invalid", "date-range-reversed", "date-spec-invalid",
-        "node-not-found", "planning-pattern", "service-address-cloned",
+        "node-not-found", "planning-pattern", "service-address-cloned", "address-claimed-twice", "address-of-node",
     ];
 
     private static readonly string[] s_warnings =

@@ -21,12 +21,38 @@ public static class ClaimChecks
             // The agent's own meta-data make the address unique among its resources.
             var first = firsts[claim];
             if (IsAddress(primitive) && first.Type == primitive.Type) continue;
+            if (IsAddress(primitive) && !IsDisabled(first) && !IsDisabled(primitive))
+            {
+                yield return Report.Error(
+                    "address-claimed-twice",
+                    $"'{first.Id:other}' and '{primitive.Id:id}' both manage {claim:claim}, so two nodes can have that address: "
+                    + $"give one of them another address");
+                continue;
+            }
+
             yield return Report.Warning(
                 "claimed-twice",
                 $"'{first.Id:other}' and '{primitive.Id:id}' both manage {claim:claim}, so it can run twice, and the stop or "
                 + $"deletion of one ends it for the other: delete one of them in maintenance mode, and refresh before you end that");
         }
     }
+
+    /// <summary>Refuses each new address that the ring needs. Only new ones are looked at, because that may ask a name server.</summary>
+    internal static IEnumerable<Report> CheckNew(XElement? before, XElement? resources, HostFacts host)
+    {
+        var known = EffectiveResource.Primitives(before).Where(IsAddress).Select(ClaimOf).ToHashSet(StringComparer.Ordinal);
+        foreach (var primitive in EffectiveResource.Primitives(resources).Where(IsAddress))
+        {
+            if (ClaimOf(primitive) is not { } address || known.Contains(address) || host.RingOwnerOf(address) is not { } owner) continue;
+            yield return Report.Error(
+                "address-of-node",
+                $"{primitive.Id:id}: {address:address} is the own address of {owner:node}, which a stop or a move would cut off: "
+                + $"choose a free address");
+        }
+    }
+
+    private static bool IsDisabled(EffectiveResource primitive) =>
+        string.Equals(primitive.Meta("target-role"), "Stopped", StringComparison.OrdinalIgnoreCase);
 
     private static bool IsAddress(EffectiveResource primitive) =>
         (primitive.Provider, primitive.Type) is ("mainstay", "Address") or ("heartbeat", "IPaddr2" or "IPaddr");

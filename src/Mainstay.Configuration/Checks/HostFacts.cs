@@ -22,6 +22,9 @@ public sealed class HostFacts(IAgentCatalog catalog)
     /// <summary>The clock by which rules are evaluated.</summary>
     public TimeProvider Clock { get; init; } = TimeProvider.System;
 
+    /// <summary>Gives the node or arbiter that has an address in the ring's configuration, or null.</summary>
+    public Func<string, string?> RingOwnerOf { get; init; } = static _ => null;
+
     /// <summary>Whether systemd can be asked about its units.</summary>
     public bool HasSystemd => Standards.Contains("systemd", StringComparer.Ordinal);
 

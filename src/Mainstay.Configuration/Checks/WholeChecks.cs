@@ -22,7 +22,8 @@ internal static class WholeChecks
             found.RemoveAll(finding => known.Contains(finding.Message));
         }
 
-        return found.Concat(CheckNewNodes(previous, next));
+        var (before, resources) = (CibTree.FindSection(previous.Document, "resources"), CibTree.FindSection(next.Document, "resources"));
+        return found.Concat(CheckNewNodes(previous, next)).Concat(ClaimChecks.CheckNew(before, resources, next.Host));
     }
 
     private static List<Report> Find(CheckedCib cib)

@@ -3,6 +3,7 @@ using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.CommandLine;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Ring;
 using Mainstay.Operations.Sessions;
 
 namespace Mainstay.Operations.Changes;
@@ -24,7 +25,11 @@ internal static class StrictChecks
 
         SchemaFit.Apply(before, draft);
         var policy = isForced ? CheckPolicy.Strict.Forced() : CheckPolicy.Strict;
-        var host = new HostFacts(InstalledAgents.Open(session.Context)) { Clock = session.Context.Clock };
+        var host = new HostFacts(InstalledAgents.Open(session.Context))
+        {
+            Clock = session.Context.Clock,
+            RingOwnerOf = address => RingAddresses.FindOwner(session.Context, address),
+        };
         List<Report> reports =
         [
             .. ConfigurationChecks.Check(before, draft, host, policy),

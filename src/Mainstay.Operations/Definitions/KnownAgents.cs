@@ -1,4 +1,6 @@
 using Mainstay.Agents;
+using Mainstay.Operations.Local;
+using Mainstay.Operations.Ring;
 
 namespace Mainstay.Operations.Definitions;
 
@@ -6,7 +8,14 @@ namespace Mainstay.Operations.Definitions;
 public sealed class KnownAgents(IAgentCatalog catalog)
 {
     /// <summary>The agents as the checks see them.</summary>
-    public HostFacts Host { get; } = new(catalog);
+    public HostFacts Host { get; init; } = new(catalog);
+
+    /// <summary>The agents of this host, for a caller that changes its cluster.</summary>
+    public static KnownAgents Of(OperationContext context)
+    {
+        var installed = InstalledAgents.Open(context);
+        return new(installed) { Host = new(installed) { RingOwnerOf = address => RingAddresses.FindOwner(context, address) } };
+    }
 
     /// <summary>The catalog.</summary>
     public IAgentCatalog Catalog => catalog;

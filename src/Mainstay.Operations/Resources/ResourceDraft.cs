@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Ring;
 using Mainstay.Operations.Rules;
 
 namespace Mainstay.Operations.Resources;
@@ -16,7 +17,11 @@ internal class ResourceDraft(OperationContext context, XDocument original) : ICi
 
     public bool IsForced => false;
 
-    private HostFacts Host => field ??= new HostFacts(InstalledAgents.Open(context)) { TrustsPaths = true };
+    private HostFacts Host => field ??= new HostFacts(InstalledAgents.Open(context))
+    {
+        TrustsPaths = true,
+        RingOwnerOf = address => RingAddresses.FindOwner(context, address),
+    };
 
     public static Dictionary<string, string> Pairs(params IEnumerable<(string Name, string Value)> pairs) =>
         pairs.ToDictionary(pair => pair.Name, pair => pair.Value, StringComparer.Ordinal);

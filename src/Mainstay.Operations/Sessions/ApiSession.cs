@@ -49,7 +49,7 @@ public sealed class ApiSession
     public bool MayConfigure => Scopes.Contains(ApiScopes.Configure, StringComparer.Ordinal);
 
     /// <summary>The agents of this host.</summary>
-    public KnownAgents Agents => field ??= new KnownAgents(InstalledAgents.Open(Context));
+    public KnownAgents Agents => field ??= KnownAgents.Of(Context);
 
     /// <summary>The files of this host.</summary>
     public HostPaths Paths => field ??= HostPaths.Of(Context.Environment);

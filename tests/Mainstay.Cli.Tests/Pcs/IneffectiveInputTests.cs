@@ -33,10 +33,22 @@ public sealed class IneffectiveInputTests : IDisposable
     }
 
     [Fact]
-    public void A_check_follows_the_address_of_its_group_and_any_other_target_is_told()
+    public void The_address_of_one_agent_is_not_given_to_another()
     {
         Assert.Equal(0, _pcs.Run("resource create ip ocf:mainstay:Address ip=192.0.2.1 --force"));
-        Assert.Equal(0, _pcs.Run("resource create check ocf:mainstay:HttpCheck url=http://shop/ connect_to=192.0.2.1 --force"));
+
+        Assert.Equal(1, _pcs.Run("resource create twin ocf:heartbeat:IPaddr2 ip=192.0.2.1"));
+        Assert.Contains("'ip' and 'twin' both manage 192.0.2.1", _pcs.Error);
+        Assert.Equal(0, _pcs.Run("resource create twin ocf:heartbeat:IPaddr2 ip=192.0.2.1 --disabled"));
+    }
+
+    [Theory]
+    [InlineData("http://shop/")]
+    [InlineData("http://192.0.2.1:8081/status")]
+    public void A_check_follows_the_address_of_its_group_and_any_other_target_is_told(string url)
+    {
+        Assert.Equal(0, _pcs.Run("resource create ip ocf:mainstay:Address ip=192.0.2.1 --force"));
+        Assert.Equal(0, _pcs.Run($"resource create check ocf:mainstay:HttpCheck url={url} connect_to=192.0.2.1 --force"));
         Assert.Equal(0, _pcs.Run("resource group add web ip check"));
 
         Assert.Equal(0, _pcs.Run("resource update ip ip=192.0.2.2 --force"));

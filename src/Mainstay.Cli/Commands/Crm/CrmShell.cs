@@ -29,7 +29,7 @@ internal sealed class CrmShell(ToolContext context, GivenOptions options) : IDis
     public Screen Screen => field ??= new Screen(Context, Settings, options["display"]);
 
     /// <summary>The agents of this host.</summary>
-    public KnownAgents Agents => field ??= new KnownAgents(InstalledAgents.Open(Context));
+    public KnownAgents Agents => field ??= KnownAgents.Of(Context);
 
     /// <summary>The language.</summary>
     public ObjectSyntax Syntax => field ??= new ObjectSyntax(() => Draft.NodeNames, type => Agents.ProviderOf(type));

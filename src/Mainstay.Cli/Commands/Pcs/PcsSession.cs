@@ -5,6 +5,7 @@ using Mainstay.Hosts;
 using Mainstay.Operations.Changes;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Ring;
 using Mainstay.Scheduler;
 using CibDocument = Mainstay.Cib.CibDocument;
 
@@ -100,7 +101,12 @@ internal sealed class PcsSession : ICibDraft, IDisposable
     public IAgentCatalog Agents => _agents ??= InstalledAgents.Open(Context);
 
     /// <summary>What the checks know of this host.</summary>
-    public HostFacts Host => field ??= new HostFacts(Agents) { TrustsPaths = true, Clock = Context.Clock };
+    public HostFacts Host => field ??= new HostFacts(Agents)
+    {
+        TrustsPaths = true,
+        Clock = Context.Clock,
+        RingOwnerOf = address => RingAddresses.FindOwner(Context, address),
+    };
 
     /// <summary>This host and the others.</summary>
     public Peers Peers => Hosts.Peers;

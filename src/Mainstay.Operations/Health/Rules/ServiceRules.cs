@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Api;
-using Mainstay.Configuration.Checks;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 

@@ -8,7 +8,7 @@ internal static class CrmPolicy
         .WarningsOnly()
         .With(Treatment.Warning, "fence-operation-unused")
         .With(Treatment.Error, "agent-not-installed", "unit-unchecked", "template-not-found")
-        .With(Treatment.Error, "planning-pattern")
+        .With(Treatment.Error, "planning-pattern", "address-of-node", "address-claimed-twice")
         .With(Treatment.Error, "parameter-missing", "parameter-unknown", "parameter-not-unique", "parameter-too-long")
         .With(Treatment.Error, "property-value-invalid", "setting-value-invalid", "role-needs-promotable")
         .With(Treatment.Error, "operation-option-misspelt");
