@@ -1,21 +1,14 @@
 using Mainstay.Agents;
-using Mainstay.Operations.Local;
-using Mainstay.Operations.Ring;
 
 namespace Mainstay.Operations.Definitions;
 
 /// <summary>The agents of this host. Each is asked for its description only once.</summary>
-public sealed class KnownAgents(IAgentCatalog catalog)
+/// <param name="catalog">The agents.</param>
+/// <param name="ringOwnerOf">See <see cref="HostFacts.RingOwnerOf"/>.</param>
+public sealed class KnownAgents(IAgentCatalog catalog, Func<string, string?>? ringOwnerOf = null)
 {
     /// <summary>The agents as the checks see them.</summary>
-    public HostFacts Host { get; init; } = new(catalog);
-
-    /// <summary>The agents of this host, for a caller that changes its cluster.</summary>
-    public static KnownAgents Of(OperationContext context)
-    {
-        var installed = InstalledAgents.Open(context);
-        return new(installed) { Host = new(installed) { RingOwnerOf = address => RingAddresses.FindOwner(context, address) } };
-    }
+    public HostFacts Host { get; } = new(catalog) { RingOwnerOf = ringOwnerOf ?? (static _ => null) };
 
     /// <summary>The catalog.</summary>
     public IAgentCatalog Catalog => catalog;

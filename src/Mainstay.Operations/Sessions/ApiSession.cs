@@ -6,6 +6,7 @@ using Mainstay.Operations.Changes;
 using Mainstay.Operations.Definitions;
 using Mainstay.Operations.History;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Ring;
 
 namespace Mainstay.Operations.Sessions;
 
@@ -49,7 +50,7 @@ public sealed class ApiSession
     public bool MayConfigure => Scopes.Contains(ApiScopes.Configure, StringComparer.Ordinal);
 
     /// <summary>The agents of this host.</summary>
-    public KnownAgents Agents => field ??= KnownAgents.Of(Context);
+    public KnownAgents Agents => field ??= new(InstalledAgents.Open(Context), address => RingAddresses.FindOwner(Context, address));
 
     /// <summary>The files of this host.</summary>
     public HostPaths Paths => field ??= HostPaths.Of(Context.Environment);

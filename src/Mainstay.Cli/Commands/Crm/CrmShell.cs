@@ -3,6 +3,7 @@ using Mainstay.Cli.Commands.Crm.Levels;
 using Mainstay.Hosts;
 using Mainstay.Operations.Definitions;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Ring;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Crm;
@@ -29,7 +30,7 @@ internal sealed class CrmShell(ToolContext context, GivenOptions options) : IDis
     public Screen Screen => field ??= new Screen(Context, Settings, options["display"]);
 
     /// <summary>The agents of this host.</summary>
-    public KnownAgents Agents => field ??= KnownAgents.Of(Context);
+    public KnownAgents Agents => field ??= new(InstalledAgents.Open(Context), address => RingAddresses.FindOwner(Context, address));
 
     /// <summary>The language.</summary>
     public ObjectSyntax Syntax => field ??= new ObjectSyntax(() => Draft.NodeNames, type => Agents.ProviderOf(type));
