@@ -28,7 +28,7 @@ internal static class StrictChecks
         var host = new HostFacts(InstalledAgents.Open(session.Context))
         {
             Clock = session.Context.Clock,
-            RingOwnerOf = address => RingAddresses.FindOwner(session.Context, address),
+            RingOwnerOf = address => RingOwners.Find(session.Context, address),
         };
         List<Report> reports =
         [

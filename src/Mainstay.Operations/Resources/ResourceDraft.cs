@@ -20,7 +20,7 @@ internal class ResourceDraft(OperationContext context, XDocument original) : ICi
     private HostFacts Host => field ??= new HostFacts(InstalledAgents.Open(context))
     {
         TrustsPaths = true,
-        RingOwnerOf = address => RingAddresses.FindOwner(context, address),
+        RingOwnerOf = address => RingOwners.Find(context, address),
     };
 
     public static Dictionary<string, string> Pairs(params IEnumerable<(string Name, string Value)> pairs) =>

@@ -2,11 +2,11 @@ using System.Net;
 
 namespace Mainstay.Operations.Ring;
 
-/// <summary>The addresses that the ring needs, and that therefore no resource may manage.</summary>
-public static class RingAddresses
+/// <summary>The owners of the addresses that the ring needs, and that therefore no resource may manage.</summary>
+public static class RingOwners
 {
     /// <summary>The node or arbiter that has an address; null if none has, or if this host's <c>corosync.conf</c> does not say.</summary>
-    public static string? FindOwner(OperationContext context, string address)
+    public static string? Find(OperationContext context, string address)
     {
         if (!IPAddress.TryParse(address, out var wanted) || Read(context) is not { IsExample: false } conf) return null;
         var node = conf.Nodes.FirstOrDefault(node => node.Addresses.Any(link => Has(link.Address)));

@@ -50,7 +50,7 @@ public sealed class ApiSession
     public bool MayConfigure => Scopes.Contains(ApiScopes.Configure, StringComparer.Ordinal);
 
     /// <summary>The agents of this host.</summary>
-    public KnownAgents Agents => field ??= new(InstalledAgents.Open(Context), address => RingAddresses.FindOwner(Context, address));
+    public KnownAgents Agents => field ??= new(InstalledAgents.Open(Context), address => RingOwners.Find(Context, address));
 
     /// <summary>The files of this host.</summary>
     public HostPaths Paths => field ??= HostPaths.Of(Context.Environment);

@@ -30,7 +30,7 @@ internal sealed class CrmShell(ToolContext context, GivenOptions options) : IDis
     public Screen Screen => field ??= new Screen(Context, Settings, options["display"]);
 
     /// <summary>The agents of this host.</summary>
-    public KnownAgents Agents => field ??= new(InstalledAgents.Open(Context), address => RingAddresses.FindOwner(Context, address));
+    public KnownAgents Agents => field ??= new(InstalledAgents.Open(Context), address => RingOwners.Find(Context, address));
 
     /// <summary>The language.</summary>
     public ObjectSyntax Syntax => field ??= new ObjectSyntax(() => Draft.NodeNames, type => Agents.ProviderOf(type));

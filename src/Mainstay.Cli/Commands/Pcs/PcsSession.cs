@@ -105,7 +105,7 @@ internal sealed class PcsSession : ICibDraft, IDisposable
     {
         TrustsPaths = true,
         Clock = Context.Clock,
-        RingOwnerOf = address => RingAddresses.FindOwner(Context, address),
+        RingOwnerOf = address => RingOwners.Find(Context, address),
     };
 
     /// <summary>This host and the others.</summary>

@@ -112,8 +112,8 @@ internal static class ResourceDelete
 
     private static void WarnOfUnmanaged(PcsSession session, List<XElement> resources)
     {
-        var properties = CibTree.Section(session.Cib, "crm_config");
-        var isInMaintenance = properties.Descendants("nvpair").Any(pair => Has(pair, "maintenance-mode", true));
+        var properties = CibTree.FindSection(session.Cib, "crm_config")?.Descendants("nvpair") ?? [];
+        var isInMaintenance = properties.Any(pair => Has(pair, "maintenance-mode", true));
         foreach (var resource in resources.Where(resource => isInMaintenance || resource.Descendants("nvpair").Any(Unmanages)))
         {
             session.Emit(Report.Warning(
