@@ -51,7 +51,10 @@ internal sealed partial class ReplicatedState
     /// <summary>Only members count here, because <c>requires</c> may allow a start beside the copy of a lost node.</summary>
     private PossibleCopy? FindSecondCopy(InFlightAction action)
     {
-        var others = Copies.OfPrimitive(action.ResourceId).Where(copy => copy.NodeId != action.NodeId && IsMember(copy.NodeId));
+        // The end of a maintenance enters copies that nothing has shown, perhaps while this order is on its way.
+        var others = Copies.OfPrimitive(action.ResourceId)
+            .Where(copy => copy.NodeId != action.NodeId && IsMember(copy.NodeId))
+            .Where(copy => copy.Parameters is not null || !IsUnrecorded(copy));
         if (action.Task == "start")
         {
             return action.Attribute("CRM_meta_clone") is null ? others.FirstOrDefault(copy => copy.Resource == action.ResourceId) : null;
