@@ -68,6 +68,8 @@ public sealed class CampaignSeedTests
     [InlineData(2130812223856857UL, "--profile=remote --time=2m --bursts=25")] // A maintenance begins after a connection has failed.
     [InlineData(9200038UL, "--profile=combined --bursts=25")] // After a refresh, a connection returns to the member of its container.
     [InlineData(1232182737201860UL, "--profile=combined --bursts=40")] // A node that has fenced its witness is reset only once.
+    [InlineData(2422495909721089UL, "--profile=self-fencing --time=4m --bursts=40")] // A maintenance ends while a start is on its way.
+    [InlineData(1012626776336598UL, "--profile=combined --bursts=40")] // A guest fails with old histories that no probe has replaced.
     [InlineData(187UL, "--profile=remote --time=2m --bursts=30")] // A service and the connection to its target move in one plan.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)

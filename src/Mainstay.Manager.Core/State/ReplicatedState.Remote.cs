@@ -261,7 +261,7 @@ internal sealed partial class ReplicatedState
         node.IsMember = false;
         foreach (var (resource, history) in remote.Unconfirmed)
         {
-            if (node.History.TryAdd(resource, history)) Trigger();
+            if (!HasOutlivedCopy(node, resource, history) && node.History.TryAdd(resource, history)) Trigger();
         }
 
         remote.Unconfirmed.Clear();
