@@ -9,17 +9,31 @@ namespace Mainstay.Manager.Core;
 internal sealed class RefusedRestarts(ReplicatedState state, CopyGate gate)
 {
     private readonly Dictionary<(GraphRun Run, string Family), PossibleCopy?> _rivals = [];
+    private readonly Dictionary<GraphRun, ILookup<string, Step>> _stepsByFamily = [];
     private bool? _mayApply;
 
     /// <summary>The copy that would keep a working resource down after this step; null if there is none.</summary>
     public PossibleCopy? FindRival(GraphRun run, Step step, ResourceFamilies families)
     {
-        if (!TakesDown(step) || !(_mayApply ??= MayApply()) || !run.Beginnings(step.Resource!).Any()) return null;
+        if (!TakesDown(step)) return null;
+        _mayApply ??= MayApply();
+        if (_mayApply == false || !run.Beginnings(step.Resource!).Any()) return null;
         var family = families.Find(step.Resource!);
         if (_rivals.TryGetValue((run, family), out var known)) return known;
-        var steps = run.Steps.Where(other => other.Resource is { } resource && families.Find(resource) == family).ToList();
+        var steps = StepsByFamily(run, families)[family].ToList();
         var rival = steps.Exists(Recovers) ? null : steps.Select(FindLastingRival).FirstOrDefault(copy => copy is not null);
-        return _rivals[(run, family)] = rival;
+        _rivals[(run, family)] = rival;
+        return rival;
+    }
+
+    private ILookup<string, Step> StepsByFamily(GraphRun run, ResourceFamilies families)
+    {
+        if (_stepsByFamily.TryGetValue(run, out var known)) return known;
+        var steps = run.Steps
+            .Where(step => step.Resource is not null)
+            .ToLookup(step => families.Find(step.Resource!), StringComparer.Ordinal);
+        _stepsByFamily[run] = steps;
+        return steps;
     }
 
     private static bool TakesDown(Step step) => step is { Action.Task: "stop" or "demote", Resource: not null };
