@@ -63,7 +63,10 @@ public static class ClaimChecks
         if (primitive.Element.Parent?.Name == "bundle") return null;
         if (IsAddress(primitive)) return primitive.Parameter("ip")?.Split('/')[0];
         if (primitive is not { Class: "systemd" or "service", Type: { } unit }) return null;
-        return unit.Contains('.', StringComparison.Ordinal) ? unit : $"{unit}.service";
+
+        // A dot alone is no suffix, as in php8.2-fpm.
+        var hasSuffix = Path.GetExtension(unit) is ".service" or ".socket" or ".mount" or ".timer" or ".path";
+        return hasSuffix ? unit : $"{unit}.service";
     }
 
     /// <summary>Several nodes may have an address on their loopback devices, and IPaddr2 can give each instance its own.</summary>

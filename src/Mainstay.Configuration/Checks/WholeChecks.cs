@@ -22,7 +22,8 @@ internal static class WholeChecks
             found.RemoveAll(finding => known.Contains(finding.Message));
         }
 
-        var (before, resources) = (CibTree.FindSection(previous.Document, "resources"), CibTree.FindSection(next.Document, "resources"));
+        var before = CibTree.FindSection(previous.Document, "resources");
+        var resources = CibTree.FindSection(next.Document, "resources");
         return found.Concat(CheckNewNodes(previous, next)).Concat(ClaimChecks.CheckNew(before, resources, next.Host));
     }
 

@@ -33,6 +33,16 @@ public sealed class IneffectiveInputTests : IDisposable
     }
 
     [Fact]
+    public void A_unit_with_a_dot_in_its_name_is_the_same_with_and_without_its_suffix()
+    {
+        Assert.Equal(0, _pcs.Run("resource create php systemd:php8.2-fpm --force"));
+
+        Assert.Equal(0, _pcs.Run("resource create twin systemd:php8.2-fpm.service --force"));
+
+        Assert.Contains("'php' and 'twin' both manage php8.2-fpm.service", _pcs.Error);
+    }
+
+    [Fact]
     public void The_address_of_one_agent_is_not_given_to_another()
     {
         Assert.Equal(0, _pcs.Run("resource create ip ocf:mainstay:Address ip=192.0.2.1 --force"));
