@@ -89,8 +89,6 @@ internal sealed class HostLedger(SimCluster cluster, Func<SimHost, bool> works)
 
     private void Put(SimHost host, Weight weight, Grounds grounds)
     {
-        // The winner of a split can fail just after its rival has ordered the fencing.
-        if (weight >= Weight.Fault && _orders.TryGetValue(host, out var ordered) && !ordered.Exist) _orders[host] = grounds;
         if (IsOpen(host) && _entries[host].Weight > weight) return;
         _entries[host] = new Entry(weight, grounds, host.Boot, EndedAtMs: null);
     }
