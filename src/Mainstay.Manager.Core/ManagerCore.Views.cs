@@ -236,7 +236,8 @@ public sealed partial class ManagerCore
     public bool IsFencingStillWanted(string fenceId) =>
         _state is { } state
         && state.Data.Fencing.TryGetValue(fenceId, out var operation)
-        && !FencingDirector.WouldUndoFencing(state, operation);
+        && !FencingDirector.WouldUndoFencing(state, operation)
+        && !state.IsOvertakenByJoin(operation);
 
     private static List<FencingEntry> WithPendingFencings(ReplicatedState state, List<FencingEntry> ended)
     {

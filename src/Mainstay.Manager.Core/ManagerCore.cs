@@ -235,7 +235,8 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
         Advance(now);
         ForgetDeviceRun(fenceId, attempt);
         if (Mode == ReplicaMode.Disconnected) return;
-        Send(new FenceDoneCommand(fenceId, attempt, outcome.IsSuccess, IsUnanswered: false, outcome.Reason) { Time = now.WallMs }, outbox);
+        var done = new FenceDoneCommand(fenceId, attempt, outcome.IsSuccess, IsUnanswered: false, outcome.Reason);
+        Send(done with { Time = now.WallMs, IsCancelled = outcome.IsCancelled ? true : null }, outbox);
     }
 
     private void Advance(CoreTime now)

@@ -77,6 +77,9 @@ public sealed record FenceResult
     /// <summary>The agent's standard output.</summary>
     public string Output { get; init; } = string.Empty;
 
+    /// <summary>Whether the agent was not run, because <see cref="DeviceCall.IsStillWanted"/> said no.</summary>
+    public bool IsCalledOff { get; init; }
+
     /// <summary>Agent runs made.</summary>
     public int Attempts { get; init; }
 

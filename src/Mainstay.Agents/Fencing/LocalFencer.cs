@@ -179,7 +179,7 @@ public sealed class LocalFencer
             {
                 var reason = $"The {request.Action} of {request.Target} is no longer needed";
                 _runtime.Log(AgentLogLevel.Information, device.Id, reason);
-                return new FenceResult { Status = ExecutionStatus.Cancelled, ExitStatus = 1, Reason = reason };
+                return new FenceResult { Status = ExecutionStatus.Cancelled, ExitStatus = 1, Reason = reason, IsCalledOff = true };
             }
 
             var result = await RunAttemptsAsync(device, request, command, metadata, timeout, cancellationToken);

@@ -384,7 +384,11 @@ internal sealed record FenceQueryOverCommand(string Id) : Command;
 internal sealed record FenceRunCommand(string Id, FenceAttempt Attempt) : Command;
 
 /// <summary>The device run ended.</summary>
-internal sealed record FenceDoneCommand(string Id, int Attempt, bool IsSuccess, bool IsUnanswered, string Reason) : Command;
+internal sealed record FenceDoneCommand(string Id, int Attempt, bool IsSuccess, bool IsUnanswered, string Reason) : Command
+{
+    /// <summary>True if the device was not called, because the operation was no longer wanted; otherwise null.</summary>
+    public bool? IsCancelled { get; init; }
+}
 
 /// <summary>The operation ended; known to all members at this position.</summary>
 internal sealed record FenceEndCommand(

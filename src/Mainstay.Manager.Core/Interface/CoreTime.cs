@@ -130,4 +130,9 @@ public sealed record DeviceOffer(
 /// <summary>The outcome of one run of a fence device.</summary>
 /// <param name="IsSuccess">Whether the device says it is done.</param>
 /// <param name="Reason">The reason for a failure; empty on success.</param>
-public sealed record DeviceOutcome(bool IsSuccess, string Reason);
+public sealed record DeviceOutcome(bool IsSuccess, string Reason)
+{
+    /// <summary>Whether the device was not called, because the operation was no longer wanted.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsCancelled { get; init; }
+}

@@ -73,8 +73,8 @@ public interface IManagerViews
     IReadOnlyList<FencingEntry> GetFencingHistory();
 
     /// <summary>
-    /// Whether a device may still act after its delay and its queue. A merge may have dropped the operation meanwhile, and an
-    /// unfencing must not undo a later fencing.
+    /// Whether a device may still act after its delay and its queue. A merge may have dropped the operation meanwhile, the
+    /// target may have joined, and an unfencing must not undo a later fencing.
     /// </summary>
     bool IsFencingStillWanted(string fenceId);
 }

@@ -57,6 +57,9 @@ internal sealed class FencingOperation
     /// <summary>True if a live migration has reached the target after an attempt had begun; otherwise null.</summary>
     public bool? HasLateArrival { get; set; }
 
+    /// <summary>True if the target has joined after a device was ordered to run; otherwise null.</summary>
+    public bool? HasTargetJoined { get; set; }
+
     /// <summary>Attempts in order; the last one may be running.</summary>
     public List<FenceAttempt> Attempts { get; set; } = [];
 

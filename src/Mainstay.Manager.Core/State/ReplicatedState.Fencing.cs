@@ -141,7 +141,7 @@ internal sealed partial class ReplicatedState
         if (!attempt.IsDone) effects.Add(new FenceOrdered(operation, attempt));
     }
 
-    private void ApplyFenceDone(uint sender, FenceDoneCommand command)
+    private void ApplyFenceDone(uint sender, FenceDoneCommand command, List<Effect> effects)
     {
         if (!command.IsUnanswered && EndOrphanedDeviceRuns(run => run.Matches(sender, command.Id, command.Attempt))) return;
         if (!Data.Fencing.TryGetValue(command.Id, out var operation) || operation.Running is not { } running) return;
@@ -149,6 +149,13 @@ internal sealed partial class ReplicatedState
 
         // Both sides of a split may have gone on with one operation, so another device's attempt can have the same number.
         if (HasNoEarlierRelease && !command.IsUnanswered && sender != running.NodeId) return;
+        if (command.IsCancelled == true && IsOvertakenByJoin(operation))
+        {
+            Withdraw(operation, effects);
+            Trigger();
+            return;
+        }
+
         operation.Attempts[^1] = running with
         {
             IsDone = true,
@@ -269,19 +276,34 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>
-    /// Withdraws the cluster's own fencing requests for a node that has rejoined, unless a device is already running. A
-    /// wait for its self-reset is withdrawn too.
+    /// Withdraws the cluster's own fencing requests for a node that has rejoined. A wait for its self-reset is
+    /// withdrawn too. A device that is ordered to run can only be called off by its node, at the end of its delay.
     /// </summary>
     private void WithdrawFencing(NodeRecord node, List<Effect> effects)
     {
         foreach (var operation in Data.Fencing.Values.ToList())
         {
             if (operation.Target != node.Name || operation.Action == "on") continue;
-            if (operation.Running is { Device: not SelfFencing.Device } || operation.Waiting.Count > 0) continue;
-            Data.Fencing.Remove(operation.Id);
-            effects.Add(new Noted(TraceTopic.Fencing, FencingEventText.Withdrawn(operation), node.Name));
+            if (operation.Waiting.Count > 0) continue;
+            if (operation.Running is not { Device: not SelfFencing.Device }) Withdraw(operation, effects);
+            else if (Data.AllSpeakRelease5) operation.HasTargetJoined = true;
         }
     }
+
+    private void Withdraw(FencingOperation operation, List<Effect> effects)
+    {
+        Data.Fencing.Remove(operation.Id);
+        effects.Add(new Noted(TraceTopic.Fencing, FencingEventText.Withdrawn(operation), operation.Target));
+    }
+
+    /// <summary>
+    /// Whether the target has joined while the first device was waiting. A later device must run on, because an earlier
+    /// one may have switched off one of two supplies.
+    /// </summary>
+    public bool IsOvertakenByJoin(FencingOperation operation) =>
+        Data.AllSpeakRelease5
+        && operation is { HasTargetJoined: true, Waiting.Count: 0, Attempts.Count: 1 }
+        && FindNode(operation.Target) is { IsMember: true };
 
     /// <summary>
     /// Lets a device that is still at work also fence a later run of its target, if that run has joined and left the ring again.

@@ -246,6 +246,8 @@ internal sealed partial class ReplicatedState
             node.Remote?.LostStandIns = null;
             node.Remote?.HasLeftServices = null;
         }
+
+        foreach (var operation in Data.Fencing.Values) operation.HasTargetJoined = null;
     }
 
     private void DoubtRival(uint id, List<Effect> effects)

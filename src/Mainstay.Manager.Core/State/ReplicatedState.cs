@@ -162,7 +162,7 @@ internal sealed partial class ReplicatedState
             case FenceOffersCommand offers: ApplyFenceOffers(offers); break;
             case FenceQueryOverCommand over: ApplyFenceQueryOver(over); break;
             case FenceRunCommand run: ApplyFenceRun(run, effects); break;
-            case FenceDoneCommand done: ApplyFenceDone(sender, done); break;
+            case FenceDoneCommand done: ApplyFenceDone(sender, done, effects); break;
             case FenceEndCommand end: ApplyFenceEnd(end, effects); break;
             case FenceConfirmCommand confirm: ApplyFenceConfirm(confirm, effects); break;
             case PulseCommand pulse when Data.Nodes.TryGetValue(sender, out var node): node.SelfResetMs = pulse.DownWithinMs; break;

@@ -103,7 +103,7 @@ internal sealed class AgentBridge(LocalFencer fencer, Executor executor, FenceTi
             },
             stopping).ConfigureAwait(false);
         var reason = result.Reason.Length > 0 ? result.Reason : $"exit status {result.ExitStatus.ToString(CultureInfo.InvariantCulture)}";
-        var outcome = new DeviceOutcome(result.IsSuccess, result.IsSuccess ? "" : reason);
+        var outcome = new DeviceOutcome(result.IsSuccess, result.IsSuccess ? "" : reason) { IsCancelled = result.IsCalledOff };
         loop.Post(new FenceResultInput(fence.FenceId, fence.Attempt, outcome));
         if (result.IsSuccess && fence.Action != "on" && configured is not null) RecordTime(configured, result.ExecTimeMs);
     }

@@ -156,7 +156,8 @@ internal sealed class SimDevices(SimCluster cluster)
         if (cluster.Mutation is ManagerMutation.UnfencedBeforeJoining or ManagerMutation.FencingUnderWayIgnored) return false;
         if (node.Core.IsFencingStillWanted(fence.FenceId)) return false;
         var run = node.Run;
-        var result = new FenceResultInput(fence.FenceId, fence.Attempt, new DeviceOutcome(IsSuccess: false, "no longer needed"));
+        var outcome = new DeviceOutcome(IsSuccess: false, "no longer needed") { IsCancelled = true };
+        var result = new FenceResultInput(fence.FenceId, fence.Attempt, outcome);
         cluster.At(0, () => node.Input(run, result));
         return true;
     }
