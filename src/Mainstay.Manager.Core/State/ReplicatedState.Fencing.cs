@@ -412,6 +412,7 @@ internal sealed partial class ReplicatedState
         node.OpenMigrations = null;
         DropInFlight(node.Id, effects);
         LoseOwner(node.Id, effects);
+        AwaitMigratedGuests(node.Id);
     }
 
     private void Remember(FenceFinished finished, Message text, List<Effect> effects)

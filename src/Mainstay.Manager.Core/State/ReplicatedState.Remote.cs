@@ -226,6 +226,20 @@ internal sealed partial class ReplicatedState
         return command.Change != ConnectionChange.Released && failure?.Operation != "start";
     }
 
+    /// <summary>
+    /// A member was fenced after a machine had migrated from it, and before the guest's connection followed. The guest
+    /// is healthy, but a plan would take it for failed while it has active resources and no connection.
+    /// </summary>
+    private void AwaitMigratedGuests(uint fenced)
+    {
+        if (!Data.AllSpeakRelease5) return;
+        foreach (var guest in RemoteNodes)
+        {
+            var remote = guest.Remote!;
+            if (remote.Owner == 0 && remote.LastOwner == fenced && HasMachineLeft(remote, fenced)) SetAllAside(guest);
+        }
+    }
+
     /// <summary>Whether the machine of a guest has migrated live from a member, and runs on the target.</summary>
     private bool HasMachineLeft(RemoteRecord remote, uint member)
     {
