@@ -41,6 +41,20 @@ internal sealed class ManagedResources
 
     public bool Contains(string resource) => FindPrimitive(resource) is not null || BundlesOf(resource).Any();
 
+    /// <summary>
+    /// The entry of a copy of which only the name is known. It has the parameters that its first probe will have, so that
+    /// it can be stopped even if it is deleted before. Parameters under a rule stay unknown.
+    /// </summary>
+    public PossibleCopy AsConfigured(string resource, uint nodeId)
+    {
+        var copy = new PossibleCopy(resource, nodeId);
+        if (FindPrimitive(resource) is not { } primitive) return copy;
+        if (primitive.Possible(EffectiveResource.ParameterSet).Any(setting => setting.IsConditional)) return copy;
+        var parameters = new SmallMap<string>();
+        foreach (var (name, value) in primitive.Values(EffectiveResource.ParameterSet).ToDictionary()) parameters[name] = value;
+        return copy with { Class = primitive.Class, Provider = primitive.Provider, Type = primitive.Type, Parameters = parameters };
+    }
+
     /// <summary>Whether this configuration lets the cluster stop the resource on a node once it is deleted.</summary>
     public bool MayStop(string resource, string node) => Options.Boolean("stop-removed-resources") && !IsLeftAlone(resource, node);
 

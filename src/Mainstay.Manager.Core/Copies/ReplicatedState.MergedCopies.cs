@@ -94,7 +94,7 @@ internal sealed partial class ReplicatedState
     {
         foreach (var resource in running.Where(Managed.Contains))
         {
-            if (Copies.Find(resource, node.Id) is null) Copies.Put(new PossibleCopy(resource, node.Id));
+            if (Copies.Find(resource, node.Id) is null) Copies.Put(Managed.AsConfigured(resource, node.Id));
         }
 
         ReleaseLeftAlone(effects);
