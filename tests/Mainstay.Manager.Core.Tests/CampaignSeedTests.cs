@@ -71,6 +71,11 @@ public sealed class CampaignSeedTests
     [InlineData(2422495909721089UL, "--profile=self-fencing --time=4m --bursts=40")] // A maintenance ends while a start is on its way.
     [InlineData(1012626776336598UL, "--profile=combined --bursts=40")] // A guest fails with old histories that no probe has replaced.
     [InlineData(187UL, "--profile=remote --time=2m --bursts=30")] // A service and the connection to its target move in one plan.
+    [InlineData(547086077726425UL, "--profile=combined --bursts=25")] // A node boots and joins during the delay of its fencing.
+    [InlineData(1012626776336627UL, "--profile=combined --bursts=40")] // A manager restarts and joins during that delay.
+    [InlineData(1012626776336549UL, "--profile=combined --bursts=40")] // A split comes between a machine's migration and its connection's.
+    [InlineData(1012626776336570UL, "--profile=combined --bursts=40")] // A deletion comes between a remote's connection and the probe.
+    [InlineData(2422495909721142UL, "--profile=self-fencing --time=4m --bursts=40")] // A fork takes the end of a maintenance with it.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -170,18 +170,38 @@ internal sealed class SimOperator
             {
                 CountUndoneChange(setting, xml);
                 if (setting.Allows(xml, out var found)) continue;
-                var harm = $"{setting.Id} is '{found}' on {node.Name}, acknowledged was '{setting.Known}'";
-                if (!newForks.Exists(fork => setting.Allows(fork.Xml, out _)))
-                {
-                    _cluster.Violate("CIB-1", harm);
-                    continue;
-                }
-
-                _cluster.LetPass(Excuses.ChangeInFork, harm);
-                setting.Load(xml);
+                if (!TryAcceptFork(setting, xml, node, newForks)) _cluster.Violate("CIB-1", LossOf(setting, found, node));
             }
         }
     }
+
+    /// <summary>
+    /// Reads the forks that nodes have reported since the last check. A fork may have taken the end of a maintenance
+    /// with it, and the operator then has to give that order again.
+    /// </summary>
+    public void ReadForks()
+    {
+        var newForks = _cluster.Nodes.SelectMany(node => node.Forks).Except(_knownForks).ToList();
+        if (newForks.Count == 0 || !_cluster.IsIdle()) return;
+        if (_cluster.Nodes.Find(node => node.IsRunning) is not { Core.State: { } state } node) return;
+        var xml = state.Configuration.ToXml();
+        foreach (var setting in _settings.Where(setting => !setting.Allows(xml, out _)))
+        {
+            TryAcceptFork(setting, xml, node, newForks);
+        }
+    }
+
+    private bool TryAcceptFork(Setting setting, string xml, SimNode node, List<StoredConfiguration> forks)
+    {
+        if (!forks.Exists(fork => setting.Allows(fork.Xml, out _))) return false;
+        setting.Allows(xml, out var found);
+        _cluster.LetPass(Excuses.ChangeInFork, LossOf(setting, found, node));
+        setting.Load(xml);
+        return true;
+    }
+
+    private static string LossOf(Setting setting, string? found, SimNode node) =>
+        $"{setting.Id} is '{found}' on {node.Name}, acknowledged was '{setting.Known}'";
 
     /// <summary>What excuses the forks since the last check, or null.</summary>
     private Excuse? TakeForkExcuse()
