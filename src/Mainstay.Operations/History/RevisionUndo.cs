@@ -11,6 +11,8 @@ namespace Mainstay.Operations.History;
 /// <summary>Reverts the change of one revision in a draft, and keeps all later changes.</summary>
 internal sealed class RevisionUndo(ApiSession session, string name, bool isForced)
 {
+    private readonly List<Report> _remarks = [];
+
     /// <summary>Edits and checks the draft.</summary>
     /// <returns>The warnings.</returns>
     /// <exception cref="ApiException">The change cannot be reverted.</exception>
@@ -19,7 +21,7 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
         var present = draft.Cib;
         var (before, after) = ReadChange(present);
         var reversal = Reversal.Of(before, after, present);
-        var warnings = StrictChecks.Accept([.. CheckConflicts(reversal.Conflicts)]);
+        var warnings = StrictChecks.Accept([.. _remarks, .. CheckConflicts(reversal.Conflicts)]);
         CheckReferences(present, reversal.Cib);
         warnings.AddRange(StrictChecks.Accept([.. CheckSecrets(present, reversal.Cib), .. CheckDrbd(before, after)]));
         warnings.AddRange(StrictChecks.Accept([.. CheckRoutines(before, after), .. CheckProofs(before, after)]));
@@ -67,12 +69,26 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
         CheckSingleChange(revision);
         var before = WithoutTrials(log.Read(revision.Previous!));
         var after = WithoutTrials(log.Read(revision));
+        before = IncludeStopOfDeleted(log, revision.Previous!, before, after);
 
         // The cluster has entered its members again after a change that has only removed their entries.
         var isOnlyEntries = !Nodes(before).SetEquals(Nodes(after)) && Nodes(before).SetEquals(Nodes(present));
         if (isOnlyEntries) CibTree.Section(after, "nodes").ReplaceNodes(CibTree.Nodes(present));
         CheckSameNodes(before, after);
         return (before, after);
+    }
+
+    /// <summary>Returns the configuration to go back to.</summary>
+    private XDocument IncludeStopOfDeleted(RevisionLog log, StoredRevision previous, XDocument before, XDocument after)
+    {
+        if (!previous.IsSingleChange || !DeletionRevisions.HasDependents(before, after)) return before;
+        var earlier = WithoutTrials(log.Read(previous.Previous!));
+        if (!DeletionRevisions.IsPreparedBy(earlier, before, after)) return before;
+        _remarks.Add(Report.Warning(
+            "undo-includes-stop",
+            $"revision {previous.Name:revision} is undone too. It disabled the deleted resources, "
+            + $"and they would otherwise stop what depends on them"));
+        return earlier;
     }
 
     private IEnumerable<Report> CheckConflicts(IReadOnlyList<string> conflicts)

@@ -62,6 +62,23 @@ public sealed class UndoTests : IDisposable
         Assert.DoesNotContain("primitive c", _api.Text);
     }
 
+    [Theory]
+    [InlineData("", "", false)]
+    [InlineData(" --group h", "resource create d ocf:heartbeat:Dummy --group h", true)]
+    [InlineData("", "constraint order c then g", true)]
+    public void A_deleted_resource_comes_back_enabled_only_if_another_depends_on_it(string place, string tie, bool isEnabled)
+    {
+        Change(Create + place);
+        if (tie.Length > 0) Change(tie);
+        var enabled = _api.Text;
+        Change("resource disable c");
+        var disabled = _api.Text;
+
+        _api.Do("undo", Change("resource delete c"), "--yes");
+
+        Assert.Equal(isEnabled ? enabled : disabled, _api.Text);
+    }
+
     [Fact]
     public void A_change_after_the_preview_stops_the_undo()
     {
