@@ -91,6 +91,8 @@ internal sealed class ProtectionForecast(HostSession session, ClusterFacts prese
             .Where(change => schedule.State.FindResource(change.Resource)?.AgentClass != "stonith")
             .Select(change => Message.Of("protect-plan-displaces", $"{change.Resource:resource} has to leave {change.Origin:node}."))
             .ToList();
+        moved.InsertRange(0, schedule.PlannedChanges.Nodes.Select(change => Message.Of(
+            "protect-plan-fences", $"Fence {change.Node:node}: {change.Cause ?? Message.Verbatim(change.Reason):reason}.")));
         _stopsOthers |= moved.Count > 0;
         if (plan.Home is { RunsUnit: true }) return moved;
         return [Message.Of("protect-plan-start", $"Start the service on {wanted:node}."), .. moved];
