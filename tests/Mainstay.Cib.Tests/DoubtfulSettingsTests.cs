@@ -38,6 +38,8 @@ public sealed class DoubtfulSettingsTests
     [InlineData("pcmk_host_map", "node1;node2", "fence-map-invalid")]
     [InlineData("pcmk_host_map", "node1:1,node2:2", "fence-map-invalid")]
     [InlineData("pcmk_host_map", "node1:1,2;node2:a:3,b:3", null)]
+    [InlineData("pcmk_host_map", "node1:node2;node2:node1", "fence-map-swapped")]
+    [InlineData("pcmk_host_map", "node1:NODE1;node2:vm-node2", null)]
     [InlineData("pcmk_delay_base", "nod1:5s", "fence-node-misspelt")]
     [InlineData("pcmk_delay_max", "1.5s", "value-without-effect")]
     [InlineData("pcmk_reboot_action", "cycle", null)]

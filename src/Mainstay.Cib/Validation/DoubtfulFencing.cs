@@ -71,11 +71,22 @@ internal static class DoubtfulFencing
                     Message.Of("advice-fence-map", "separate the entries by semicolons, as in 'node1:1;node2:2'"));
             }
 
+            if (name == "pcmk_host_map" && IsPlugOfOther(node, rest, nodes))
+            {
+                return CibProblem.Warning(
+                    pair,
+                    Message.Of("fence-map-swapped", $"{name:option} fences {node:node} by switching off {rest:plug}, which is another node"),
+                    Message.Of("advice-own-plug", "give each node its own plug"));
+            }
+
             names.Add(node);
         }
 
         return OfNames(pair, name, [.. names], nodes);
     }
+
+    private static bool IsPlugOfOther(string node, string plug, KnownNodes nodes) =>
+        nodes.Contains(node) && nodes.Contains(plug) && !plug.Equals(node, StringComparison.OrdinalIgnoreCase);
 
     // A comma may also separate the plugs of one node, as in "node1:1,2".
     private static bool HidesEntry(string value, KnownNodes nodes) => value.Split(',').Skip(1)

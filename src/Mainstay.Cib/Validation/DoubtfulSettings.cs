@@ -19,7 +19,7 @@ public static class DoubtfulSettings
         foreach (var element in configuration.Descendants())
         {
             if (element.Is("op")) problems.AddRange(PartlyReadValues.OfOperation(element));
-            else if (Of(element, nodes, ids) is { } problem) problems.Add(problem);
+            if (Of(element, nodes, ids) is { } problem) problems.Add(problem);
         }
 
         problems.AddRange(DoubtfulConstraints.Find(configuration, ids));
@@ -29,6 +29,7 @@ public static class DoubtfulSettings
     private static CibProblem? Of(XElement element, KnownNodes nodes, IdIndex ids) => element.Name.LocalName switch
     {
         "nvpair" => OfPair(element, nodes),
+        "op" => DoubtfulValues.OfOperation(element),
         "clone" or "master" => DoubtfulValues.OfClone(element, ids),
         "expression" => DoubtfulExpressions.OfNodeTest(element, nodes),
         "date_spec" => DoubtfulExpressions.OfDateSpec(element),

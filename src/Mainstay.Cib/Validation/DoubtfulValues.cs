@@ -21,6 +21,17 @@ internal static class DoubtfulValues
         new("timestamp-format", ClusterOptionType.Text, Default: null),
     ];
 
+    /// <summary>A timeout below a second is usually a wrong unit. A stop that runs into it gets its node fenced.</summary>
+    public static CibProblem? OfOperation(XElement operation)
+    {
+        if (operation.Value("name") != "stop" || operation.Value("timeout") is not { } timeout) return null;
+        if (!Interval.TryParse(timeout, out var milliseconds) || milliseconds is <= 0 or >= 1000) return null;
+        return CibProblem.Warning(
+            operation,
+            Message.Of("stop-timeout-tiny", $"a stop may take only {timeout:value}, and a slower one gets its node fenced"),
+            Message.Of("advice-stop-timeout", "give the timeout in seconds, as in 'timeout=60s'"));
+    }
+
     /// <summary>The value may be a password, so the warning does not repeat it.</summary>
     public static CibProblem? OfStrayCharacters(XElement pair, string name, string value)
     {
