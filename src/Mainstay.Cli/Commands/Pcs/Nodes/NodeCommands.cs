@@ -6,6 +6,7 @@ using Mainstay.Cli.Text.Listings;
 using Mainstay.Cli.Text.Scripts;
 using Mainstay.Operations.Definitions;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Nodes;
 
 namespace Mainstay.Cli.Commands.Pcs.Nodes;
 
@@ -60,12 +61,16 @@ internal static class NodeCommands
             throw CommandFailure.Of("all-with-node-names", "Cannot specify both --all and a list of nodes.");
         }
 
+        var switched = new List<string>();
         foreach (var node in Nodes(session, names))
         {
             NodeEdits.Switch(session, node, attribute, value);
+            switched.Add(node.Text("uname") ?? "");
         }
 
         session.Push();
+        var beginsStandby = attribute == "standby" && value.Length > 0;
+        if (beginsStandby && session.IsLive) LastNodeCheck.Warn(session.Context, switched);
         return 0;
     }
 
