@@ -77,6 +77,7 @@ public sealed class WaysToQuorumTests
 
         Assert.Contains("the cluster runs on 'node2'", ring.Run(1, "quorum unblock --yes", exitCode: 1), StringComparison.Ordinal);
         Assert.Contains("the cluster runs on 'node2'", ring.Run(1, "quorum expected-votes 1", exitCode: 1), StringComparison.Ordinal);
+        Assert.Contains("the cluster runs on 'node2'", ring.Run(1, "stonith confirm node2 --yes", exitCode: 1), StringComparison.Ordinal);
 
         Assert.DoesNotContain("Warning", ring.Run(1, "cluster reload corosync"), StringComparison.Ordinal);
         await AssertQuorumAsync(ring);

@@ -41,7 +41,7 @@ public static class NodeFencing
     /// <exception cref="CommandFailure">The manager refuses.</exception>
     public static void ConfirmOff(OperationContext context, string node, string clientName)
     {
-        // Nothing checks a confirmation, so the history names the API's user who has given it.
+        // Nothing can prove a confirmation, so the history names the API's user who has given it.
         var author = context.StandIn<ChangeAuthor>()?.Client ?? clientName;
         var request = new ConfirmFencedRequest { Force = true, Client = author };
         LocalManager.Ask(context, (client, token) => client.ConfirmFencedAsync(node, request, token));

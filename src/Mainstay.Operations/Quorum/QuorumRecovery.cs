@@ -90,6 +90,23 @@ public sealed class QuorumRecovery(HostSession session)
         GainQuorum(partition, partition.Votes < partition.Needed ? partition.Votes : null);
     }
 
+    /// <summary>Refuses to declare a node off that is missing from the ring, but answers and runs the cluster.</summary>
+    public void CheckConfirmation(string node)
+    {
+        List<string> missing;
+        try
+        {
+            missing = Read().Missing;
+        }
+        catch (CommandFailure)
+        {
+            // A confirmation is a way out of an emergency, so only evidence stops it.
+            return;
+        }
+
+        RefuseRunning(missing.FindAll(name => name.Equals(node, StringComparison.OrdinalIgnoreCase)));
+    }
+
     private static CommandFailure NoQuorum(Partition partition)
     {
         var reason = partition.Votes >= partition.Needed
@@ -117,7 +134,12 @@ public sealed class QuorumRecovery(HostSession session)
                 + $"repair the network to {OptionNames.Quoted(partition.Missing):nodes} instead"));
         }
 
-        var outside = OutsideMember.Find(session.Context, partition.Missing, session.Options.RequestTimeout);
+        RefuseRunning(partition.Missing);
+    }
+
+    private void RefuseRunning(List<string> missing)
+    {
+        var outside = OutsideMember.Find(session.Context, missing, session.Options.RequestTimeout);
         if (outside.Count == 0) return;
         session.Overridable(Report.Error(
             "quorum-other-side-runs",

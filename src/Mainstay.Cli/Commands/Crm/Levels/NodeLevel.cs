@@ -1,10 +1,13 @@
 using System.Xml.Linq;
+using Mainstay.Cli.Commands.Crm.Cluster;
 using Mainstay.Cli.Commands.Crm.Configure;
 using Mainstay.Client;
 using Mainstay.Operations.Definitions;
 using Mainstay.Operations.Fencing;
+using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Nodes;
+using Mainstay.Operations.Quorum;
 
 namespace Mainstay.Cli.Commands.Crm.Levels;
 
@@ -57,8 +60,8 @@ internal static class NodeLevel
             CrmEffect.ActsOnCluster, Example: "fence node2", Fence, 1, 1),
         new("clearstate", "NODE",
             "Confirm that a lost node is off, so that the cluster recovers its resources"
-            + "\nNothing checks that the node is off. If it still runs or can reach shared storage, its services run "
-            + "twice and can destroy their data. Check the node's power first.",
+            + "\nNothing can prove that the node is off. If it still runs or can reach shared storage, its services "
+            + "run twice and can destroy their data. Check the node's power first.",
             CrmEffect.ActsOnCluster, Example: "clearstate node2", ClearState, 1, 1),
         new("delete", "NODE",
             "Remove a former node from the configuration"
@@ -206,6 +209,7 @@ internal static class NodeLevel
         shell.Insist(Message.Of(
             "crm-ask-clear-state",
             $"If {node:node} still runs, data will be damaged. Do you really want to drop state for node {node:_}?"));
+        shell.OnHosts(new HostOptions { Force = shell.IsForced }, hosts => new QuorumRecovery(hosts).CheckConfirmation(node));
         s_fencingWording.Run(shell.Context, output =>
             NodeFencing.ConfirmOff(output.Context, node, NodeFencing.ProcessClient(output.Context)));
     }

@@ -135,12 +135,13 @@ internal static class StonithFencingDeclarations
         Crm = new("node clearstate"),
         Description = """
             Use the command when fencing has failed and you have switched the node off yourself. The cluster takes your
-            word, checks nothing, and starts the node's services elsewhere at once.
+            word, and starts the node's services elsewhere at once. The command refuses only if the node answers and
+            runs the cluster outside this node's ring.
 
             If the node still runs or can reach shared storage, the services run twice and can destroy their data. A
             node that does not answer is not proof: check its power.
             """,
-        Options = [Yes],
+        Options = [Yes, Flag("force", "Go on although the node answers and runs the cluster.")],
         Examples = [new("stonith confirm node2")],
     };
 

@@ -5,6 +5,7 @@ using Mainstay.Client;
 using Mainstay.Operations.Changes;
 using Mainstay.Operations.Fencing;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Quorum;
 
 namespace Mainstay.Cli.Commands.Pcs.Stonith;
 
@@ -91,10 +92,15 @@ internal static class FenceActions
         return new ConfirmOffStep(node);
     }
 
-    private static void Rehearse(PcsSession session, ConfirmOffStep confirmation) => ManagerRehearsal.Check(session.Context, confirmation);
+    private static void Rehearse(PcsSession session, ConfirmOffStep confirmation)
+    {
+        ManagerRehearsal.Check(session.Context, confirmation);
+        new QuorumRecovery(session.Hosts).CheckConfirmation(confirmation.Node);
+    }
 
     private static int Run(PcsSession session, ConfirmOffStep confirmation)
     {
+        new QuorumRecovery(session.Hosts).CheckConfirmation(confirmation.Node);
         NodeFencing.ConfirmOff(session.Context, confirmation.Node, session.Context.InvokedName);
         session.Emit(Report.Info("fence-confirmed", $"Node: {confirmation.Node:node} confirmed fenced"));
         if (!LocalManager.Ask(session.Context, static (client, token) => client.GetStatusAsync(token)).HaveQuorum)
