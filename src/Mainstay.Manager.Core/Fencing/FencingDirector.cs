@@ -56,6 +56,12 @@ internal static class FencingDirector
                 IsSuccess: false, state.NodeName(failed.NodeId), failed.Device, reason, IsNoDevice: false);
         }
 
+        if (step is FencingRun && IsLeftToOtherSide(state, operation))
+        {
+            var reason = Message.Of("fence-reason-quorum-lost", "The node that ran the device is lost, and so is the quorum");
+            return new FencingFinish(IsSuccess: false, Delegate: null, Device: null, reason, IsNoDevice: false);
+        }
+
         return step is FencingFinish ordinary && operation.Action == "on" ? NextUnfencing(state, operation, ordinary) : step;
     }
 
@@ -94,6 +100,17 @@ internal static class FencingDirector
         && !operation.Attempts.Exists(attempt => attempt.IsSuccess)
         && !state.IsCurrent(operation.Target, operation.Incarnation)
         && state.IsMember(TargetId(state, operation));
+
+    /// <summary>
+    /// Whether a split has left this side without quorum and without the node that ran the device. The other side goes on
+    /// with the same operation, and a second device would reset the target again after its return. If this side may fence
+    /// without quorum, its next plan asks anew.
+    /// </summary>
+    private static bool IsLeftToOtherSide(ReplicatedState state, FencingOperation operation) =>
+        state.Data is { AllSpeakRelease5: true, Quorum.IsQuorate: false }
+        && operation is { Action: not "on", Waiting.Count: 0, Attempts: [.., { IsUnanswered: true } last] }
+        && !state.IsMember(last.NodeId)
+        && !operation.Attempts.Exists(attempt => attempt.IsSuccess);
 
     /// <summary>A rival is most likely a host that an administrator has stopped, so its watchdog comes before the devices.</summary>
     private static FencingStep? NextForRival(ReplicatedState state, FencingOperation operation, long? resetWaitMs)
