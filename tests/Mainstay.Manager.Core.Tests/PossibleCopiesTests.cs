@@ -158,6 +158,28 @@ public sealed class PossibleCopiesTests
     }
 
     [Fact]
+    public void A_service_is_found_on_a_node_where_it_once_failed_although_its_stop_has_an_on_fail()
+    {
+        var cluster = StartWithDevice(ServiceOn("node1"), nodes: 3);
+        var stop = "<op id='db-stop' name='stop' interval='0' timeout='20s' on-fail='fence'/>";
+        cluster.Modify(cluster[1], "resources", $"<primitive id='db'><operations>{stop}</operations></primitive>");
+        cluster[1].Agents.Crash("db");
+        cluster.RunFor(30_000);
+        cluster.Prefer(cluster[1], "db", "node2", score: 5000);
+        cluster.RunFor(30_000);
+        cluster.AssertRunsOn("db", "node2");
+
+        cluster.SetProperty(cluster[1], "maintenance-mode", "true");
+        cluster.RunFor(1000);
+        cluster[2].Agents.Crash("db");
+        cluster[1].Agents.Service("db").Life = ServiceLife.Up;
+        cluster.SetProperty(cluster[1], "maintenance-mode", "false");
+        cluster.RunFor(30_000);
+
+        Assert.Single(cluster.Where("db"));
+    }
+
+    [Fact]
     public void The_end_of_a_maintenance_does_not_end_a_standby_after_a_failure()
     {
         var cluster = StartWithDevice(ServiceOn("node1"), nodes: 3);

@@ -67,10 +67,11 @@ internal sealed class ManagedResources
         return primitive.Possible(EffectiveResource.MetaSet).Any(setting => Unmanages(setting.Name, setting.Value));
     }
 
-    /// <summary>Whether an <c>on-fail</c> of the resource may have an effect that outlasts the recovery, such as a standby.</summary>
-    public bool HasLastingFailures(string resource)
+    /// <summary>Whether the <c>on-fail</c> of an action may have an effect that outlasts the recovery, such as a standby.</summary>
+    public bool HasLastingFailure(string resource, string action)
     {
-        IEnumerable<XElement?> owners = [Configuration.Section("op_defaults"), .. FindPrimitive(resource)?.Operations ?? []];
+        var operations = FindPrimitive(resource)?.Operations.Where(operation => operation.Value("name") == action) ?? [];
+        IEnumerable<XElement?> owners = [Configuration.Section("op_defaults"), .. operations];
         return owners.OfType<XElement>()
             .SelectMany(owner => owner.DescendantsAndSelf())
             .Select(element => element.Value("name") == "on-fail" ? element.Value("value") : element.Value("on-fail"))

@@ -42,6 +42,15 @@ internal sealed class RefusedRestarts(ReplicatedState state, CopyGate gate)
 
     private static bool HasLeft(NodeRecord node) => node is { Remote: null, IsMember: false, IsExpectedDown: true };
 
+    /// <summary>A failure stays in the history until a cleanup, but a later start has repaired it.</summary>
+    private static bool IsSound(NodeRecord node, string resource)
+    {
+        if (!node.History.TryGetValue(resource, out var history)) return false;
+        var last = ReplicatedState.EntryOf(node, resource, "last");
+        var repairedAt = last is { Operation: "start" or "promote" } && !ReplicatedState.IsFailed(last) ? last.CallId : int.MinValue;
+        return !history.Entries.Values.Any(entry => AwaitedProbes.IsFailure(entry) && entry.CallId > repairedAt);
+    }
+
     /// <summary>Others count on the stops of a node that has no quorum or shuts down.</summary>
     private bool MayApply() =>
         (state.Copies.Deleted.Count > 0 || state.RingNodes.Any(HasLeft))
@@ -53,7 +62,7 @@ internal sealed class RefusedRestarts(ReplicatedState state, CopyGate gate)
     private bool Recovers(Step step)
     {
         if (!TakesDown(step) || state.FindNode(step.Action.NodeName) is not { } node) return false;
-        if (!AwaitedProbes.HasNoFailure(state, node.Id, step.Resource!)) return true;
+        if (!IsSound(node, step.Resource!)) return true;
         var found = state.Copies.OfPrimitive(step.Resource!).Count(copy => state.IsMember(copy.NodeId) && !state.IsUnrecorded(copy));
         return found > 1 && !IsOfClone(step);
     }

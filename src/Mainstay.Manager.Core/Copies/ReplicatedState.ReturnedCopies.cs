@@ -30,7 +30,8 @@ internal sealed partial class ReplicatedState
                 if (!LocalRest.IsStopped(history) || Copies.Find(resource, node.Id) is not null) continue;
 
                 // The scheduler takes an empty probe for the end of a failure, which must last until a cleanup here.
-                if (!AwaitedProbes.HasNoFailure(this, node.Id, resource) && Managed.HasLastingFailures(resource)) continue;
+                var failures = history.Entries.Values.Where(AwaitedProbes.IsFailure);
+                if (failures.Any(failure => Managed.HasLastingFailure(resource, failure.Operation))) continue;
 
                 // The maintenance of one node also lets its services be moved to the others by hand.
                 var hosts = Copies.OfPrimitive(resource).Where(copy => !IsUnrecorded(copy)).Select(copy => Data.Nodes[copy.NodeId]);

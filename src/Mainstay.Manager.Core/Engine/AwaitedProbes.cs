@@ -47,7 +47,11 @@ internal static class AwaitedProbes
     public static bool HasNoFailure(ReplicatedState state, uint nodeId, string resource) =>
         state.Data.Nodes.TryGetValue(nodeId, out var node)
         && node.History.TryGetValue(resource, out var history)
-        && !history.Entries.Values.Any(entry => entry is not { Operation: "monitor", IntervalMs: 0 } && ReplicatedState.IsFailed(entry));
+        && !history.Entries.Values.Any(IsFailure);
+
+    /// <summary>A probe that finds its resource running is recorded like a failure, but is none.</summary>
+    public static bool IsFailure(OperationRecord entry) =>
+        entry is not { Operation: "monitor", IntervalMs: 0 } && ReplicatedState.IsFailed(entry);
 
     /// <summary>
     /// Whether a container is restarted because the start of its connection has failed. The connection's stop ends that
