@@ -76,6 +76,9 @@ public sealed class CampaignSeedTests
     [InlineData(1012626776336549UL, "--profile=combined --bursts=40")] // A split comes between a machine's migration and its connection's.
     [InlineData(1012626776336570UL, "--profile=combined --bursts=40")] // A deletion comes between a remote's connection and the probe.
     [InlineData(2422495909721142UL, "--profile=self-fencing --time=4m --bursts=40")] // A fork takes the end of a maintenance with it.
+    [InlineData(401536920232815UL, "--profile=remote --time=2m --bursts=50")] // Both sides of a split go on with one fencing.
+    [InlineData(401536920232882UL, "--profile=remote --time=2m --bursts=50")] // A stop goes into the connection of an earlier boot.
+    [InlineData(3657272312235869UL, "--profile=combined --bursts=50")] // A remote node was connected while self-fencing was off.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

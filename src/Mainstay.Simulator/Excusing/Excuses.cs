@@ -73,6 +73,11 @@ internal static class Excuses
         "A healthy remote host resets itself after the loss of its owner, beside a second fault that delays the takeover.",
         new KnownFaultRow("remote-owner-not-replaced"));
 
+    public static Excuse RemoteWithoutPromise { get; } = Define(
+        "remote-without-promise", "cluster", "LIVE-1",
+        "A remote node was connected while self-fencing was off, and has no device. The operator has to confirm that it is down.",
+        new KnownFaultRow("remote-without-promise"));
+
     public static Excuse NoOwnerLeft { get; } = Define(
         "no-owner-left", "cluster", "HEALTHY-2, NEED-1",
         "A healthy remote host or guest goes down or is emptied. At one moment, every member had failed, lost quorum or been"

@@ -18,7 +18,7 @@ public sealed class ManagerSimulation
     /// <summary>How long a cluster may take to go on without a coordinator that hangs.</summary>
     private const long ReplaceMaxMs = 60_000;
     private const long PollMs = 200;
-    private const long ForksReadAfterMs = 30_000;
+    private const long InquiryAfterMs = 30_000;
     private const int SettleMs = 2000;
     private const int EpisodePlansMax = 1500;
 
@@ -254,7 +254,8 @@ public sealed class ManagerSimulation
 
             isLate = _cluster.Now - since > RecoveryMaxMs;
             Restart();
-            if (_cluster.Now - since > ForksReadAfterMs) _operator.ReadForks();
+            if (_cluster.Now - since > InquiryAfterMs) _operator.ReadForks();
+            if (_cluster.Now - since > InquiryAfterMs) _faults.Remote?.ConfirmUnfenceable();
             if (!_operator.IsContent) _operator.Restore();
             else if (!cleaned && _cluster.Now - since > 5000) cleaned = Clean(since);
             _cluster.RunFor(PollMs);

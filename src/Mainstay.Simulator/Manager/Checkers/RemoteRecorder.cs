@@ -33,5 +33,15 @@ internal abstract class RemoteRecorder : HostRecorder
     }
 
     protected override bool Works(SimHost host) =>
-        host is SimRemoteHost { IsRunning: true } remote && remote.Owners.Exists(Members.MayOwn) && !Cluster.Ring.IsSilent;
+        host is SimRemoteHost { IsRunning: true } remote
+        && remote.Owners.Exists(Members.MayOwn)
+        && !Cluster.Ring.IsSilent
+        && !HasStopOnBrokenConnection(remote);
+
+    /// <summary>A stop that was sent into the connection of an earlier boot can only fail, so the fault is not over yet.</summary>
+    private bool HasStopOnBrokenConnection(SimRemoteHost host) => Cluster.Nodes.Exists(router =>
+        router.IsRunning
+        && !host.Owners.Contains(router)
+        && router.Core.State?.Data.InFlight.Values.Any(action =>
+            action.Task == "stop" && action.RouterId == router.Id && action.RemoteName == host.Name) == true);
 }

@@ -1,3 +1,6 @@
+using Mainstay.Manager.Core;
+using Mainstay.Simulator.Excusing;
+
 namespace Mainstay.Simulator.Manager;
 
 /// <summary>Makes the trouble that only a cluster with remote nodes can have, and ends it.</summary>
@@ -55,6 +58,20 @@ internal sealed class RemoteFaults(SimCluster cluster, SimOperator people, Prng 
             host.Mend();
             if (host.Machine is null) host.PowerOn(managerStartMs: 0);
             host.StartDaemon();
+        }
+    }
+
+    /// <summary>Switches off and confirms each host that the cluster must fence, but that has no promise and no device.</summary>
+    public void ConfirmUnfenceable()
+    {
+        if (cluster.Nodes.Find(node => node.IsRunning) is not { Core.State: { } state } member) return;
+        foreach (var host in cluster.Remotes.Where(host => host is { HasWatchdog: true, Machine: null, PromisedMs: 0, IsPowered: true }))
+        {
+            var trouble = state.Data.FencingTroubles.GetValueOrDefault(FencingBackOff.Key(host.Name, "off"));
+            if (trouble is not { Devices.Count: 0 } || state.FindRemote(host.Name)?.Remote?.Facts?.SelfResetMs != 0) continue;
+            cluster.LetPass(Excuses.RemoteWithoutPromise, $"{host.Name} cannot be fenced");
+            host.PowerOff();
+            member.Ask(id => new ConfirmFenced(id, host.Name, Force: true, "operator"), _ => host.PowerOn(managerStartMs: 300));
         }
     }
 
