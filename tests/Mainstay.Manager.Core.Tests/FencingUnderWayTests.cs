@@ -44,8 +44,10 @@ public sealed class FencingUnderWayTests
         Assert.Empty(cluster.Violations);
     }
 
-    [Fact]
-    public void A_host_that_boots_faster_than_the_fencing_delay_is_not_fenced_without_end()
+    [Theory]
+    [InlineData(4000, 0)] // It joins during the delay.
+    [InlineData(5010, 2)] // It joins just after the device was called.
+    public void A_host_that_boots_faster_than_the_fencing_delay_is_not_fenced_without_end(int backAfterMs, int fencings)
     {
         var plans = new ServicePlans();
         plans.AddDevice(2, isUnfencing: false);
@@ -58,10 +60,10 @@ public sealed class FencingUnderWayTests
         var victim = cluster.Nodes[0];
         cluster.Devices.BootMs = (4000, 4000);
         victim.PowerOff();
-        cluster.At(4000, victim.PowerOn);
+        cluster.At(backAfterMs, victim.PowerOn);
         cluster.RunFor(120_000);
 
-        Assert.Equal(2, Count(cluster, "DEVICE fence reboot node1"));
+        Assert.Equal(fencings, Count(cluster, "DEVICE fence reboot node1"));
         Assert.Single(cluster.Where("db"));
         Assert.True(cluster.IsIdle(), cluster.Tail());
     }
