@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Client;
 
 namespace Mainstay.Operations.History;
 
@@ -8,21 +9,34 @@ namespace Mainstay.Operations.History;
 /// </summary>
 internal static class DeletionRevisions
 {
+    /// <summary>Ample for the stop of a group with the usual timeouts.</summary>
+    private const int StopSecondsMax = 600;
+
     /// <summary>Whether a deletion removes a resource that a remaining one may depend on.</summary>
     public static bool HasDependents(XDocument before, XDocument after)
     {
         var remaining = CibTree.Resources(after).Select(CibTree.Id).ToHashSet(StringComparer.Ordinal);
         var removed = CibTree.Resources(before).Where(resource => !remaining.Contains(CibTree.Id(resource))).ToList();
-        var ids = removed.Select(CibTree.Id).ToHashSet(StringComparer.Ordinal);
+
+        // What depends on a group depends on its last member too.
+        var needed = removed.SelectMany(resource => resource.AncestorsAndSelf().Where(CibTree.IsResource))
+            .Select(CibTree.Id)
+            .ToHashSet(StringComparer.Ordinal);
         var constraints = CibTree.FindSection(before, "constraints")?.Elements() ?? [];
-        return removed.Exists(LeadsRemainingMember) || constraints.Select(Linked).Any(JoinsBothKinds);
+        return removed.Exists(LeadsRemainingMember) || constraints.Any(TiesRemaining);
 
         bool LeadsRemainingMember(XElement resource) =>
             resource.Parent!.Name.LocalName == "group"
             && resource.ElementsAfterSelf("primitive").Any(member => remaining.Contains(CibTree.Id(member)));
 
-        bool JoinsBothKinds(List<string> linked) => linked.Exists(ids.Contains) && linked.Exists(remaining.Contains);
+        bool TiesRemaining(XElement constraint) =>
+            Named(constraint, "first", "with-rsc").Any(needed.Contains) && Named(constraint, "then", "rsc").Any(remaining.Contains);
     }
+
+    /// <summary>Whether one command can have written both revisions. An earlier <c>resource disable</c> must stay in force.</summary>
+    public static bool MayBeOneCommand(CibRevision first, CibRevision second) =>
+        (first.Origin, first.Client, first.User) == (second.Origin, second.Client, second.User)
+        && second.Written - first.Written <= StopSecondsMax;
 
     /// <summary>Whether the change before a deletion has done nothing but disable what is then deleted.</summary>
     /// <param name="earlier">The configuration before that change.</param>
@@ -35,9 +49,10 @@ internal static class DeletionRevisions
             && XNode.DeepEquals(WithoutRoles(earlier, remaining), WithoutRoles(before, remaining));
     }
 
-    private static List<string> Linked(XElement constraint) =>
+    /// <summary>The resources on one side of an order or a colocation. The members of sets count for both sides.</summary>
+    private static IEnumerable<string> Named(XElement constraint, string ofOrder, string ofColocation) =>
     [
-        .. ((string[])["first", "then", "rsc", "with-rsc"]).Select(constraint.Text).OfType<string>(),
+        .. ((string?[])[constraint.Text(ofOrder), constraint.Text(ofColocation)]).OfType<string>(),
         .. constraint.Descendants("resource_ref").Select(CibTree.Id),
     ];
 

@@ -69,7 +69,7 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
         CheckSingleChange(revision);
         var before = WithoutTrials(log.Read(revision.Previous!));
         var after = WithoutTrials(log.Read(revision));
-        before = IncludeStopOfDeleted(log, revision.Previous!, before, after);
+        before = IncludeStopOfDeleted(log, revision, before, after);
 
         // The cluster has entered its members again after a change that has only removed their entries.
         var isOnlyEntries = !Nodes(before).SetEquals(Nodes(after)) && Nodes(before).SetEquals(Nodes(present));
@@ -79,15 +79,17 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
     }
 
     /// <summary>Returns the configuration to go back to.</summary>
-    private XDocument IncludeStopOfDeleted(RevisionLog log, StoredRevision previous, XDocument before, XDocument after)
+    private XDocument IncludeStopOfDeleted(RevisionLog log, StoredRevision revision, XDocument before, XDocument after)
     {
-        if (!previous.IsSingleChange || !DeletionRevisions.HasDependents(before, after)) return before;
+        var previous = revision.Previous!;
+        if (!previous.IsSingleChange || !DeletionRevisions.MayBeOneCommand(previous.File, revision.File)) return before;
+        if (!DeletionRevisions.HasDependents(before, after)) return before;
         var earlier = WithoutTrials(log.Read(previous.Previous!));
         if (!DeletionRevisions.IsPreparedBy(earlier, before, after)) return before;
         _remarks.Add(Report.Warning(
             "undo-includes-stop",
-            $"revision {previous.Name:revision} is undone too. It disabled the deleted resources, "
-            + $"and they would otherwise stop what depends on them"));
+            $"revision {previous.Name:revision} is undone too, so the deleted resources start again. "
+            + $"It disabled them, and they would otherwise stop what depends on them"));
         return earlier;
     }
 

@@ -66,6 +66,8 @@ public sealed class UndoTests : IDisposable
     [InlineData("", "", false)]
     [InlineData(" --group h", "resource create d ocf:heartbeat:Dummy --group h", true)]
     [InlineData("", "constraint order c then g", true)]
+    [InlineData("", "constraint order g then c", false)]
+    [InlineData(" --group g", "constraint order g then power", true)]
     public void A_deleted_resource_comes_back_enabled_only_if_another_depends_on_it(string place, string tie, bool isEnabled)
     {
         Change(Create + place);
