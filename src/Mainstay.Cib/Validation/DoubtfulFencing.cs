@@ -75,7 +75,8 @@ internal static class DoubtfulFencing
             {
                 return CibProblem.Warning(
                     pair,
-                    Message.Of("fence-map-swapped", $"{name:option} fences {node:node} by switching off {rest:plug}, which is another node"),
+                    Message.Of(
+                        "fence-map-swapped", $"{name:option} fences {node:node} by switching off {rest:plug}, which is another node"),
                     Message.Of("advice-own-plug", "give each node its own plug"));
             }
 

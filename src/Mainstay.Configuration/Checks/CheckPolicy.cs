@@ -19,6 +19,7 @@ public sealed record CheckPolicy
         "clone-option-unsupported", "utilization-not-integer", "utilization-out-of-range",
         "operation-duplicate", "operation-value-invalid", "date-invalid", "date-range-reversed", "date-spec-invalid",
         "node-not-found", "planning-pattern", "service-address-cloned", "address-claimed-twice", "address-of-node",
+        "address-malformed", "address-off-network",
     ];
 
     private static readonly string[] s_warnings =

@@ -16,7 +16,7 @@ public static class ClaimChecks
         {
             if (ClaimOf(primitive) is not { } claim) continue;
             if (IsAddress(primitive) && IsOnSeveralNodes(primitive)) yield return Cloned(primitive, claim);
-            if (firsts.TryAdd(claim, primitive)) continue;
+            if (IsOnLoopback(primitive) || firsts.TryAdd(claim, primitive)) continue;
 
             // The agent's own meta-data make the address unique among its resources.
             var first = firsts[claim];
@@ -51,6 +51,9 @@ public static class ClaimChecks
         }
     }
 
+    /// <summary>The servers behind a load balancer have its address on their loopback devices.</summary>
+    private static bool IsOnLoopback(EffectiveResource primitive) => IsAddress(primitive) && primitive.Parameter("nic") == "lo";
+
     private static bool IsDisabled(EffectiveResource primitive) =>
         string.Equals(primitive.Meta("target-role"), "Stopped", StringComparison.OrdinalIgnoreCase);
 
@@ -75,7 +78,7 @@ public static class ClaimChecks
         if (address.Element.Ancestors("clone").FirstOrDefault() is not { } element) return false;
         var clone = EffectiveResource.Of(element);
         if (clone.Meta("clone-max") == "1" || CibBoolean.IsTrue(clone.Meta("globally-unique"))) return false;
-        return address.Parameter("nic") != "lo" && !CibBoolean.IsTrue(address.Parameter("lvs_support"));
+        return !IsOnLoopback(address) && !CibBoolean.IsTrue(address.Parameter("lvs_support"));
     }
 
     private static Report Cloned(EffectiveResource primitive, string address) => primitive.Provider == "mainstay"

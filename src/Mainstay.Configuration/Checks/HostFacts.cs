@@ -1,3 +1,4 @@
+using System.Net;
 using Mainstay.Agents;
 
 namespace Mainstay.Configuration.Checks;
@@ -24,6 +25,9 @@ public sealed class HostFacts(IAgentCatalog catalog)
 
     /// <summary>Gives the node or arbiter that has an address in the ring's configuration, or null.</summary>
     public Func<string, string?> RingOwnerOf { get; init; } = static _ => null;
+
+    /// <summary>Says whether an address lies in the network of one of this host's interfaces.</summary>
+    public Func<IPAddress, bool> HasNetworkOf { get; init; } = HostNetworks.Contain;
 
     /// <summary>Whether systemd can be asked about its units.</summary>
     public bool HasSystemd => Standards.Contains("systemd", StringComparer.Ordinal);

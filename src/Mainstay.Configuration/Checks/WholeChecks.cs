@@ -24,7 +24,9 @@ internal static class WholeChecks
 
         var before = CibTree.FindSection(previous.Document, "resources");
         var resources = CibTree.FindSection(next.Document, "resources");
-        return found.Concat(CheckNewNodes(previous, next)).Concat(ClaimChecks.CheckNew(before, resources, next.Host));
+        return found.Concat(CheckNewNodes(previous, next))
+            .Concat(ClaimChecks.CheckNew(before, resources, next.Host))
+            .Concat(NewAddressChecks.Check(before, resources, next.Host));
     }
 
     private static List<Report> Find(CheckedCib cib)

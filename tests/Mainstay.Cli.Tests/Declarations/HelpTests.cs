@@ -17,6 +17,7 @@ public sealed class HelpTests
             """
             Options:
               --yes                     Do not ask for confirmation.
+              --force                   Go on although the node runs the cluster.
 
             Examples:
               pcs stonith confirm node2

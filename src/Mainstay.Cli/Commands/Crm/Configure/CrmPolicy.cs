@@ -8,6 +8,7 @@ internal static class CrmPolicy
         .WarningsOnly()
         .With(Treatment.Warning, "fence-operation-unused")
         .With(Treatment.Error, "agent-not-installed", "unit-unchecked", "template-not-found")
+        .With(Treatment.Error, "address-malformed", "address-off-network")
         .With(Treatment.Error, "planning-pattern", "address-of-node", "address-claimed-twice")
         .With(Treatment.Error, "parameter-missing", "parameter-unknown", "parameter-not-unique", "parameter-too-long")
         .With(Treatment.Error, "property-value-invalid", "setting-value-invalid", "role-needs-promotable")

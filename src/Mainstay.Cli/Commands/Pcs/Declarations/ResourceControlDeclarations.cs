@@ -24,6 +24,7 @@ internal static class ResourceControlDeclarations
                 "Wait until the cluster has settled, and fail if a resource does not run. The default limit is "
                     + "one hour."),
             DryRun,
+            Flag("force", "Go on although another enabled resource manages the same address."),
         ],
         Examples = [new("resource enable web --wait")],
     };

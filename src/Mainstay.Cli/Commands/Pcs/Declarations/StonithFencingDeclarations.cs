@@ -141,7 +141,7 @@ internal static class StonithFencingDeclarations
             If the node still runs or can reach shared storage, the services run twice and can destroy their data. A
             node that does not answer is not proof: check its power.
             """,
-        Options = [Yes, Flag("force", "Go on although the node answers and runs the cluster.")],
+        Options = [Yes, Flag("force", "Go on although the node runs the cluster.")],
         Examples = [new("stonith confirm node2")],
     };
 
