@@ -58,6 +58,12 @@ internal sealed class PlannedFuture
     /// <summary>Whether to mark the moves that a default stickiness would prevent. That takes a second plan.</summary>
     public bool MarksNeedlessMoves { get; init; }
 
+    /// <summary>Null if the scheduler cannot read the present configuration, which the change may be about to repair.</summary>
+    private ClusterState? PresentState => field ??=
+        PlanningInput.Prepare(CibDocument.FromRoot(new XElement(_present.Root!)), out _) is { } cib
+            ? Planner.ReadState(cib, _options)
+            : null;
+
     /// <summary>A copy of a CIB in the form that the scheduler reads.</summary>
     public static CibDocument Upgraded(XDocument cib) =>
         PlanningInput.Prepare(CibDocument.FromRoot(new XElement(cib.Root!)), out var problems)
@@ -156,6 +162,13 @@ internal sealed class PlannedFuture
             doubts.ForEach(_warnings.Doubt);
         }
 
+        if (_session.Source.IsLive && EndsMaintenance(end.State))
+        {
+            _warnings.Doubt(Message.Of(
+                "preview-was-unwatched",
+                "the cluster has not watched the services that it takes back, and it recovers any that were stopped or moved by hand"));
+        }
+
         var idle = Idle(end.State).Take(MoveList.ExplainedMax).ToList();
         if (idle.Count == 0) return _moves.Moves;
         var cluster = new PlannedCluster(end.Cib, _options, showsLines: false);
@@ -182,15 +195,23 @@ internal sealed class PlannedFuture
     private static ApiException NotFound(string id) =>
         new(ApiCodes.NotFound, Message.Of("preview-resource-not-found", $"there is no resource '{id:id}'"));
 
+    private bool EndsMaintenance(ClusterState end)
+    {
+        if (PresentState is not { } present) return false;
+        var unwatched = present.Resources.SelectMany(ResourceStatus.Primitives)
+            .Where(primitive => primitive is { IsManaged: false, IsBlocked: false })
+            .Select(ResourceStatus.Name)
+            .ToHashSet(StringComparer.Ordinal);
+        return end.Resources.SelectMany(ResourceStatus.Primitives)
+            .Any(primitive => primitive.IsManaged && unwatched.Contains(ResourceStatus.Name(primitive)));
+    }
+
     /// <summary>The new resources that stay down as a whole, and then the new members and enabled resources.</summary>
     private IEnumerable<ClusterResource> Idle(ClusterState end)
     {
         var whole = end.Resources.Where(StaysDown).ToList();
-
-        // The change may be the repair of a configuration that the scheduler cannot read.
-        var cib = PlanningInput.Prepare(CibDocument.FromRoot(new XElement(_present.Root!)), out _);
-        if (cib is null) return whole;
-        var parts = ChangeReach.WantedInVain(Planner.ReadState(cib, _options), end);
+        if (PresentState is not { } present) return whole;
+        var parts = ChangeReach.WantedInVain(present, end);
         return whole.Concat(parts.Except(whole.SelectMany(ResourceStatus.Primitives)));
     }
 
