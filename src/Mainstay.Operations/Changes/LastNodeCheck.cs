@@ -1,6 +1,6 @@
 using Mainstay.Operations.Health;
 
-namespace Mainstay.Operations.Nodes;
+namespace Mainstay.Operations.Changes;
 
 /// <summary>Tells an administrator that a standby has left no node for the services.</summary>
 public static class LastNodeCheck

@@ -4,9 +4,9 @@ using System.Xml.Linq;
 using Mainstay.Cli.Commands.Pcs.Resources;
 using Mainstay.Cli.Text.Listings;
 using Mainstay.Cli.Text.Scripts;
+using Mainstay.Operations.Changes;
 using Mainstay.Operations.Definitions;
 using Mainstay.Operations.Local;
-using Mainstay.Operations.Nodes;
 
 namespace Mainstay.Cli.Commands.Pcs.Nodes;
 
