@@ -28,6 +28,7 @@ public sealed class HealthRulesTests
         ["fencing-off///"] = cluster => cluster.Set("options", "stonith-enabled", "false"),
         ["maintenance-mode///"] = cluster => cluster.Set("options", "maintenance-mode", "true"),
         ["all-resources-stopped///"] = cluster => cluster.Set("options", "stop-all-resources", "true"),
+        ["quorum-ignored///"] = cluster => cluster.Set("options", "no-quorum-policy", "ignore"),
         ["node-maintenance/n2//"] = cluster => cluster.Set("n2-set", "maintenance", "true"),
         ["resource-unmanaged//web/"] = cluster => cluster.Set("web-meta", "is-managed", "false"),
         ["move-constraint//web/cli-prefer-web"] =
@@ -102,6 +103,17 @@ public sealed class HealthRulesTests
 
         Assert.Equal(HealthSeverity.Warning, Assert.Single(report.Findings, finding => finding.Key == key).Severity);
         Assert.Equal(1, HealthText.ExitCode(report.Verdict));
+    }
+
+    [Fact]
+    public void A_disabled_service_is_named_but_is_no_fault()
+    {
+        _cluster.Set("web-meta", "target-role", "Stopped");
+
+        var report = _cluster.Check();
+
+        Assert.Equal(HealthSeverity.Notice, Assert.Single(report.Findings, finding => finding.Key == "service-disabled//web/").Severity);
+        Assert.Equal(0, HealthText.ExitCode(report.Verdict));
     }
 
     [Fact]

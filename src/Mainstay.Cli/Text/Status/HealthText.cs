@@ -79,6 +79,8 @@ internal static class HealthText
             _ when report.Emergency is { } emergency => $"{OneLine(emergency.Cause).TrimEnd('.')}. {OneLine(emergency.Consequence)}",
             [] when report.Findings.Any(finding => finding.Accepted is not null) =>
                 $"The checks have found no fault besides the accepted findings. {NotChecked(report)}".TrimEnd(),
+            [] when report.Findings.Any(finding => finding.Code == "service-disabled") =>
+                $"Some services are disabled. The others run, and would survive the loss of any one node. {NotChecked(report)}".TrimEnd(),
             [] => $"All services run, and they would survive the loss of any one node. {NotChecked(report)}".TrimEnd(),
             [var only] => OneLine(only.Summary),
             [var first, ..] => $"{OneLine(first.Summary)} ({faults.Count - 1} more)",

@@ -1,5 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Operations.Local;
+using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 
 namespace Mainstay.Operations.Health.Rules;
@@ -32,12 +33,17 @@ internal static class ClusterRules
         }
 
         var properties = cluster.State.Options.Values!;
-        if (properties.Boolean("maintenance-mode"))
+        if (properties.Boolean("maintenance-mode")) yield return OfMaintenance(cluster.State);
+
+        // Of two nodes without an arbiter, each has quorum by itself anyway.
+        var hasMajorities = cluster.HasQuorumDevice || cluster.State.Nodes.Count(node => !node.IsRemoteOrGuest) > 2;
+        if (hasMajorities && properties.Choice("no-quorum-policy") == "ignore")
         {
-            var summary = Message.Of("problem-maintenance-mode", "The cluster is in maintenance: nothing is recovered.");
-            yield return new HealthFinding("maintenance-mode", Warning, HealthArea.Cluster, summary)
+            var summary = Message.Of(
+                "health-quorum-ignored", "With no-quorum-policy=ignore, a node that is cut off can fence the healthy ones.");
+            yield return new HealthFinding("quorum-ignored", Warning, HealthArea.Cluster, summary)
             {
-                Command = "mainstay property set maintenance-mode=false",
+                Command = "mainstay property set no-quorum-policy=stop",
             };
         }
 
@@ -49,5 +55,26 @@ internal static class ClusterRules
                 Command = "mainstay property set stop-all-resources=false",
             };
         }
+    }
+
+    /// <summary>The end of a maintenance fences a node that has left with running services, so that node must start first.</summary>
+    private static HealthFinding OfMaintenance(ClusterState state)
+    {
+        var absent = state.Resources.SelectMany(ResourceStatus.Primitives)
+            .Where(primitive => primitive.AgentClass != "stonith")
+            .SelectMany(primitive => primitive.ActiveNodes)
+            .FirstOrDefault(node => node is { Online: false, IsRemoteOrGuest: false });
+        var summary = absent is null
+            ? Message.Of("problem-maintenance-mode", "The cluster is in maintenance: nothing is recovered.")
+            : Message.Of(
+                "health-maintenance-absent-node",
+                $"The cluster is in maintenance, and {absent:node} has left with its services running. "
+                + $"Start it before you end the maintenance, or it is fenced.");
+        return new HealthFinding("maintenance-mode", Warning, HealthArea.Cluster, summary)
+        {
+            Command = absent is null
+                ? "mainstay property set maintenance-mode=false"
+                : HealthRules.Command("mainstay cluster start", absent.Name),
+        };
     }
 }

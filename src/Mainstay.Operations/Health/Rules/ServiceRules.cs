@@ -95,6 +95,10 @@ internal sealed class ServiceRules(ClusterFacts cluster)
         primitive is { IsRemoved: false, IsImplicit: false, AgentClass: not "stonith" }
         && !ResourceStatus.IsDisabled(primitive);
 
+    /// <summary>This may be on purpose, but a restart or a deletion that was killed leaves the same state.</summary>
+    private static bool IsSwitchedOff(ClusterResource primitive) =>
+        primitive is { IsRemoved: false, IsImplicit: false, AgentClass: not "stonith" } && ResourceStatus.IsDisabled(primitive);
+
     private static bool LacksPrimary(ClusterResource service, List<ClusterResource> primitives) =>
         service.IsPromotable
         && (service.Meta["promoted-max"] ?? service.Meta["master-max"]) != "0"
@@ -112,6 +116,12 @@ internal sealed class ServiceRules(ClusterFacts cluster)
 
         if (all.Find(RunsTwice) is { } twice) yield return OfSecondCopy(service, twice);
         var wanted = all.FindAll(IsWanted);
+        if (all.Exists(IsSwitchedOff))
+        {
+            yield return Finding(service.Id, "service-disabled", Notice, "mainstay resource enable", Message.Of(
+                "health-service-disabled", $"{service.Id:resource} is disabled, wholly or in part, so the cluster keeps it stopped."));
+        }
+
         if (OfUnmanaged(service, wanted) is { } unmanaged) yield return unmanaged;
         if (cluster.State.Options.Values!.Boolean("stop-all-resources")) yield break;
 
