@@ -33,6 +33,12 @@ internal sealed partial class ReplicatedState
     /// <summary>Whether a member other than this one is connected to a remote node.</summary>
     public bool HasOtherOwner(string node, uint member) => FindRemote(node)?.Remote is { Owner: not 0 } remote && remote.Owner != member;
 
+    /// <summary>A lost owner that has missed the beginning of the maintenance takes the stand-in's arrival for a failure.</summary>
+    private bool MayHaveStandIn(string node, uint lostOwner) =>
+        Data.AllSpeakRelease5
+        && FindRemote(node)?.Remote is { IsInMaintenance: true, IsUp: true, Owner: 0, Facts.SelfResetMs: > 0 } remote
+        && remote.LastOwner == lostOwner;
+
     /// <summary>
     /// Erases a new member's failures of connections that another member holds by now. The scheduler would take them for
     /// failures of the present connections, and would fence healthy nodes.
@@ -42,7 +48,8 @@ internal sealed partial class ReplicatedState
         var held = (hello.Connections ?? []).Select(connection => connection.Node).ToHashSet(StringComparer.Ordinal);
         foreach (var (connection, history) in newcomer.History.ToList())
         {
-            if (!history.IsConnection || held.Contains(connection) || !HasOtherOwner(connection, newcomer.Id)) continue;
+            if (!history.IsConnection || held.Contains(connection)) continue;
+            if (!HasOtherOwner(connection, newcomer.Id) && !MayHaveStandIn(connection, newcomer.Id)) continue;
             if (LocalRest.IsStopped(history) && !HasFailure(history, operation: null, intervalMs: null)) continue;
             newcomer.History.Remove(connection);
             ClearFailures(newcomer, connection, operation: null, intervalMs: null);
