@@ -79,6 +79,9 @@ public sealed class CampaignSeedTests
     [InlineData(401536920232815UL, "--profile=remote --time=2m --bursts=50")] // Both sides of a split go on with one fencing.
     [InlineData(401536920232882UL, "--profile=remote --time=2m --bursts=50")] // A stop goes into the connection of an earlier boot.
     [InlineData(3657272312235869UL, "--profile=combined --bursts=50")] // A remote node was connected while self-fencing was off.
+    [InlineData(2693136033043005UL, "--profile=remote --time=2m --bursts=50")] // A member joins with a failed probe of a machine.
+    [InlineData(2693136033043376UL, "--profile=remote --time=2m --bursts=50")] // A maintenance ends with a dead service and no owner.
+    [InlineData(1669864171498008UL, "--profile=combined --bursts=50")] // An owner that has missed a maintenance meets the stand-in.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -86,7 +86,7 @@ internal static class Excuses
 
     public static Excuse RemoteAgentFailed { get; } = Define(
         "remote-agent-failed", "cluster", "HEALTHY-2",
-        "A remote host in maintenance is fenced after an action has failed on it, and it has lost its owner.",
+        "A remote host in maintenance is fenced after an action or a service has failed on it, and it has lost its owner.",
         new StatedReason("The failed service must be stopped, and no member connects to a node in maintenance."));
 
     public static Excuse RemoteStillBanned { get; } = Define(

@@ -15,8 +15,14 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
     /// <summary>The hosts whose connections a failed start from an earlier episode still bans from a member.</summary>
     private readonly HashSet<SimHost> _banned = [];
 
-    /// <summary>The hosts on which an action has failed.</summary>
+    /// <summary>The hosts on which an action or a service has failed.</summary>
     private readonly HashSet<SimHost> _withFailures = [];
+
+    /// <summary>The hosts that have been without an owner during a maintenance.</summary>
+    private readonly HashSet<SimHost> _stranded = [];
+
+    /// <summary>The machines with a failure on a member without quorum. The others learn of it only when that member joins.</summary>
+    private readonly HashSet<string> _failedApart = new(StringComparer.Ordinal);
 
     /// <summary>The member to which each machine was last told to migrate.</summary>
     private readonly Dictionary<string, string> _destinations = new(StringComparer.Ordinal);
@@ -35,6 +41,8 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
         base.Recovered();
         _inStandby.Clear();
         _withFailures.Clear();
+        _stranded.Clear();
+        _failedApart.Clear();
         _destinations.Clear();
         _sources.Clear();
         _lostMigrations.Clear();
@@ -52,7 +60,11 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
         Look();
     }
 
-    public override void Crashed(SimService service) => FailGuestIn(service.Id);
+    public override void Crashed(SimService service)
+    {
+        _withFailures.Add(service.Node);
+        FailGuestIn(service.Id);
+    }
 
     public override void PoweredOff(SimHost node)
     {
@@ -65,6 +77,7 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
         var isAnswer = run.Action.Name == "monitor" && run.ExitCode is 7 or 8;
         if (run.ExitCode == 0 || isAnswer) return;
         _withFailures.Add(run.Node);
+        if (run.Node is SimNode member && !Cluster.Ring.IsQuorate(member)) _failedApart.Add(run.Action.ResourceId);
         FailGuestIn(run.Action.ResourceId);
         base.Ended(run);
     }
@@ -85,7 +98,7 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
     public override void Resetting(SimHost node) => Check(node, "reset", null);
 
     public override void Switching(SimHost target) =>
-        Check(target, "fenced", _withFailures.Contains(target) && IsStranded(target) ? Excuses.RemoteAgentFailed : null);
+        Check(target, "fenced", _withFailures.Contains(target) && WasStranded(target) ? Excuses.RemoteAgentFailed : null);
 
     protected override void Observe()
     {
@@ -93,8 +106,12 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
         foreach (var host in Cluster.Remotes)
         {
             if (host.Carrier is { } carrier && !Cluster.Ring.IsQuorate(carrier)) Ledger.NoteFaultUntilBoot(host);
+            if (_withFailures.Contains(host) && IsStranded(host)) _stranded.Add(host);
         }
     }
+
+    /// <summary>The plan that ends a maintenance orders the fencing, so the device acts after that end.</summary>
+    private bool WasStranded(SimHost host) => _stranded.Contains(host) || IsStranded(host);
 
     /// <summary>Whether a node in maintenance has lost its owner. No member connects to it then.</summary>
     private bool IsStranded(SimHost host) => Cluster.Nodes.Exists(member =>
@@ -107,10 +124,11 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
 
     private void Check(SimHost host, string fate, Excuse? excuse)
     {
-        if (host is not SimRemoteHost) return;
+        if (host is not SimRemoteHost remote) return;
         Look();
         var grounds = excuse is null ? Grounds.None : Grounds.Excused(excuse);
         grounds = grounds.Or(Ledger.GroundsToFence(host));
+        if (_failedApart.Contains(remote.Machine ?? "")) grounds = grounds.Or(Grounds.Excused(Excuses.EarlierFault));
         if (_banned.Contains(host)) grounds = grounds.Or(Grounds.Excused(Excuses.RemoteStillBanned));
         Judge(grounds, "HEALTHY-2", $"{host.Name} is {fate} although it is healthy");
     }
