@@ -11,6 +11,12 @@ namespace Mainstay.Operations.Cluster;
 /// <summary>Adds, removes and renames nodes while services run (spec/pcsd-protocol.md section 3.4).</summary>
 public sealed class ClusterMembers(HostSession session)
 {
+    /// <summary>
+    /// The ids of removed nodes that still have the cluster's files. Such a host can boot again, and the arbiter could not
+    /// tell it from a successor with the same id.
+    /// </summary>
+    private readonly List<string?> _idsStillHeld = [];
+
     /// <summary>Makes a host a node. It does not start the cluster there.</summary>
     public void Add(NewNode node)
     {
@@ -205,6 +211,7 @@ public sealed class ClusterMembers(HostSession session)
     private void Remove(IReadOnlyList<string> names, bool isReplaced)
     {
         var change = RingChange.OfCluster(session);
+        var nodesBefore = change.Conf.Nodes.ToList();
         var leaving = PrepareRemoval(change, names, isReplaced);
         var peers = session.Peers;
 
@@ -219,6 +226,7 @@ public sealed class ClusterMembers(HostSession session)
         peers.Tell(leaving.Where(name => !peers.IsLocal(name)), PeerFiles.KnownHostsChange([], change.Conf.NodeNames));
         foreach (var name in names.Except(leaving, StringComparer.Ordinal))
         {
+            _idsStillHeld.Add(nodesBefore.Find(node => node.NodeName == name)?["nodeid"]);
             session.Emit(Report.Warning(
                 "removed-node-keeps-files", $"{name:node} still has the cluster's files: run 'cluster destroy' there"));
         }
@@ -243,7 +251,8 @@ public sealed class ClusterMembers(HostSession session)
                 "node-address-count", $"the cluster has {links.Count:links} link(s): give one 'addr=' for each");
         }
 
-        var id = Enumerable.Range(1, int.MaxValue).First(number => conf.Nodes.All(other => other["nodeid"] != $"{number}"));
+        var taken = conf.Nodes.Select(other => other["nodeid"]).Concat(_idsStillHeld).ToList();
+        var id = Enumerable.Range(1, int.MaxValue).First(number => !taken.Contains($"{number}"));
         var node = conf.Require("nodelist").Add("node");
         foreach (var (link, address) in links.Zip(addresses)) node.Set($"ring{link}_addr", address);
         node.Keys.AddRange([new("name", name), new("nodeid", $"{id}")]);
