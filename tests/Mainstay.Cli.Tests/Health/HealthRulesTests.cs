@@ -106,6 +106,15 @@ public sealed class HealthRulesTests
     }
 
     [Fact]
+    public void Nobody_is_advised_to_end_the_maintenance_of_an_unfinished_release()
+    {
+        _cluster.Set("web-meta", "maintenance", "true");
+        _cluster.Constrain($"<rsc_location id='web-{Cib.ProtectedUnits.ReleaseSuffix}' rsc='web' node='n1' score='-INFINITY'/>");
+
+        Assert.DoesNotContain(_cluster.Check().Findings, finding => finding.Code == "resource-unmanaged");
+    }
+
+    [Fact]
     public void A_disabled_service_is_named_but_is_no_fault()
     {
         _cluster.Set("web-meta", "target-role", "Stopped");

@@ -44,11 +44,14 @@ internal static class OperationRules
             var summary = monitors.Count == 0
                 ? Message.Of("health-unmonitored", $"{definition.Id:resource} has no monitor, so it is unknown whether it still runs.")
                 : Message.Of("health-primary-unmonitored", $"{definition.Id:resource} has no monitor for its promoted role.");
+            var addition = HealthRules.Command("mainstay resource op add", definition.Id)
+                + (monitors.Count == 0 ? " monitor interval=30s" : " monitor interval=9s role=Promoted");
+            var isSwitchedOff = monitors.Count == 0 && definition.Operations.Any(operation =>
+                operation.Text("name") == "monitor" && CibBoolean.Parse(operation.Text("enabled")) == false);
             yield return new HealthFinding("service-unmonitored", Warning, HealthArea.Service, summary)
             {
                 Resource = definition.Id,
-                Command = HealthRules.Command("mainstay resource op add", definition.Id)
-                    + (monitors.Count == 0 ? " monitor interval=30s" : " monitor interval=9s role=Promoted"),
+                Command = isSwitchedOff ? $"{HealthRules.Command("mainstay resource manage", definition.Id)} --monitor" : addition,
             };
         }
     }

@@ -172,6 +172,10 @@ internal sealed class ServiceRules(ClusterFacts cluster)
             && !primitive.ActiveNodes.Any(node => node.Maintenance));
         if (primitive is null) return null;
 
+        // So is an unfinished 'unprotect'. The end of its maintenance would stop the service.
+        var release = $"{service.Id}-{Cib.ProtectedUnits.ReleaseSuffix}";
+        if (Constraints.Any(constraint => constraint.Id() == release)) return null;
+
         var summary = Message.Of(
             "health-resource-unmanaged", $"The cluster does not manage {service.Id:resource}, so it is not recovered.");
         var finding = Finding(service.Id, "resource-unmanaged", Warning, "mainstay resource manage", summary);
