@@ -70,12 +70,16 @@ public static class AgentActions
         ResourceSelection selection, XElement primitive, string node, DirectAction action)
     {
         var canDisturb = action.Task is "start" or "demote" or "promote";
-        if (action.IsForced || !canDisturb || !CibTree.IsClone(CibTree.Outermost(primitive))) return;
-        if (!selection.Locations().Any(location => location.Node == node)) return;
+        if (action.IsForced || !canDisturb) return;
+        var places = selection.Locations().Select(location => location.Node).ToList();
+        var isClone = CibTree.IsClone(CibTree.Outermost(primitive));
+        var wouldRunTwice = action.Task == "start" && !CibEditor.IsFile(selection.Context) && !places.Contains(node);
+        var active = places.Find(place => isClone ? place == node : wouldRunTwice);
+        if (active is null) return;
         var report = Report.Error(
             "native-resource-active",
             $"It is not safe to {action.Task:task} {selection.Id:resource} here: the cluster says that it is active "
-            + $"on {node:node} already. Stop it first (target-role=Stopped), or give --force");
+            + $"on {active:node} already. Stop it first (target-role=Stopped), or give --force");
         throw new CommandFailure(report.WithForceNamed(), NativeExit.Unsafe);
     }
 

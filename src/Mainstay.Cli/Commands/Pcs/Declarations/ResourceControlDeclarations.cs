@@ -319,7 +319,7 @@ internal static class ResourceControlDeclarations
         Options =
         [
             Flag("full", "Show more of the agent's output."),
-            Flag("force", "Run the action on a clone although it is active on this node."),
+            Flag("force", "Start a resource that is active on another node, or a clone that is active on this one."),
         ],
         Examples = [new("resource debug-start server --full")],
     };
