@@ -82,6 +82,7 @@ public sealed class CampaignSeedTests
     [InlineData(2693136033043005UL, "--profile=remote --time=2m --bursts=50")] // A member joins with a failed probe of a machine.
     [InlineData(2693136033043376UL, "--profile=remote --time=2m --bursts=50")] // A maintenance ends with a dead service and no owner.
     [InlineData(1669864171498008UL, "--profile=combined --bursts=50")] // An owner that has missed a maintenance meets the stand-in.
+    [InlineData(2322787814879955UL, "--profile=remote --time=2m")] // A failed start bans a connection from the only member left.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -117,6 +117,15 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
     private bool IsStranded(SimHost host) => Cluster.Nodes.Exists(member =>
         member.IsRunning && member.Core.State?.FindRemote(host.Name)?.Remote is { IsInMaintenance: true, Owner: 0 });
 
+    /// <summary>Whether a fault of the host has failed the start of its connection on each member that could still hold it.</summary>
+    private bool IsBannedEverywhere(SimHost host)
+    {
+        var failCount = $"fail-count-{host.Name}#start_0";
+        var able = Cluster.Nodes.FindAll(member => member.IsRunning && Members.MayOwn(member));
+        return Ledger.Contains(host) && able.Count > 0 && able.TrueForAll(member =>
+            member.Core.GetAttributes().Any(attribute => attribute.Node == member.Name && attribute.Name == failCount));
+    }
+
     private void FailGuestIn(string machine)
     {
         foreach (var guest in Cluster.Remotes.Where(host => host.Machine == machine)) Fail(guest);
@@ -129,7 +138,7 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
         var grounds = excuse is null ? Grounds.None : Grounds.Excused(excuse);
         grounds = grounds.Or(Ledger.GroundsToFence(host));
         if (_failedApart.Contains(remote.Machine ?? "")) grounds = grounds.Or(Grounds.Excused(Excuses.EarlierFault));
-        if (_banned.Contains(host)) grounds = grounds.Or(Grounds.Excused(Excuses.RemoteStillBanned));
+        if (_banned.Contains(host) || IsBannedEverywhere(host)) grounds = grounds.Or(Grounds.Excused(Excuses.RemoteStillBanned));
         Judge(grounds, "HEALTHY-2", $"{host.Name} is {fate} although it is healthy");
     }
 }
