@@ -36,6 +36,7 @@ internal sealed partial class TransitionEngine
         if (firing.Refused.FindRival(run, step, _families) is { } later) return Wait.ForCopy(later, "start", state);
         if (ConnectionOrders.AwaitsConnection(run, step, state)) return Wait.ForConnection(action.NodeName);
         if (run.UnseenGuests.Delay(step, nodeId, state)) return Wait.ForUnseenGuest();
+        if (UnseenGuests.FindUnseenReplica(step, nodeId, state) is { } replica) return Wait.ForConnection(replica);
         if (run.UnaskedRemotes.FindAwaited(step, nodeId, state) is { } unasked) return Wait.ForConnection(unasked);
         if (AwaitedProbes.Delay(run, step, nodeId, state, _families)) return Wait.ForProbe(step.AwaitedProbe!);
         if (BegunMigrations.FindWait(run, step, nodeId, state) is { } migration) return migration;

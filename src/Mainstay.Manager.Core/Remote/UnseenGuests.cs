@@ -8,6 +8,8 @@ namespace Mainstay.Manager.Core;
 /// </summary>
 internal sealed class UnseenGuests
 {
+    private static readonly char[] s_digits = [.. "0123456789"];
+
     private readonly HashSet<string> _machines;
     private readonly List<Step> _proofs = [];
     private Step? _awaited;
@@ -36,6 +38,32 @@ internal sealed class UnseenGuests
         _awaited = _proofs.FindLast(proof => proof.IsOpen);
         return _awaited is not null;
     }
+
+    /// <summary>
+    /// The replica of a bundle that may hold the promoted instance, if a step would promote another one; otherwise null. A probe
+    /// has found its container running, and nobody has looked inside. A plan goes on without a connection that it cannot start.
+    /// </summary>
+    public static string? FindUnseenReplica(Step step, uint nodeId, ReplicatedState state)
+    {
+        if (step.Action.Task != "promote" || !state.Data.AllSpeakRelease5) return null;
+        if (state.Data.Nodes.GetValueOrDefault(nodeId) is not { Remote.Facts.Container: { } container } guest) return null;
+        if (state.ConfiguredRemotes.Find(guest.Name)?.Kind != RemoteNodeKind.Bundle) return null;
+
+        // The containers and the nodes of a bundle differ only in the number at the end of their names.
+        var containerStem = container.TrimEnd(s_digits);
+        foreach (var copy in state.Copies.All.Where(copy => copy.Resource.TrimEnd(s_digits) == containerStem))
+        {
+            var replica = guest.Name.TrimEnd(s_digits) + copy.Resource[containerStem.Length..];
+            if (!state.ConfiguredRemotes.Contains(replica) || state.FindRemote(replica)?.Remote?.Facts is not null) continue;
+            var host = state.Data.Nodes[copy.NodeId];
+            if (host.IsMember && !HasActedOn(copy.Resource, host) && !IsBeingStarted(copy, state)) return replica;
+        }
+
+        return null;
+    }
+
+    private static bool IsBeingStarted(PossibleCopy copy, ReplicatedState state) => state.Data.InFlight.Values.Any(action =>
+        action.Task == "start" && action.ResourceId == copy.Resource && action.NodeId == copy.NodeId);
 
     /// <summary>Whether a step starts or promotes a service that may run on a node that the cluster has not seen.</summary>
     public static bool MayMakeUnseenCopy(Step step, uint nodeId, ReplicatedState state)
