@@ -3,9 +3,10 @@ using Mainstay.Cib;
 namespace Mainstay.Manager.Core;
 
 /// <summary>
-/// Breaks the cycles in the scheduler's graph where that is safe. Only a stop or a demotion ever loses an input, so no service
-/// can run twice because of it. It keeps all that makes it safe: fencings, notifications, the stops of its dependents, and the
-/// connection to its own node. A cycle without such an input stays, and is reported (<see cref="WaitKind.Cycle"/>).
+/// Breaks the cycles in the scheduler's graph where that is safe. Only a stop, a demotion or the migration of a connection ever
+/// loses an input, so no service can run twice because of it. It keeps all that makes it safe: fencings, notifications, the
+/// stops of its dependents, and the connection to its own node.
+/// A cycle without such an input stays, and is reported (<see cref="WaitKind.Cycle"/>).
 /// </summary>
 internal static class CycleBreaking
 {
@@ -46,7 +47,10 @@ internal static class CycleBreaking
     private static void Break(List<Step> cycle, HashSet<string> handOvers)
     {
         var members = cycle.ToDictionary(step => step.Action.Id);
-        var stops = cycle.FindAll(step => step.Action.Task is "stop" or "demote");
+
+        // The migration of a connection inherits the inputs of its stop.
+        var stops = cycle.FindAll(step =>
+            step.Action.Task is "stop" or "demote" || (step.Action.Task == "migrate_to" && IsOfConnection(step)));
         foreach (var kind in Enum.GetValues<Dispensable>())
         {
             foreach (var stop in stops) stop.Inputs = [.. stop.Inputs.Where(input => !MustGo(input, stop, kind))];
