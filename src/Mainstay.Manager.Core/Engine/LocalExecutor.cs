@@ -225,7 +225,9 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     public void Forget(string resource, CoreOutbox outbox, bool mayStillRun = false)
     {
         _own.History.Remove(resource);
-        _reloadActions.Remove(resource);
+
+        // A reload that was planned before a refresh still needs its name.
+        if (!mayStillRun) _reloadActions.Remove(resource);
         DropAnswered(action => action.ResourceId == resource && action.IntervalMs > 0);
         outbox.Add(new ForgetResource(resource) { MayStillRun = mayStillRun });
     }
@@ -330,6 +332,7 @@ internal sealed class LocalExecutor(string nodeName, uint nodeId)
     /// <summary>Creates the result for a recurring action that has ended without a result of its own.</summary>
     private ResultCommand Cancelled(string transitionKey, string resource, string operation, long interval, long wallMs)
     {
+        ReplicatedState.KeepFailureOvercome(_own, resource, operation, interval);
         ReplicatedState.RemoveRecurring(_own, resource, operation, interval);
         return new ResultCommand
         {

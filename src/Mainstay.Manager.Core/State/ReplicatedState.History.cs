@@ -59,6 +59,7 @@ internal sealed partial class ReplicatedState
         if (isForgotten) Trigger();
         if (command.IsCancelled || isForgotten)
         {
+            if (Data.AllSpeakRelease5) KeepFailureOvercome(node, command.ResourceId, record.Operation, record.IntervalMs);
             RemoveRecurring(node, command.ResourceId, record.Operation, record.IntervalMs);
             StatusChanged();
             if (action is not null) effects.Add(new ActionEnded(action, IsSuccess: true));
@@ -194,6 +195,20 @@ internal sealed partial class ReplicatedState
         record.Operation is not ("reload" or "reload-agent") ? record.Operation : record.Status == 0 ? "start" : "monitor";
 
     private static void Put(ResourceHistory history, string id, OperationRecord record) => history.Entries[id] = record with { Id = id };
+
+    /// <summary>
+    /// A monitor that has succeeded again after a failure is about to lose its entry, as at the beginning of a maintenance. The
+    /// failure would then be the newest result, and a healthy service would be recovered. So it moves before the last start.
+    /// </summary>
+    internal static void KeepFailureOvercome(NodeRecord node, string resource, string operation, long intervalMs)
+    {
+        if (!node.History.TryGetValue(resource, out var history)) return;
+        var success = history.Entries.GetValueOrDefault($"{resource}_{operation}_{intervalMs}");
+        var failure = EntryOf(node, resource, "last_failure");
+        if (success is null || failure?.CallId != success.CallId || failure.LastChange >= success.LastChange) return;
+        if (EntryOf(node, resource, "last") is not { CallId: > 1 } last || last.CallId > failure.CallId) return;
+        history.Entries[failure.Id] = failure with { CallId = last.CallId - 1 };
+    }
 
     internal static void RemoveRecurring(NodeRecord node, string resource, string operation, long intervalMs)
     {
