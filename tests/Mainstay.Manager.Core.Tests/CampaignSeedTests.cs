@@ -83,6 +83,12 @@ public sealed class CampaignSeedTests
     [InlineData(2693136033043376UL, "--profile=remote --time=2m --bursts=50")] // A maintenance ends with a dead service and no owner.
     [InlineData(1669864171498008UL, "--profile=combined --bursts=50")] // An owner that has missed a maintenance meets the stand-in.
     [InlineData(2322787814879955UL, "--profile=remote --time=2m")] // A failed start bans a connection from the only member left.
+    [InlineData(1427176655316470UL, "--profile=combined")] // A bundle's promoted replica runs on behind a blocked connection.
+    [InlineData(1427176655316488UL, "--profile=combined")] // A manager dies as its migrate_from ends.
+    [InlineData(1427176655315226UL, "--profile=combined --bursts=50")] // A maintenance cancels a monitor that has overcome a failure.
+    [InlineData(1427176655315386UL, "--profile=combined --bursts=50")] // A refresh comes between the plan of a reload and its call.
+    [InlineData(1427176655316312UL, "--profile=combined --bursts=50")] // One member goes into standby while the other's manager is down.
+    [InlineData(1427176655315950UL, "--profile=remote --time=2m")] // Two connections migrate, and each waits for a probe behind the other.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

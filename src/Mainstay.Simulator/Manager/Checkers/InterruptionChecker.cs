@@ -29,8 +29,12 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
     /// <summary>The last <c>migrate_to</c> of each service whose <c>migrate_from</c> has not begun.</summary>
     private readonly Dictionary<string, AgentRun> _departures = new(StringComparer.Ordinal);
 
+    /// <summary>The last <c>migrate_from</c> of each service.</summary>
+    private readonly Dictionary<string, AgentRun> _arrivals = new(StringComparer.Ordinal);
+
     public override void Recovered()
     {
+        _arrivals.Clear();
         _services.Clear();
         _copies.Clear();
         _lostMigrations.Clear();
@@ -39,9 +43,12 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
         _departures.Clear();
     }
 
-    /// <summary>The result of a migration can be lost with the source's manager. Only a restart is safe then.</summary>
-    public override void ManagerGone(SimHost node) =>
-        _lostMigrations.UnionWith(_departures.Where(pair => pair.Value.Node == node).Select(pair => pair.Key));
+    /// <summary>The result of a migration can be lost with the manager that runs either half. Only a restart is safe then.</summary>
+    public override void ManagerGone(SimHost node)
+    {
+        var halves = _departures.Concat(_arrivals.Where(pair => IsUnanswered(pair.Value)));
+        _lostMigrations.UnionWith(halves.Where(pair => pair.Value.Node == node).Select(pair => pair.Key));
+    }
 
     public override void InterruptionOrdered(string service) => _services.Add(service);
 
@@ -73,6 +80,7 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
         if (run.Action.Name is "start" or "migrate_from") _beginnings[(id, host)] = Cluster.Now;
         if (run.Action.Name == "migrate_to") _departures[id] = run;
         if (run.Action.Name == "migrate_from") _departures.Remove(id);
+        if (run.Action.Name == "migrate_from") _arrivals[id] = run;
         if (run.Action.Name is not ("stop" or "demote" or "migrate_to") || !host.Agents.IsActive(id)) return;
         if (!plans.Services.Exists(service => service.Id == id)) return;
         if (run.Action.Name == "demote" && !host.Agents.IsPromoted(id)) return;
@@ -88,6 +96,10 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
     public override void Switching(SimHost target) => CheckHost(hosts.GroundsToFence(target), target, "fenced");
 
     public override void Resetting(SimHost node) => CheckHost(hosts.GroundsToReset(node), node, "reset");
+
+    private bool IsUnanswered(AgentRun run) =>
+        Cluster.Nodes.Exists(member =>
+            member.IsRunning && member.Core.State?.Data.InFlight.ContainsKey(run.Action.TransitionKey) == true);
 
     private void CheckHost(Grounds grounds, SimHost host, string fate) =>
         Judge(grounds, "NEED-1", $"{host.Name} is {fate}, although no event required it");

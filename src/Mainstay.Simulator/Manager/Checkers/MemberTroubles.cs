@@ -65,6 +65,8 @@ internal sealed class MemberTroubles : HostRecorder
     public bool MayOwn(SimNode node) =>
         !Ledger.IsOpen(node) && !_inStandby.Contains(node) && Of(node).Stop is null && !IsLeaving(node);
 
+    public bool IsInStandby(SimNode node) => _inStandby.Contains(node);
+
     /// <summary>Whether the member's latest manager was told to shut down.</summary>
     public bool IsLeaving(SimNode node) => Of(node).LeavingRun == node.Run;
 

@@ -26,8 +26,8 @@ internal abstract class RemoteRecorder : HostRecorder
 
     protected override void Observe()
     {
-        // The shutdown of the last running manager does not wait for one that is being restarted.
-        var isAnyLeaving = Cluster.Nodes.Exists(Members.IsLeaving);
+        // The shutdown or the standby of the last running manager does not wait for one that is being restarted.
+        var isAnyLeaving = Cluster.Nodes.Exists(node => Members.IsLeaving(node) || Members.IsInStandby(node));
         var hasOwner = Cluster.Nodes.Exists(node => Members.MayOwn(node) && (node.IsRunning || !isAnyLeaving));
         if (!hasOwner) Cluster.Remotes.ForEach(host => Ledger.Note(host, Excuses.NoOwnerLeft));
     }
