@@ -127,6 +127,7 @@ class Prefer(Move):
 
 class MovePrimary(Move):
     kind = "move-primary"
+    repair_interrupts = True
     weight = 2
     steps = [Step(pcs("resource move-with-constraint {resource} {node} --promoted"),
                   "crm_resource -r {resource} --move -N {node} --promoted",
@@ -137,6 +138,11 @@ class MovePrimary(Move):
     def subjects(cls, world: World) -> list[dict[str, str]]:
         return [{"resource": service.top, "node": node} for service in world.services.values() if service.is_promotable
                 for node in world.healthy_nodes if node not in world.hosts_of(service.name, Role.PROMOTED)]
+
+    def impact(self, world: World) -> Impact:
+        # Until the agents have updated their scores, the end of the constraint takes the primary back.
+        back = (Licence(service.name, self.node, service.leading_role) for service in companions(world, self.resource))
+        return Impact(licences=(*super().impact(world).licences, *back))
 
 
 class Ban(ServiceJob):

@@ -9,6 +9,16 @@ from ..targets import HostFault, Lingering, OfArbiter, OfRemote, has_two_votes, 
 from ..world import World
 
 
+def _licences_of_remote(world: World, without_quorum: tuple[str, ...]) -> tuple[Licence, ...]:
+    """An owner without quorum still reaches its remote node, and stops the services there by no-quorum-policy."""
+    remote = world.layout.remote
+    if remote is None:
+        return ()
+    connections = f"ss -Htn state established dst {remote} dport = :3121"
+    is_owned = any(world.lab.try_run(node, connections, limit=5).output for node in without_quorum)
+    return (Licence(host=remote),) if is_owned else ()
+
+
 class Healed(Event):
     licence_lapses = False
 
@@ -94,7 +104,11 @@ class CutPair(Healed):
         return cls(tuple(chance.sample(world.layout.nodes, 2)))
 
     def impact(self, world: World) -> Impact:
-        return Impact(Harm.CONTEST if len(world.layout.nodes) == 2 else Harm.UNKNOWN, self.nodes)
+        if len(world.layout.nodes) > 2:
+            return Impact(Harm.UNKNOWN, self.nodes)
+        # The arbiter takes the quorum from the higher node.
+        without_quorum = world.layout.nodes[-1:] if world.layout.arbiter else ()
+        return Impact(Harm.CONTEST, self.nodes, _licences_of_remote(world, without_quorum))
 
     def play(self, world: World, shell: Shell) -> None:
         shell.lab("cut", *self.nodes)
@@ -114,14 +128,7 @@ class Split(Healed):
         return cls(tuple(chance.sample(nodes, (len(nodes) - 1) // 2))) if len(nodes) > 2 else None
 
     def impact(self, world: World) -> Impact:
-        # An owner without quorum still reaches its remote node, and stops the services there by no-quorum-policy.
-        remote = world.layout.remote
-        licences = (Licence(host=remote),) if remote and self._owns_remote(world) else ()
-        return Impact(Harm.FAILS, self.minority, licences)
-
-    def _owns_remote(self, world: World) -> bool:
-        connections = f"ss -Htn state established dst {world.layout.remote} dport = :3121"
-        return any(world.lab.try_run(node, connections, limit=5).output for node in self.minority)
+        return Impact(Harm.FAILS, self.minority, _licences_of_remote(world, self.minority))
 
     def play(self, world: World, shell: Shell) -> None:
         shell.lab("cut", ",".join(self.minority), other_nodes(world, *self.minority))
