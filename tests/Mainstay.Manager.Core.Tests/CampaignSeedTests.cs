@@ -89,6 +89,7 @@ public sealed class CampaignSeedTests
     [InlineData(1427176655315386UL, "--profile=combined --bursts=50")] // A refresh comes between the plan of a reload and its call.
     [InlineData(1427176655316312UL, "--profile=combined --bursts=50")] // One member goes into standby while the other's manager is down.
     [InlineData(1427176655315950UL, "--profile=remote --time=2m")] // Two connections migrate, and each waits for a probe behind the other.
+    [InlineData(1257001931871070UL, "--profile=combined")] // The only disk with a change is damaged while the peer hangs.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

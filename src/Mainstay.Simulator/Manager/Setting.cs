@@ -15,6 +15,9 @@ internal sealed class Setting
     /// <summary>The doubtful values that would undo an acknowledged change, and that have not been seen yet.</summary>
     private readonly Dictionary<string, Excuse> _excused = new(StringComparer.Ordinal);
 
+    /// <summary>The value that was acknowledged before <see cref="Known"/>.</summary>
+    private string? _knownBefore;
+
     private bool _isDoubtNew;
 
     /// <summary>Id of the element that holds the value.</summary>
@@ -78,6 +81,7 @@ internal sealed class Setting
         switch (answer)
         {
             case CibChanged:
+                _knownBefore = Known;
                 Known = value;
                 _doubtful.Clear();
                 _excused.Clear();
@@ -96,6 +100,13 @@ internal sealed class Setting
     public void Doubt(string xml, Excuse excuse)
     {
         var value = Read(xml) ?? "";
+        if (_doubtful.Add(value)) _excused[value] = excuse;
+    }
+
+    /// <summary>The value before the acknowledged one may return.</summary>
+    public void DoubtPrevious(Excuse excuse)
+    {
+        var value = _knownBefore ?? "";
         if (_doubtful.Add(value)) _excused[value] = excuse;
     }
 

@@ -116,7 +116,11 @@ internal sealed class SimOperator
         foreach (var setting in _settings)
         {
             var isKept = committed.Exists(disk => setting.Allows(disk.Xml, out var found) && found == setting.Known);
-            if (!isKept) disks.ForEach(disk => setting.Doubt(disk.Xml, Excuses.ChangeLostWithDisks));
+            if (isKept) continue;
+            disks.ForEach(disk => setting.Doubt(disk.Xml, Excuses.ChangeLostWithDisks));
+
+            // A hung manager may have received an earlier change that is on no disk yet.
+            if (_cluster.Nodes.Exists(node => node.IsHung)) setting.DoubtPrevious(Excuses.ChangeLostWithDisks);
         }
     }
 
