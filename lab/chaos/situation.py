@@ -195,6 +195,8 @@ class Situation:
             hosts.update(host for (begin, first), (later, second) in itertools.permutations(self.history, 2)
                          for host in first.fragile
                          if self._strains(second, host) and not self._has_returned(host, begin, later))
+            rebooted = {host for _, host in self.traces.resets if host in self.layout.nodes}
+            hosts.update(host for impact in self.impacts for host in impact.hung_disks if rebooted - {host})
         return hosts
 
     def _strains(self, impact: Impact, host: str) -> bool:

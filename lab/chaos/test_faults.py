@@ -1,5 +1,6 @@
 """What the faults allow, alone and together."""
 import unittest
+from dataclasses import replace
 from pathlib import Path
 from random import Random
 
@@ -12,7 +13,7 @@ from .kinds.pauses import CarrierLoss
 from .kinds.power import FenceFails, PowerOff
 from .kinds.sickness import ClockBack, DiskFull, DiskHang
 from .layout import Fencing, Layout
-from .situation import Situation
+from .situation import Situation, Traces
 from .timeline import Service
 from .world import World
 
@@ -37,6 +38,10 @@ class FaultTests(unittest.TestCase):
                 situation = after(THREE, fault)
                 self.assertEqual((set(), []), (situation.harmed, situation.licences))
                 self.assertTrue(situation.must_recover)
+
+    def test_a_hung_disk_may_cost_its_node_when_another_node_reboots(self) -> None:
+        situation = after(THREE, DiskHang(("n1",)), PowerOff("n2"))
+        self.assertEqual({"n1", "n2"}, replace(situation, traces=Traces(resets=((1.0, "n2"),))).harmed)
 
     def test_only_a_disk_that_refuses_may_cost_its_node_at_a_new_membership(self) -> None:
         self.assertEqual({"n1", "n2"}, after(THREE, DiskFull(("n1",)), PowerOff("n2")).harmed)

@@ -50,6 +50,9 @@ class DiskHang(BadDisk):
     # systemd would have replaced a manager that stands still for so long.
     least_seconds = 20
 
+    def impact(self, world: World) -> Impact:
+        return replace(super().impact(world), hung_disks=self.hosts)
+
 
 class DiskSlow(BadDisk):
     kind = "disk-slow"
