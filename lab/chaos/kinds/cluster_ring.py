@@ -7,6 +7,7 @@ from ..event import Company, Family
 from ..hostwork import commands, effects, facts, steps
 from ..hostwork.terminal import Terminal
 from ..hostwork.work import RingChange, level_files
+from ..layout import Origin
 from ..world import World
 
 
@@ -38,7 +39,9 @@ class AddLink(LinkChange):
 
     @classmethod
     def draw(cls, world: World, chance: Random) -> Self | None:
-        return cls.drawn(world, chance) if world.layout.links == 1 else None
+        # The command checks the hosts, and refuses different releases.
+        may_add = world.layout.links == 1 and world.layout.origin is not Origin.MIXED
+        return cls.drawn(world, chance) if may_add else None
 
     def work(self, world: World, terminal: Terminal) -> None:
         _add_second_link(world, terminal)
@@ -234,6 +237,9 @@ class SetFailoverGoal(RingChange):
     def draw(cls, world: World, chance: Random) -> Self | None:
         if world.has_failover_goal:
             return cls.drawn(world, chance)
+        if world.layout.remote and not world.layout.has_fence_device:
+            # The command refuses, because a remote node does not report the timing of its watchdog.
+            return None
         # These goals tolerate a pause of some seconds, which hosts on shared processors need.
         if not world.layout.has_fence_device:
             return cls.drawn(world, chance, 100 if len(world.layout.nodes) != 3 else 50)
