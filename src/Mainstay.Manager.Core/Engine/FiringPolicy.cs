@@ -217,15 +217,15 @@ internal sealed class FiringPolicy
     {
         // A fenced node stays a member until the ring notices its loss. A plan from before its fencing must start nothing there.
         if (LocalRest.Begins(action.Task) && state.Data.Nodes.GetValueOrDefault(node) is { IsFenced: true } fenced) return fenced.Name;
+        var target = action.Task == "migrate_to" ? action.Attribute("CRM_meta_migrate_target") : null;
+        if (target is not null && state.FindNode(target) is { IsFenced: true }) return target;
         if (!state.HasFencingUnderWay) return null;
         if (!state.Data.Quorum.IsQuorate && !LocalRest.Begins(action.Task)) return null;
         var name = state.NodeName(node);
         if (state.IsBeingFenced(name)) return name;
 
         // A live migration puts the service on its target, although the agent runs on the source.
-        if (action.Task != "migrate_to") return null;
-        var target = action.Attribute("CRM_meta_migrate_target") ?? "";
-        return state.IsBeingFenced(target) ? target : null;
+        return target is not null && state.IsBeingFenced(target) ? target : null;
     }
 
     /// <summary>
