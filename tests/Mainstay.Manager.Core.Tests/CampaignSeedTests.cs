@@ -90,6 +90,8 @@ public sealed class CampaignSeedTests
     [InlineData(1427176655316312UL, "--profile=combined --bursts=50")] // One member goes into standby while the other's manager is down.
     [InlineData(1427176655315950UL, "--profile=remote --time=2m")] // Two connections migrate, and each waits for a probe behind the other.
     [InlineData(1257001931871070UL, "--profile=combined")] // The only disk with a change is damaged while the peer hangs.
+    [InlineData(1257001931870740UL, "--profile=remote --time=2m")] // A migration is ready just when its target has been fenced.
+    [InlineData(1257001931871541UL, "--profile=remote --time=2m")] // A service migrates into a guest whose connection must move first.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

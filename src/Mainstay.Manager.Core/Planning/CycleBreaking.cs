@@ -25,6 +25,9 @@ internal static class CycleBreaking
         /// <summary>The end of the migration of such a connection.</summary>
         HandOver,
 
+        /// <summary>A migration to the node whose connection stops. It cannot begin before that connection is back.</summary>
+        Arrival,
+
         /// <summary>A probe on a member. It looks for a dependent that is not known to run.</summary>
         Probe,
     }
@@ -68,6 +71,7 @@ internal static class CycleBreaking
         var action = input.Action;
         if (input.IsProbe) return action.RouterNode is null ? Dispensable.Probe : Dispensable.RemoteProbe;
         if (action.Task == "clear_failcount") return Dispensable.Clearing;
+        if (action.Task == "migrate_from" && action.NodeName == stop.Resource && IsOfConnection(stop)) return Dispensable.Arrival;
         if (action.Key == StartKey(stop.Action.NodeName)) return null;
         if (action.Task == "start" && IsOfConnection(input)) return Dispensable.Connection;
         return handOvers.Contains(action.Key) ? Dispensable.HandOver : null;
