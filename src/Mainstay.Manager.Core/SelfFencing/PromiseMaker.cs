@@ -16,6 +16,8 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
     /// <summary>How long the ring can be silent while it forms again.</summary>
     public long RingPauseMs => SelfFencingBounds.RingPauseMs(_timings, replica.Directory.Count);
 
+    private bool IsFrozen => replica.State?.TimelessOptions.Choice("no-quorum-policy") == "freeze";
+
     private uint Self => replica.Identity.NodeId;
 
     private long NowMs => replica.Now.MonotonicMs;
@@ -85,8 +87,8 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
         if (!replica.WithdrawsPromises || promises.OwedMs == 0) return false;
         if (promises.IsBroken) return IsPartOfEveryQuorum(replica.Group.Contains);
 
-        // A node that has never had quorum opens no watchdog, and starts something only if the policy ignores quorum.
-        if (!lease.HasPromised) return replica.RingQuorum is { IsQuorate: true };
+        // A node that has never had quorum opens no watchdog. A frozen partition would still move its services to that node.
+        if (!lease.HasPromised) return replica.RingQuorum is { IsQuorate: true } || IsFrozen;
         return watchdog.State != WatchdogState.Armed || !CanKeepBinding(watchdog);
     }
 
