@@ -257,7 +257,10 @@ internal sealed partial class ReplicatedState
     {
         if (!Data.AllSpeakRelease5 || guest.Remote!.Facts?.Container is not { } machine) return false;
         if (HasFailed(Data.Nodes[member], guest.Name)) return false;
-        return RingNodes.Any(host => host.Id != member && host.IsMember && Runs(host) && !HasFailed(host, machine));
+        return RingNodes.Any(host => host.Id != member && host.IsMember && MayRun(host) && !HasFailed(host, machine));
+
+        // After a refresh, only the table knows where the machine has gone.
+        bool MayRun(NodeRecord host) => host.History.ContainsKey(machine) ? Runs(host) : Copies.Find(machine, host.Id) is not null;
 
         bool Runs(NodeRecord host) => EntryOf(host, machine, "last") is { Operation: "start" } or { Operation: "monitor", ExitCode: 0 };
 
