@@ -92,6 +92,10 @@ public sealed class CampaignSeedTests
     [InlineData(1257001931871070UL, "--profile=combined")] // The only disk with a change is damaged while the peer hangs.
     [InlineData(1257001931870740UL, "--profile=remote --time=2m")] // A migration is ready just when its target has been fenced.
     [InlineData(1257001931871541UL, "--profile=remote --time=2m")] // A service migrates into a guest whose connection must move first.
+    [InlineData(1257001931870203UL, "--profile=self-fencing --time=4m --bursts=50")] // A node boots into a frozen partition.
+    [InlineData(1257001931870250UL, "--profile=self-fencing --time=4m")] // A manager restarts while another one hangs.
+    [InlineData(1257001931870608UL, "--profile=remote --time=2m --bursts=50")] // A refresh erases a machine's arrival.
+    [InlineData(1257001931870613UL, "--profile=remote --time=2m --bursts=50")] // A connection migrates to a member that is cut off.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

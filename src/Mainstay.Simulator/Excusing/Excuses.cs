@@ -47,6 +47,11 @@ internal static class Excuses
         "A host is fenced or emptied after its manager has hung for 15.8 s.",
         new StatedReason("The others cannot know what such a manager does. They wait 10 s for its answer, and 8 s for a new one."));
 
+    public static Excuse JoinBesideHungManager { get; } = Define(
+        "join-beside-hung-manager", "cluster", "HEALTHY-1, NEED-1",
+        "A host resets itself because its restarted manager cannot join while another manager hangs.",
+        new KnownFaultRow("join-beside-hung-manager"));
+
     public static Excuse HangingPeers { get; } = Define(
         "hanging-peers", "cluster", "HEALTHY-1, NEED-1",
         "A node has quorum only with peers that hang or are paused, and is fenced, reset or emptied.",

@@ -163,6 +163,7 @@ internal sealed class MemberTroubles : HostRecorder
         if (member.HangSeenAtMs is { } seenAtMs) member.HungMs += Cluster.Now - seenAtMs;
         member.HangSeenAtMs = node.IsHung ? Cluster.Now : null;
         if (node.IsHung) OwnResets.Note(node, Excuses.StalledManager);
+        if (IsJoinHeldUp(node)) OwnResets.Note(node, Excuses.JoinBesideHungManager);
         if (member.HungMs >= HangMs) Ledger.Note(node, Excuses.HangingManager);
         if (node.IsRunning || HasStopped(node)) return;
         var awayMs = Cluster.Now - member.AwaySinceMs;
@@ -252,6 +253,10 @@ internal sealed class MemberTroubles : HostRecorder
     }
 
     /// <summary>What has happened to a member since it last worked.</summary>
+    private bool IsJoinHeldUp(SimNode node) =>
+        node is { IsRunning: true, IsInGroup: true, Core.State: null }
+        && Cluster.Nodes.Exists(other => other is { IsInGroup: true, IsHung: true } && other.Component == node.Component);
+
     private sealed class Member
     {
         /// <summary>When its last manager that had joined ended.</summary>
