@@ -119,6 +119,9 @@ internal sealed class OwnCopies(ManagerIdentity identity)
         {
             var key = KeyOf(state, copy);
             if (_probed.Contains(key) || state.IsBusy(copy)) continue;
+
+            // Like any action, it waits while a device may still take the node down.
+            if (state.IsBeingFenced(identity.NodeName) || state.IsBeingFenced(state.NodeName(copy.NodeId))) continue;
             _probed.Add(key);
             probes.Add(ProbeOf(copy, state.NodeName(copy.NodeId), now));
         }
