@@ -69,7 +69,7 @@ internal sealed class ModelRing(SimCluster cluster) : SimRing(cluster)
         node.Push(QuorumOf(node.Component));
         foreach (var peer in members)
         {
-            peer.Push(new SimMembership(Ids(members), [node.Id], []));
+            peer.Push(new SimMembership(Ids(members), [node.Id], peer == node ? [] : Unnoticed(peer, members, node)));
             peer.Group = Ids(members);
         }
     }
@@ -79,7 +79,7 @@ internal sealed class ModelRing(SimCluster cluster) : SimRing(cluster)
         var members = Component(node.Component).Where(peer => peer.IsInGroup && peer != node).ToList();
         foreach (var peer in members)
         {
-            peer.Push(new SimMembership(Ids(members), [], [new Departure(node.Id, reason)]));
+            peer.Push(new SimMembership(Ids(members), [], [new Departure(node.Id, reason), .. Unnoticed(peer, members, node)]));
             peer.Group = Ids(members);
         }
     }
@@ -117,6 +117,10 @@ internal sealed class ModelRing(SimCluster cluster) : SimRing(cluster)
 
         Cluster.Notify(static checker => checker.ConditionChanged());
     }
+
+    /// <summary>A ring that drops a member from the group reports its departure, even if another change has made it look.</summary>
+    private static List<Departure> Unnoticed(SimNode peer, List<SimNode> members, SimNode changing) =>
+        [.. peer.Group.Except(Ids(members)).Where(id => id != changing.Id).Select(id => new Departure(id, DepartureReason.NodeDown))];
 
     private static List<uint> Ids(IEnumerable<SimNode> nodes) => [.. nodes.Select(node => node.Id).Order()];
 
