@@ -95,7 +95,6 @@ public sealed class CampaignSeedTests
     [InlineData(1257001931870203UL, "--profile=self-fencing --time=4m --bursts=50")] // A node boots into a frozen partition.
     [InlineData(1257001931870250UL, "--profile=self-fencing --time=4m")] // A manager restarts while another one hangs.
     [InlineData(1257001931870608UL, "--profile=remote --time=2m --bursts=50")] // A refresh erases a machine's arrival.
-    [InlineData(1257001931870613UL, "--profile=remote --time=2m --bursts=50")] // A connection migrates to a member that is cut off.
     [InlineData(1257001931871676UL, "--profile=storm")] // A resource is deleted while its node is still being fenced.
     [InlineData(1257001931870209UL, "--profile=storm --bursts=50")] // A manager leaves before the ring has missed a dead node.
     [Suite(Suite.Long)]

@@ -36,7 +36,6 @@ internal abstract class RemoteRecorder : HostRecorder
         host is SimRemoteHost { IsRunning: true } remote
         && remote.Owners.Exists(Members.MayOwn)
         && !Cluster.Ring.IsSilent
-        && !Cluster.Nodes.Exists(remote.IsCutFrom)
         && !HasStopOnBrokenConnection(remote);
 
     /// <summary>A stop that was sent into the connection of an earlier boot can only fail, so the fault is not over yet.</summary>
