@@ -252,11 +252,11 @@ internal sealed class MemberTroubles : HostRecorder
         return votes - silent < Cluster.Ring.Quorum ? Excuses.HangingPeers : null;
     }
 
-    /// <summary>What has happened to a member since it last worked.</summary>
     private bool IsJoinHeldUp(SimNode node) =>
         node is { IsRunning: true, IsInGroup: true, Core.State: null }
         && Cluster.Nodes.Exists(other => other is { IsInGroup: true, IsHung: true } && other.Component == node.Component);
 
+    /// <summary>What has happened to a member since it last worked.</summary>
     private sealed class Member
     {
         /// <summary>When its last manager that had joined ended.</summary>
