@@ -11,7 +11,7 @@ public static class LastNodeCheck
     public static void Warn(OperationContext context, IReadOnlyList<string> nodes)
     {
         if (!IsNoNodeLeft(context, nodes)) return;
-        var command = $"mainstay node unstandby {string.Join(' ', nodes)}";
+        var command = $"mainstay node unstandby {ShellScript.Words([.. nodes])}";
         context.Emit(Report.Warning(
             "standby-of-last-node",
             $"all other nodes are offline or in standby, so all services stop. To undo this, run '{command:command}'"));
