@@ -28,6 +28,19 @@ internal static class UnconfirmedCopies
         return WasPromoted(node, action.ResourceId) ? error with { ExitCode = RemoteResults.FailedPromoted } : error;
     }
 
+    /// <summary>
+    /// A dropped probe is about to replace the record of a stop. The monitors that this stop has ended would then show the
+    /// resource as active, and plans would restart it where it really runs.
+    /// </summary>
+    public static void ForgetEndedMonitors(NodeRecord node, ResultCommand command)
+    {
+        if (!IsDroppedProbe(command.Record) || !node.History.TryGetValue(command.ResourceId, out var history)) return;
+        if (LocalRest.IsStopped(history)) history.Entries.Clear();
+    }
+
+    private static bool IsDroppedProbe(OperationRecord record) =>
+        record is { Operation: "monitor", IntervalMs: 0 } && record.Status == RemoteResults.Dropped.Status;
+
     /// <summary>Whether a resource was last known to be active on a remote node. An earlier dropped probe does not show that.</summary>
     private static bool WasActive(NodeRecord node, string resource)
     {
@@ -35,9 +48,6 @@ internal static class UnconfirmedCopies
         if (remote.Unanswered.ContainsKey(resource)) return true;
         var history = remote.Unconfirmed.GetValueOrDefault(resource) ?? node.History.GetValueOrDefault(resource);
         return history is not null && !LocalRest.IsStopped(history) && !history.Entries.Values.All(IsDroppedProbe);
-
-        static bool IsDroppedProbe(OperationRecord record) =>
-            record is { Operation: "monitor", IntervalMs: 0 } && record.Status == RemoteResults.Dropped.Status;
     }
 
     /// <summary>Whether a resource was last known to be promoted on a remote node, or was being promoted there.</summary>

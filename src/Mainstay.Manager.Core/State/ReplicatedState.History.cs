@@ -68,6 +68,7 @@ internal sealed partial class ReplicatedState
 
         var isFailed = IsFailed(record);
         if (action is null && IsSameResult(node, command)) return;
+        if (Data.AllSpeakRelease5) UnconfirmedCopies.ForgetEndedMonitors(node, command);
         RecordWithMigrations(node, command, action, effects);
         Confirm(node, command);
         NoteCopyResult(node, command, action, effects);
