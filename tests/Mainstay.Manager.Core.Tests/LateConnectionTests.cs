@@ -49,6 +49,28 @@ public sealed class LateConnectionTests
         AssertHealthy();
     }
 
+    [Fact]
+    public void A_member_that_cannot_reach_the_node_leaves_the_connection_with_its_owner()
+    {
+        _cluster.StartAll();
+        _cluster.RunFor(30_000);
+        _host.Cut([_cluster[2]]);
+        var standby = new AttributeChange { Name = "standby", Node = "node3", Value = "true" };
+        _cluster[1].Request(id => new SetAttribute(id, standby, DampeningMs: null));
+        _cluster.RunFor(150_000);
+
+        AssertHealthy();
+        Assert.Equal([_cluster[1]], _host.Owners);
+        Assert.DoesNotContain("stop svc1", _host.Agents.History);
+
+        _host.Mend();
+        _cluster[1].Request(id => new CleanUp(id, "remote1", Node: null, Operation: null, IntervalMs: null, IsRefresh: false));
+        _cluster.RunFor(30_000);
+
+        AssertHealthy();
+        Assert.Equal([_cluster[2]], _host.Owners);
+    }
+
     private void LoseDuring(string task, SimNode member)
     {
         _cluster.RunUntil(() => IsUnderWay(task, member), $"the {task} is under way");

@@ -66,6 +66,13 @@ internal sealed partial class ReplicatedState
             return;
         }
 
+        if (action is not null && FindMissedTakeover(node, command) is { } takeover)
+        {
+            GiveUpTakeover(takeover, node, command, effects);
+            effects.Add(new ActionEnded(action, IsSuccess: false));
+            return;
+        }
+
         var isFailed = IsFailed(record);
         if (action is null && IsSameResult(node, command)) return;
         if (Data.AllSpeakRelease5) UnconfirmedCopies.ForgetEndedMonitors(node, command);
