@@ -25,6 +25,8 @@ public sealed class InterruptionSearchTests
     [InlineData("migrate/remote/watchdog/never/after/maintenance@remote2+stop@node1")] // An owner stops with only a connection.
     [InlineData("reprobe/pair/device/never/before/unmanage+cleanup-failure")] // A dependent of an unmanaged service stays up.
     [InlineData("leave/pair/watchdog/always/order-start/maintenance+undo")] // A maintenance ends just as a node leaves.
+    [InlineData("move/remote,guest/device/always/after/maintenance+loss@remote1,maintenance+loss@guest1")] // A probe is dropped.
+    [InlineData("migrate/pair/watchdog/always/order-migrate_to/unmanage+stop@node1")] // The judge reads calls without a log.
     public void A_case_that_has_found_a_fault_breaks_no_rule(string name) => AssertSound(new EnumerationSettings { Pattern = name });
 
     [Fact]

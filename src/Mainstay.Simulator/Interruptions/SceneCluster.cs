@@ -32,6 +32,7 @@ internal sealed class SceneCluster
         };
         if (scene.Members == 2 && hasWatchdogs) Cluster.Ring.Device = new SimQuorumDevice(scene.Members);
         remotes.Equip(Cluster);
+        foreach (var host in Cluster.Hosts) host.Agents.KeepsHistory = true;
         Cluster.Nodes.ForEach(node => node.OwnProtocol = settings.Protocol);
         if (scene.Operation == SceneOperation.Promote)
         {

@@ -25,6 +25,9 @@ internal sealed class SimAgents(SimCluster cluster, SimHost node)
     /// <summary>What agents have done, while a log is kept.</summary>
     public List<string> History { get; } = [];
 
+    /// <summary>Whether <see cref="History"/> is kept in a run without a log too, because a judge reads it.</summary>
+    public bool KeepsHistory { get; set; }
+
     /// <summary>What runs on this node, or might.</summary>
     public IEnumerable<SimService> Services => _services.Values;
 
@@ -247,7 +250,7 @@ internal sealed class SimAgents(SimCluster cluster, SimHost node)
         if ((run.Action.Name, run.ExitCode) is ("stop", 0) or ("monitor", 7)) _started.Remove(run.Action.ResourceId);
         var isRunning = (run.Action.Name, run.ExitCode) is ("start" or "monitor" or "migrate_from", 0 or 8);
         if (isRunning) _started[run.Action.ResourceId] = run.Action;
-        if (cluster.IsLogging) History.Add($"{run.Action.Name} {run.Action.ResourceId}");
+        if (cluster.IsLogging || KeepsHistory) History.Add($"{run.Action.Name} {run.Action.ResourceId}");
         cluster.Note(
             $"AGENT {run.Action.ResourceId} {run.Action.Name} on {node.Name}: {run.ExitCode}{(run.IsTimedOut ? " (killed)" : "")}");
         cluster.Notify(checker => checker.Ended(run));
