@@ -97,6 +97,8 @@ public sealed class CampaignSeedTests
     [InlineData(1257001931870608UL, "--profile=remote --time=2m --bursts=50")] // A refresh erases a machine's arrival.
     [InlineData(1257001931871676UL, "--profile=storm")] // A resource is deleted while its node is still being fenced.
     [InlineData(1257001931870209UL, "--profile=storm --bursts=50")] // A manager leaves before the ring has missed a dead node.
+    [InlineData(1257001931871129UL, "--profile=storm --bursts=50")] // A change with an unknown outcome overtakes the next one.
+    [InlineData(1257001931870613UL, "--profile=remote --time=2m --bursts=50")] // A connection's new owner cannot reach the node.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

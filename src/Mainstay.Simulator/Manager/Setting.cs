@@ -10,6 +10,9 @@ namespace Mainstay.Simulator.Manager;
 /// </summary>
 internal sealed class Setting
 {
+    /// <summary>A change whose outcome was called unknown may still be on the ring for this time.</summary>
+    private const int TransitMs = 1000;
+
     private readonly HashSet<string> _doubtful = new(StringComparer.Ordinal);
 
     /// <summary>The doubtful values that would undo an acknowledged change, and that have not been seen yet.</summary>
@@ -19,6 +22,11 @@ internal sealed class Setting
     private string? _knownBefore;
 
     private bool _isDoubtNew;
+
+    /// <summary>The time until which the last change with an unknown outcome may still overtake a new one.</summary>
+    private long _inTransitUntilMs;
+
+    private bool _mayBeOvertaken;
 
     /// <summary>Id of the element that holds the value.</summary>
     public required string Id { get; init; }
@@ -66,8 +74,9 @@ internal sealed class Setting
     public void Load(string xml) => Known = Read(xml);
 
     /// <summary>A change is under way.</summary>
-    public void Ask(string? value)
+    public void Ask(string? value, long nowMs)
     {
+        _mayBeOvertaken = nowMs < _inTransitUntilMs;
         IsBusy = true;
         Attempt++;
         _isDoubtNew = _doubtful.Add(value ?? "");
@@ -75,7 +84,7 @@ internal sealed class Setting
     }
 
     /// <summary>The answer has come; null: it never will.</summary>
-    public void Answer(string? value, RequestAnswer? answer)
+    public void Answer(string? value, RequestAnswer? answer, long nowMs)
     {
         IsBusy = false;
         switch (answer)
@@ -83,7 +92,7 @@ internal sealed class Setting
             case CibChanged:
                 _knownBefore = Known;
                 Known = value;
-                _doubtful.Clear();
+                if (!_mayBeOvertaken) _doubtful.Clear();
                 _excused.Clear();
                 break;
             case Refused { Code: not (AnswerCodes.Disconnected or AnswerCodes.InputOutput) }:
@@ -92,6 +101,7 @@ internal sealed class Setting
                 break;
             default:
                 // Without an answer, and where the disks failed: a node that comes back may have the change.
+                if (answer is Refused { Detail.Code: "request-manager-rejoins" }) _inTransitUntilMs = nowMs + TransitMs;
                 break;
         }
     }

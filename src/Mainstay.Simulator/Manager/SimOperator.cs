@@ -289,14 +289,14 @@ internal sealed class SimOperator
         if (!setting.IsHarmless) _cluster.Disturb(setting.Subject);
         foreach (var service in setting.Interrupts) _cluster.Notify(checker => checker.InterruptionOrdered(service));
         if (setting.Id == Settings.Maintenance && value == "true") _cluster.Notify(static checker => checker.MaintenanceOrdered());
-        setting.Ask(value);
+        setting.Ask(value, _cluster.Now);
         var run = node.Run;
         var attempt = setting.Attempt;
         var isUrgent = _cluster.Mutation == ManagerMutation.FencingRaceNotAwaited;
         node.Ask(id => new ChangeCib(id, setting.Write(value), IsDryRun: false) { IsUrgent = isUrgent }, answer =>
         {
             if (!setting.IsHarmless) _cluster.Disturb(setting.Subject);
-            setting.Answer(value, answer);
+            setting.Answer(value, answer, _cluster.Now);
             if (answer is CibChanged { Changed: false }) DoubtNewerDisks(node, setting);
             if (answer is Refused { Code: not (AnswerCodes.Disconnected or AnswerCodes.NoQuorum or AnswerCodes.InputOutput) } refused)
             {
@@ -326,6 +326,6 @@ internal sealed class SimOperator
     {
         if (!setting.IsBusy || setting.Attempt != attempt) return;
         if (node.IsRunning && node.Run == run) Watch(node, run, setting, attempt, value);
-        else setting.Answer(value, answer: null);
+        else setting.Answer(value, answer: null, _cluster.Now);
     });
 }
