@@ -79,7 +79,7 @@ public sealed partial class ManagerCore : IRemoteContext
         foreach (var (connection, history) in _executor.History.ToList())
         {
             if (!history.IsConnection || own.History.ContainsKey(connection) || _remotes.Has(connection)) continue;
-            if (_state.HasOtherOwner(connection, own.Id)) _executor.Forget(connection, outbox);
+            if (_state.HasLostConnection(connection, own.Id)) _executor.Forget(connection, outbox);
         }
     }
 

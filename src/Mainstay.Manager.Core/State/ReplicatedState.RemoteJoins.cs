@@ -31,7 +31,10 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>Whether a member other than this one is connected to a remote node.</summary>
-    public bool HasOtherOwner(string node, uint member) => FindRemote(node)?.Remote is { Owner: not 0 } remote && remote.Owner != member;
+    private bool HasOtherOwner(string node, uint member) => FindRemote(node)?.Remote is { Owner: not 0 } remote && remote.Owner != member;
+
+    /// <summary>Whether a member's own history of a connection that it does not hold is outdated.</summary>
+    public bool HasLostConnection(string node, uint member) => HasOtherOwner(node, member) || MayHaveStandIn(node, member);
 
     /// <summary>A lost owner that has missed the beginning of the maintenance takes the stand-in's arrival for a failure.</summary>
     private bool MayHaveStandIn(string node, uint lostOwner) =>
@@ -49,7 +52,7 @@ internal sealed partial class ReplicatedState
         foreach (var (connection, history) in newcomer.History.ToList())
         {
             if (!history.IsConnection || held.Contains(connection)) continue;
-            if (!HasOtherOwner(connection, newcomer.Id) && !MayHaveStandIn(connection, newcomer.Id)) continue;
+            if (!HasLostConnection(connection, newcomer.Id)) continue;
             if (LocalRest.IsStopped(history) && !HasFailure(history, operation: null, intervalMs: null)) continue;
             newcomer.History.Remove(connection);
             ClearFailures(newcomer, connection, operation: null, intervalMs: null);
