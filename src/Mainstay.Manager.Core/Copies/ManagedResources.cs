@@ -70,7 +70,9 @@ internal sealed class ManagedResources
     /// <summary>Whether the <c>on-fail</c> of an action may have an effect that outlasts the recovery, such as a standby.</summary>
     public bool HasLastingFailure(string resource, string action)
     {
-        var operations = FindPrimitive(resource)?.Operations.Where(operation => operation.Value("name") == action) ?? [];
+        // A demotion inherits the reaction of the promoted role's monitor.
+        string[] names = action == "demote" ? [action, "monitor"] : [action];
+        var operations = FindPrimitive(resource)?.Operations.Where(operation => names.Contains(operation.Value("name"))) ?? [];
         IEnumerable<XElement?> owners = [Configuration.Section("op_defaults"), .. operations];
         return owners.OfType<XElement>()
             .SelectMany(owner => owner.DescendantsAndSelf())
