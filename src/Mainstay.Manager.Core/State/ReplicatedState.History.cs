@@ -215,7 +215,10 @@ internal sealed partial class ReplicatedState
         var failure = EntryOf(node, resource, "last_failure");
         if (success is null || failure?.CallId != success.CallId || failure.LastChange >= success.LastChange) return;
         if (EntryOf(node, resource, "last") is not { CallId: > 1 } last || last.CallId > failure.CallId) return;
-        history.Entries[failure.Id] = failure with { CallId = last.CallId - 1 };
+
+        // The scheduler lets neither a probe nor a demotion end a failure, so only the fail count can stay.
+        if (last.Operation is "monitor" or "demote") history.Entries.Remove(failure.Id);
+        else history.Entries[failure.Id] = failure with { CallId = last.CallId - 1 };
     }
 
     internal static void RemoveRecurring(NodeRecord node, string resource, string operation, long intervalMs)
