@@ -71,6 +71,30 @@ public sealed class LateConnectionTests
         Assert.Equal([_cluster[2]], _host.Owners);
     }
 
+    [Theory]
+    [InlineData("0")]
+    [InlineData("INFINITY")]
+    public void A_host_that_is_dead_when_its_connection_moves_is_fenced(string threshold)
+    {
+        _cluster.StartAll();
+        _cluster.RunFor(30_000);
+        var xml = $"""
+            <meta_attributes id="limits"><nvpair id="limit" name="migration-threshold" value="{threshold}"/></meta_attributes>
+            """;
+        var change = new CibChange { Operation = "modify", Scope = "rsc_defaults", AllowCreate = true, Client = "test", Xml = xml };
+        _cluster[1].Request(id => new ChangeCib(id, change, IsDryRun: false));
+        _cluster.RunFor(1000);
+        Assert.Contains("migration-threshold", _cluster[1].Core.State!.Configuration.ToXml());
+
+        Assert.Equal(["remote1"], _cluster.Where("svc1"));
+        _host.PowerOff();
+        var standby = new AttributeChange { Name = "standby", Node = "node3", Value = "true" };
+        _cluster[1].Request(id => new SetAttribute(id, standby, DampeningMs: null));
+        _cluster.RunUntil(() => _cluster.Where("svc1").Count == 1, "the service runs again", 60_000);
+
+        Assert.Empty(_cluster.Violations);
+    }
+
     private void LoseDuring(string task, SimNode member)
     {
         _cluster.RunUntil(() => IsUnderWay(task, member), $"the {task} is under way");

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Mainstay.Manager.Core;
 
 /// <summary>The phase of a member's connection to a remote node.</summary>
@@ -105,7 +107,12 @@ internal sealed class RemoteLink
 /// <summary>A recurring monitor of a connection. Each run is a poke.</summary>
 internal sealed class LinkMonitor
 {
+    /// <summary>The key of the action; empty for the pokes that watch a hand-over.</summary>
     public required string TransitionKey { get; init; }
+
+    /// <summary>Whether a plan has ordered it, and wants its results.</summary>
+    [JsonIgnore]
+    public bool IsPlanned => TransitionKey.Length > 0;
 
     public required int IntervalMs { get; init; }
 

@@ -66,6 +66,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
                 break;
             case "migrate_to":
                 ExpectTakeover(action.ResourceId, withinMs: 0);
+                WatchHandOver(action, link);
                 context.Finish(Outcome(action.TransitionKey, RemoteResults.Success), outbox);
                 break;
             case "reload" or "reload-agent":
@@ -77,36 +78,12 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         }
     }
 
-    /// <summary>
-    /// Expects another member to connect to a node, so that this does not count as a failure of this member's
-    /// connection.
-    /// </summary>
-    /// <param name="node">The node.</param>
-    /// <param name="withinMs">
-    /// How long that member keeps trying, even if the ring loses it and the migration is abandoned. It is 0 until the
-    /// takeover is dispatched.
-    /// </param>
-    public void ExpectTakeover(string node, long withinMs)
-    {
-        if (_links.GetValueOrDefault(node) is not { IsConnected: true } link) return;
-        if (link.Phase == LinkPhase.Open) link.Phase = LinkPhase.HandingOver;
-        link.TakeoverUntilMs = Math.Max(link.TakeoverUntilMs, NowMs + withinMs);
-    }
-
-    /// <summary>
-    /// Stops this member's end of a migration without waiting for a plan. The target's record of the takeover is about to be
-    /// erased. The scheduler would then take the migration for failed, and would fence the node.
-    /// </summary>
-    public void FinishHandOver(string node, CoreOutbox outbox)
-    {
-        if (_links.GetValueOrDefault(node) is { IsConnected: true } link) context.RunUnplanned(UnplannedStop(link), outbox);
-    }
-
     /// <summary>Ends monitors of a resource, if it is a connection. An interval of null stands for all.</summary>
     public void CancelMonitors(string resource, int? intervalMs, CoreOutbox outbox)
     {
         if (!_links.TryGetValue(resource, out var link)) return;
-        foreach (var monitor in link.Monitors.FindAll(monitor => intervalMs is null || monitor.IntervalMs == intervalMs))
+        var planned = link.Monitors.Where(monitor => monitor.IsPlanned);
+        foreach (var monitor in planned.Where(monitor => intervalMs is null || monitor.IntervalMs == intervalMs).ToList())
         {
             link.Monitors.Remove(monitor);
             context.Finish(Outcome(monitor.TransitionKey, RemoteResults.Cancelled), outbox);
@@ -319,7 +296,7 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
 
         // A migration that was given up ends with the monitor of the old owner being started again.
         link.Phase = LinkPhase.Open;
-        link.Monitors.RemoveAll(monitor => monitor.IntervalMs == action.IntervalMs);
+        link.Monitors.RemoveAll(monitor => monitor.IntervalMs == action.IntervalMs || !monitor.IsPlanned);
         link.Monitors.Add(new LinkMonitor
         {
             TransitionKey = action.TransitionKey,
@@ -385,7 +362,11 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
         {
             monitor.AwaitsAnswer = false;
             monitor.DueMs = NowMs + monitor.IntervalMs;
-            if (!monitor.HasSucceeded) context.Finish(Outcome(monitor.TransitionKey, RemoteResults.Success), outbox);
+            if (monitor is { IsPlanned: true, HasSucceeded: false })
+            {
+                context.Finish(Outcome(monitor.TransitionKey, RemoteResults.Success), outbox);
+            }
+
             monitor.HasSucceeded = true;
         }
 
@@ -416,7 +397,11 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
     /// <summary>Closes an unusable connection, and fails its monitors and pending actions.</summary>
     private void Fail(RemoteLink link, RemoteResult result, CoreOutbox outbox)
     {
-        foreach (var monitor in link.Monitors) context.Finish(Outcome(monitor.TransitionKey, result), outbox);
+        foreach (var monitor in link.Monitors.Where(monitor => monitor.IsPlanned))
+        {
+            context.Finish(Outcome(monitor.TransitionKey, result), outbox);
+        }
+
         Drop(link, outbox);
         var node = link.Session.Node;
         var text = Message.Of("event-connection-lost", $"The connection to {node:node} has ended: {result.Reason:reason}");

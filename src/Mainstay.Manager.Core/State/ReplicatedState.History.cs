@@ -66,9 +66,9 @@ internal sealed partial class ReplicatedState
             return;
         }
 
-        if (action is not null && FindMissedTakeover(node, command) is { } takeover)
+        if (action is not null && IsMissedTakeover(node, command))
         {
-            GiveUpTakeover(takeover, node, command, effects);
+            GiveUpTakeover(node, command, effects);
             effects.Add(new ActionEnded(action, IsSuccess: false));
             return;
         }
@@ -342,7 +342,7 @@ internal sealed partial class ReplicatedState
                 effects.Add(new HistoryErased(node.Id, resource));
             }
 
-            if (node.Remote is null || command.IsHistoryOnly) continue;
+            if (command.IsHistoryOnly || (node.Remote is null && !Data.AllSpeakRelease5)) continue;
             foreach (var resource in FailedWithoutHistory(node, names))
             {
                 if (ClearFailures(node, resource, command.Operation, command.IntervalMs)) cleaned.Add((resource, node.Name));
@@ -383,7 +383,10 @@ internal sealed partial class ReplicatedState
         return true;
     }
 
-    /// <summary>A remote node keeps its fail counts when its history is set aside, which this very cleanup may have done.</summary>
+    /// <summary>
+    /// A remote node keeps its fail counts when its history is set aside, which this very cleanup may have done. A member that has
+    /// missed a takeover has a fail count without a history too.
+    /// </summary>
     private static List<string> FailedWithoutHistory(NodeRecord node, HashSet<string>? names) =>
     [
         .. node.Attributes.Keys

@@ -8,25 +8,23 @@ namespace Mainstay.Manager.Core;
 /// </content>
 internal sealed partial class ReplicatedState
 {
-    /// <summary>The migration of a connection that this result ends without any effect; null for other results.</summary>
-    private Migration? FindMissedTakeover(NodeRecord target, ResultCommand command)
+    /// <summary>Whether a result ends a takeover without any effect, while another member is still connected.</summary>
+    private bool IsMissedTakeover(NodeRecord target, ResultCommand command)
     {
-        if (command.IsLost || command.Record.Operation != "migrate_from" || !IsFailed(command.Record)) return null;
+        if (!Data.AllSpeakRelease5 || command.IsLost) return false;
+        if (command.Record.Operation != "migrate_from" || !IsFailed(command.Record)) return false;
 
         // The connection of a guest cannot stay behind when its machine has moved.
-        if (FindRemote(command.ResourceId)?.Remote is not { IsUp: true, Owner: not 0, Facts.Container: null } remote) return null;
-        if (IsBeingFenced(command.ResourceId)) return null;
-        return Migrations.FirstOrDefault(migration =>
-            migration.Phase == MigrationPhase.Sent
-            && migration.Resource == command.ResourceId
-            && migration.Source == NodeName(remote.Owner)
-            && migration.Target == target.Name);
+        return FindRemote(command.ResourceId)?.Remote is { IsUp: true, Owner: not 0, Facts.Container: null } remote
+            && remote.Owner != target.Id
+            && !IsBeingFenced(command.ResourceId);
     }
 
     /// <summary>Leaves the connection with its owner, and bans it from the target as a failed start would.</summary>
-    private void GiveUpTakeover(Migration migration, NodeRecord target, ResultCommand command, List<Effect> effects)
+    private void GiveUpTakeover(NodeRecord target, ResultCommand command, List<Effect> effects)
     {
-        migration.Break();
+        // An exchange may have ended the record already.
+        Migrations.FirstOrDefault(known => known.Resource == command.ResourceId && known.Target == target.Name)?.Break();
 
         // The target's own record of the failure must not come back when that member joins again.
         target.History.Remove(command.ResourceId);
@@ -36,10 +34,11 @@ internal sealed partial class ReplicatedState
         SetAttribute(target, FailCountPrefix + suffix, "INFINITY", isPrivate: false, effects);
         SetAttribute(target, LastFailurePrefix + suffix, seconds, isPrivate: false, effects: null);
 
+        var owner = NodeName(FindRemote(command.ResourceId)!.Remote!.Owner);
         var text = Message.Of(
             "event-takeover-missed",
             $"{target.Name:node} could not take over the connection to {command.ResourceId:resource} "
-            + $"from {migration.Source:owner}: {command.Record.ExitReason:reason}");
+            + $"from {owner:owner}: {command.Record.ExitReason:reason}");
         effects.Add(new Noted(TraceTopic.Resource, text, target.Name, command.ResourceId) { Level = TraceLevel.Warning });
         StatusChanged();
         Trigger();
