@@ -73,7 +73,9 @@ public static class AgentActions
         if (action.IsForced || !canDisturb) return;
         var places = selection.Locations().Select(location => location.Node).ToList();
         var isClone = CibTree.IsClone(CibTree.Outermost(primitive));
-        var wouldRunTwice = action.Task == "start" && !CibEditor.IsFile(selection.Context) && !places.Contains(node);
+        var isMovedByHand = action.MayMoveUnmanaged && !selection.Instances().Any(instance => instance.IsManaged);
+        var knowsPlaces = !CibEditor.IsFile(selection.Context) && !isMovedByHand;
+        var wouldRunTwice = action.Task == "start" && knowsPlaces && !places.Contains(node);
         var active = places.Find(place => isClone ? place == node : wouldRunTwice);
         if (active is null) return;
         var report = Report.Error(

@@ -13,7 +13,8 @@ internal static class CrmOperations
         {
             var action = DirectAction.Find(verb) ?? throw CommandFailure.Of(
                 "command-option-unknown", $"Unknown option {"--force-" + verb:option}", exitCode: NativeExit.Usage);
-            var outcome = AgentActions.RunForResource(output.Context, id, action);
+            var byHand = action with { IsForced = shell.IsForced, MayMoveUnmanaged = true };
+            var outcome = AgentActions.RunForResource(output.Context, id, byHand);
             AgentActionText.Print(output, outcome);
             outcome.RequireSuccess();
         });
