@@ -1,3 +1,4 @@
+using Mainstay.Simulator.Manager;
 using Mainstay.Testing;
 using static Mainstay.Manager.Core.Tests.KnownFaults.Scenes;
 
@@ -16,6 +17,24 @@ public sealed class NeedlessStopTests
         cluster.RunFor(60_000);
 
         KnownFault.Expect("stalled-manager", () => AssertNeverReset(cluster[1]));
+    }
+
+    [Fact]
+    public void A_manager_that_restarts_beside_a_hung_one_does_not_get_its_node_reset()
+    {
+        var plans = ServiceOn("node1");
+        plans.Options[SelfFencingFaults.Option] = SelfFencingFaults.Automatic;
+        var cluster = new SimCluster(3, plans.ToXml(3));
+        cluster[1].Watchdog.Device.TimeoutMs = 5000;
+        cluster[2].Watchdog.Device.TimeoutMs = 5000;
+        Start(cluster).AssertRunsOn("db", "node1");
+
+        cluster[3].HangManager(60_000);
+        cluster[1].KillManager();
+        cluster[1].StartManager();
+        cluster.RunFor(60_000);
+
+        KnownFault.Expect("join-beside-hung-manager", () => AssertNeverReset(cluster[1]));
     }
 
     [Fact]
