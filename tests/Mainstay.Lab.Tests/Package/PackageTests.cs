@@ -158,13 +158,12 @@ public sealed class PackageTests
         hosts.Run("setsid --fork pcs property set batch-limit=5 </dev/null >/dev/null 2>&1");
         await hosts.UntilAsync("journalctl | grep -q 'is not acknowledged yet'", "n1");
         hosts.Lab.Heal();
-        await LabCluster.UntilAsync("a node is fenced", TimeSpan.FromSeconds(90), () =>
-        {
-            var events = hosts.Lab.Lab("events");
-            return (events.Contains("fence reboot", StringComparison.Ordinal), events);
-        });
 
-        Assert.DoesNotContain("fence reboot n1", hosts.Lab.Lab("events"));
+        // The merge has dropped the first request. The second one is called off, because its target has joined.
+        await hosts.UntilAsync("journalctl | grep -q 'The reboot of n1 is no longer needed'", "n2");
+        await hosts.UntilAsync("journalctl | grep -q 'The reboot of n2 is no longer needed'", "n1");
+        await hosts.UntilAsync("crm_mon -1 | grep -q 'Online: . n1 n2'");
+        Assert.DoesNotContain("fence reboot", hosts.Lab.Lab("events"));
     }
 
     [Fact]
