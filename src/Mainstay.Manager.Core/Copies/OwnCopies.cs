@@ -85,7 +85,7 @@ internal sealed class OwnCopies(ManagerIdentity identity)
     public CopyClaims? Claims(ReplicatedState? state, StoredConfiguration stored, Func<string, bool> isConnected)
     {
         var known = state?.Copies.All.Where(copy => copy.NodeId == identity.NodeId || isConnected(state.NodeName(copy.NodeId))) ?? [];
-        List<PossibleCopy> copies = [.. known, .. _inherited.Values];
+        List<PossibleCopy> copies = [.. known.Select(copy => state!.AsClaim(copy)), .. _inherited.Values];
         return copies.Count > 0 ? new CopyClaims(copies, stored.Ancestry?.Newest) : null;
     }
 

@@ -11,6 +11,16 @@ internal sealed partial class ReplicatedState
     public ManagedResources Managed =>
         ReferenceEquals(_managed?.Configuration, _configuration) ? _managed : _managed = new ManagedResources(_configuration);
 
+    /// <summary>
+    /// A copy with the fate that it gets if the next revision deletes its resource. A revision that is still being stored may
+    /// make the resource unmanaged, so the copy is then left as it is.
+    /// </summary>
+    public PossibleCopy AsClaim(PossibleCopy copy)
+    {
+        if (copy.Fate != CopyFate.Configured || Data.Durability.Prepared is not null) return copy;
+        return MayStop(Managed, copy.Resource, Data.Nodes[copy.NodeId]) ? copy with { Fate = CopyFate.Deleted } : copy;
+    }
+
     /// <summary>The fate of a copy of which only the present configuration is known.</summary>
     private CopyFate FateOf(string resource, NodeRecord node) =>
         Managed.Contains(resource) ? CopyFate.Configured
