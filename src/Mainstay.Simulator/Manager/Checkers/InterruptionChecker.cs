@@ -115,7 +115,8 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
         if (_services.Contains(service) || _copies.Contains((service, host))) return Grounds.Required;
         if (plans.Homes.TryGetValue(service, out var home) && home != host.Name) return Grounds.Required;
         var grounds = Grounds.None;
-        if (_lostMigrations.Contains(service)) grounds = Grounds.Excused(Excuses.LostMigrationResult);
+        var hasLostSource = _departures.GetValueOrDefault(service)?.Node is { IsPowered: false };
+        if (_lostMigrations.Contains(service) || hasLostSource) grounds = Grounds.Excused(Excuses.LostMigrationResult);
         var hasLeavingSource = _departures.GetValueOrDefault(service)?.Node is SimRemoteHost { IsShuttingDown: true };
         if (hasLeavingSource) grounds = grounds.Or(Grounds.Excused(Excuses.MigrationFromLeavingRemote));
         if (_hinderedLeaders.Contains((service, host))) grounds = grounds.Or(Grounds.Excused(Excuses.DependentCannotStart));
