@@ -100,6 +100,7 @@ public sealed class CampaignSeedTests
     [InlineData(1257001931871129UL, "--profile=storm --bursts=50")] // A change with an unknown outcome overtakes the next one.
     [InlineData(1257001931870613UL, "--profile=remote --time=2m --bursts=50")] // A connection's new owner cannot reach the node.
     [InlineData(3959582637585672UL, "--profile=combined")] // A manager starts alone before it learns of a deletion.
+    [InlineData(3959582637586100UL, "--profile=self-fencing --time=4m")] // A fork leaves a running service unmanaged.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -241,7 +241,11 @@ public sealed class ManagerSimulation
             if (problem is null)
             {
                 _slowest = Math.Max(_slowest, _cluster.Now - since);
-                if (IsSettled()) break;
+                if (!IsSettled()) continue;
+
+                // A fork may have undone an order without stopping anything.
+                _operator.ReadForks();
+                if (_operator.IsContent) break;
                 continue;
             }
 
