@@ -118,6 +118,7 @@ internal sealed partial class ReplicatedState
         if (facts.Daemon.StartsInStandby is { } isStandby) node.Attributes[StartState.Attribute] = StartState.Value(isStandby);
         Connect(node, result.NodeId, facts);
         ComeUp(node, effects);
+        ForgetBrokenConnections(node.Name, result.NodeId, effects);
         AdoptRemoteCopies(node, command.Running ?? [], effects);
     }
 

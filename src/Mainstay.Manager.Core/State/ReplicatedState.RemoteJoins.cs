@@ -61,6 +61,22 @@ internal sealed partial class ReplicatedState
         ForgetMigrated();
     }
 
+    /// <summary>
+    /// Erases the broken connections that other members have not stopped, because their own fencing was to imply that. While
+    /// such a fencing takes, each new connection would count as failed too, and the healthy node would be fenced again and again.
+    /// </summary>
+    private void ForgetBrokenConnections(string connection, uint owner, List<Effect> effects)
+    {
+        if (!Data.AllSpeakRelease5) return;
+        foreach (var member in RingNodes.Where(member => member.Id != owner))
+        {
+            if (EntryOf(member, connection, "last_failure") is not { IntervalMs: > 0 } failure) continue;
+            if (LastActionOf(member.History[connection])?.CallId > failure.CallId) continue;
+            member.History.Remove(connection);
+            effects.Add(new HistoryErased(member.Id, connection));
+        }
+    }
+
     /// <summary>Applies a command again that a new member sent about its connections after its hello.</summary>
     private void RepeatRemote(Command command, NodeRecord newcomer, List<Effect> effects)
     {
