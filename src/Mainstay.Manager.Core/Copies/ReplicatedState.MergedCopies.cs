@@ -41,6 +41,8 @@ internal sealed partial class ReplicatedState
 
         var joined = hellos.FindAll(hello => isFirstShared || newcomers.Exists(node => node.Id == hello.NodeId));
         if (joined.Count == 0) return;
+        var claimed = joined.SelectMany(hello => hello.Copies?.Copies ?? []).Select(copy => copy.Resource);
+        NoteUntraced([.. claimed.Where(resource => Copies.OfPrimitive(resource).Count == 0)]);
         foreach (var hello in joined)
         {
             DropUnclaimedDeleted(hello);
@@ -49,6 +51,7 @@ internal sealed partial class ReplicatedState
 
         AdoptRecordedCopies(isFirstShared ? Data.Nodes.Values : newcomers);
         EndCopiesWithoutFencing();
+        DoubtUnprobedPlaces();
         ReleaseLeftAlone(effects);
     }
 
@@ -92,11 +95,13 @@ internal sealed partial class ReplicatedState
     /// <summary>Enters what the daemon of a remote node has left running. The probes that follow tell the agents.</summary>
     private void AdoptRemoteCopies(NodeRecord node, IReadOnlyList<string> running, List<Effect> effects)
     {
+        NoteUntraced([.. running.Where(resource => Copies.OfPrimitive(resource).Count == 0)]);
         foreach (var resource in running.Where(Managed.Contains))
         {
             if (Copies.Find(resource, node.Id) is null) Copies.Put(Managed.AsConfigured(resource, node.Id));
         }
 
+        DoubtUnprobedPlaces();
         ReleaseLeftAlone(effects);
     }
 

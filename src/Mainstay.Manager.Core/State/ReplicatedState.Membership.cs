@@ -248,6 +248,7 @@ internal sealed partial class ReplicatedState
         }
 
         foreach (var operation in Data.Fencing.Values) operation.HasTargetJoined = null;
+        Data.Untraced = null;
     }
 
     private void DoubtRival(uint id, List<Effect> effects)

@@ -53,7 +53,7 @@ internal static class UnrecordedArrivals
     /// Finds the resources that may migrate. Rules and precedence are ignored, because a false match only costs a
     /// probe.
     /// </summary>
-    private static HashSet<string> FindMigratable(XElement? resources, XElement? defaults)
+    public static HashSet<string> FindMigratable(XElement? resources, XElement? defaults)
     {
         if (resources is null) return [];
         var ids = IdIndex.OnDemand(EffectiveResource.ScopeOf(resources));
