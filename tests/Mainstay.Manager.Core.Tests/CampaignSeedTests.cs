@@ -101,6 +101,11 @@ public sealed class CampaignSeedTests
     [InlineData(1257001931870613UL, "--profile=remote --time=2m --bursts=50")] // A connection's new owner cannot reach the node.
     [InlineData(3959582637585672UL, "--profile=combined")] // A manager starts alone before it learns of a deletion.
     [InlineData(3959582637586100UL, "--profile=self-fencing --time=4m")] // A fork leaves a running service unmanaged.
+    [InlineData(3284384658085681UL, "--profile=combined --bursts=50")] // All managers die in a migration to an unprobed node.
+    [InlineData(3284384658086318UL, "--profile=combined --bursts=50")] // A rebooted node that is never probed leaves in order.
+    [InlineData(3284384658086424UL, "--profile=combined --bursts=50")] // A new manager is stopped before it has joined.
+    [InlineData(3284384658086175UL, "--profile=combined --bursts=50")] // An owner shuts down in a split of two.
+    [InlineData(3284384658086391UL, "--profile=remote --time=2m")] // A broken connection stays on a member that awaits its fencing.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

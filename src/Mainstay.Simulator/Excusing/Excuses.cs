@@ -85,8 +85,8 @@ internal static class Excuses
 
     public static Excuse NoOwnerLeft { get; } = Define(
         "no-owner-left", "cluster", "HEALTHY-2, NEED-1",
-        "A healthy remote host or guest goes down or is emptied. At one moment, every member had failed, lost quorum or been"
-        + " told to leave.",
+        "A healthy remote host or guest goes down or is emptied. At one moment, every member on its owner's side had failed,"
+        + " lost quorum or been told to leave.",
         new StatedReason("No member could hold the connection."));
 
     public static Excuse RemoteAgentFailed { get; } = Define(

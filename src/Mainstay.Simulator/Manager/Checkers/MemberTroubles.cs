@@ -165,9 +165,12 @@ internal sealed class MemberTroubles : HostRecorder
         if (node.IsHung) OwnResets.Note(node, Excuses.StalledManager);
         if (IsJoinHeldUp(node)) OwnResets.Note(node, Excuses.JoinBesideHungManager);
         if (member.HungMs >= HangMs) Ledger.Note(node, Excuses.HangingManager);
-        if (node.IsRunning || HasStopped(node)) return;
+
+        // A manager that is stopped before it has joined has probed nothing, so it may not close the watchdog.
+        if (node.IsRunning || (HasStopped(node) && node.LastState is not null)) return;
         var awayMs = Cluster.Now - member.AwaySinceMs;
         if (awayMs >= QuickRestartMs) OwnResets.Note(node, Excuses.ManagerAway);
+        if (HasStopped(node)) return;
 
         // Nobody waits for a manager that has left the group with an error.
         if (awayMs >= ManagerReturnMs || node.ExitCode > 0) Ledger.Note(node, Grounds.Required);

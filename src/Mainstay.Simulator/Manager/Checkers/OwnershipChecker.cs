@@ -77,6 +77,13 @@ internal sealed class OwnershipChecker : ManagerChecker
         _rebooted.UnionWith(_owners.Where(owner => owner.Node == node.Id));
     }
 
+    /// <summary>What a host has vouched for still holds after it has left in order.</summary>
+    public override void ShutdownOrdered(SimHost node)
+    {
+        var vouched = _owners.Where(owner => owner.Node == node.Id && HasVouched(node, owner.Resource));
+        vouched.ToList().ForEach(Release);
+    }
+
     public override void Fenced(SimNode by, SimHost target, string action, DeviceMood mood, bool saysSuccess)
     {
         if (action == "on" || !saysSuccess) return;

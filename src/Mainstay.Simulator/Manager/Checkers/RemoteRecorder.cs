@@ -30,6 +30,11 @@ internal abstract class RemoteRecorder : HostRecorder
         var isAnyLeaving = Cluster.Nodes.Exists(node => Members.IsLeaving(node) || Members.IsInStandby(node));
         var hasOwner = Cluster.Nodes.Exists(node => Members.MayOwn(node) && (node.IsRunning || !isAnyLeaving));
         if (!hasOwner) Cluster.Remotes.ForEach(host => Ledger.Note(host, Excuses.NoOwnerLeft));
+        if (!isAnyLeaving) return;
+        foreach (var host in Cluster.Remotes.Where(host => host.Owners.Exists(LeavesWithoutSuccessor)))
+        {
+            Ledger.Note(host, Excuses.NoOwnerLeft);
+        }
     }
 
     protected override bool Works(SimHost host) =>
@@ -37,6 +42,11 @@ internal abstract class RemoteRecorder : HostRecorder
         && remote.Owners.Exists(Members.MayOwn)
         && !Cluster.Ring.IsSilent
         && !HasStopOnBrokenConnection(remote);
+
+    /// <summary>In a split, a member on the other side cannot take a connection over.</summary>
+    private bool LeavesWithoutSuccessor(SimNode owner) =>
+        (Members.IsLeaving(owner) || Members.IsInStandby(owner))
+        && !Cluster.Nodes.Exists(node => node.Component == owner.Component && Members.MayOwn(node));
 
     /// <summary>A stop that was sent into the connection of an earlier boot can only fail, so the fault is not over yet.</summary>
     private bool HasStopOnBrokenConnection(SimRemoteHost host) => Cluster.Nodes.Exists(router =>
