@@ -46,8 +46,8 @@ internal sealed class StateSnapshot
     /// <summary>The table of <see cref="PossibleCopies"/>; null unless <see cref="AllSpeakRelease5"/>.</summary>
     public OrdinalMap<List<PossibleCopy>>? Copies { get; set; }
 
-    /// <summary>The services that may have migrated to a node that is never probed; null for none.</summary>
-    public List<string>? Untraced { get; set; }
+    /// <summary>The set of services that may have migrated to a node that is never probed; null for none.</summary>
+    public OrdinalMap<bool>? Untraced { get; set; }
 
     /// <summary>The unfinished live migrations; null for none, and without <see cref="AllSpeakRelease5"/>.</summary>
     public List<Migration>? Migrations { get; set; }

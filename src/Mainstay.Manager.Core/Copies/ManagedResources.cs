@@ -31,6 +31,9 @@ internal sealed class ManagedResources
     /// <summary>Whether any setting takes a resource out of the cluster's hands.</summary>
     public bool LeavesAnyAlone => _leavesAnyAlone ??= Options.Boolean("maintenance-mode") || Unmanages(Configuration.Configuration);
 
+    /// <summary>By primitive, the nodes to which it may migrate although it is never probed there.</summary>
+    public ILookup<string, UnprobedPlace> UnprobedTargets => field ??= FindUnprobedTargets();
+
     /// <summary>All members must come to the same result, so rules about the time see a fixed date.</summary>
     private ClusterOptionValues Options => _options ??= ClusterOptions.Read(Configuration, new CibDateTime(0));
 
@@ -65,6 +68,17 @@ internal sealed class ManagedResources
         if (Unmanages(Configuration.Section("rsc_defaults"))) return true;
         if (FindPrimitive(resource) is not { } primitive) return BundlesOf(resource).Any(Unmanages);
         return primitive.Possible(EffectiveResource.MetaSet).Any(setting => Unmanages(setting.Name, setting.Value));
+    }
+
+    private ILookup<string, UnprobedPlace> FindUnprobedTargets()
+    {
+        var places = UnprobedPlaces.Read(Configuration).ToList();
+        var migratable = places.Count == 0
+            ? []
+            : UnrecordedArrivals.FindMigratable(Configuration.Section("resources"), Configuration.Section("rsc_defaults"));
+        return places
+            .Where(place => migratable.Contains(place.Primitive.Id() ?? ""))
+            .ToLookup(place => place.Primitive.Id()!, StringComparer.Ordinal);
     }
 
     /// <summary>Whether the <c>on-fail</c> of an action may have an effect that outlasts the recovery, such as a standby.</summary>

@@ -41,8 +41,7 @@ internal sealed partial class ReplicatedState
 
         var joined = hellos.FindAll(hello => isFirstShared || newcomers.Exists(node => node.Id == hello.NodeId));
         if (joined.Count == 0) return;
-        var claimed = joined.SelectMany(hello => hello.Copies?.Copies ?? []).Select(copy => copy.Resource);
-        NoteUntraced([.. claimed.Where(resource => Copies.OfPrimitive(resource).Count == 0)]);
+        NoteUntraced(joined.SelectMany(hello => hello.Copies?.Copies ?? []).Select(copy => copy.Resource));
         foreach (var hello in joined)
         {
             DropUnclaimedDeleted(hello);
@@ -51,7 +50,7 @@ internal sealed partial class ReplicatedState
 
         AdoptRecordedCopies(isFirstShared ? Data.Nodes.Values : newcomers);
         EndCopiesWithoutFencing();
-        DoubtUnprobedPlaces();
+        LookForAllUntraced();
         ReleaseLeftAlone(effects);
     }
 
@@ -95,13 +94,13 @@ internal sealed partial class ReplicatedState
     /// <summary>Enters what the daemon of a remote node has left running. The probes that follow tell the agents.</summary>
     private void AdoptRemoteCopies(NodeRecord node, IReadOnlyList<string> running, List<Effect> effects)
     {
-        NoteUntraced([.. running.Where(resource => Copies.OfPrimitive(resource).Count == 0)]);
+        NoteUntraced(running);
         foreach (var resource in running.Where(Managed.Contains))
         {
             if (Copies.Find(resource, node.Id) is null) Copies.Put(Managed.AsConfigured(resource, node.Id));
         }
 
-        DoubtUnprobedPlaces();
+        LookForAllUntraced();
         ReleaseLeftAlone(effects);
     }
 

@@ -1,5 +1,3 @@
-using Mainstay.Cib;
-
 namespace Mainstay.Manager.Core;
 
 /// <content>
@@ -9,51 +7,45 @@ namespace Mainstay.Manager.Core;
 /// </content>
 internal sealed partial class ReplicatedState
 {
-    /// <summary>Notes which of these resources may have migrated unseen. The table has just learnt of them from their hosts.</summary>
-    private void NoteUntraced(List<string> resources)
+    /// <summary>Notes which of these resources may have migrated unseen, before the table learns of them from their hosts.</summary>
+    private void NoteUntraced(IEnumerable<string> resources)
     {
-        if (!Data.AllSpeakRelease5 || resources.Count == 0) return;
-        var unprobed = UnprobedPlaces.Read(_configuration).Select(place => place.Primitive.Id()).ToHashSet(StringComparer.Ordinal);
-        if (unprobed.Count == 0) return;
-        var migratable = UnrecordedArrivals.FindMigratable(_configuration.Section("resources"), _configuration.Section("rsc_defaults"));
-        foreach (var resource in resources.Where(id => unprobed.Contains(id) && migratable.Contains(id)))
+        if (!Data.AllSpeakRelease5) return;
+        foreach (var resource in resources.Where(id => Copies.OfPrimitive(id).Count == 0 && Managed.UnprobedTargets.Contains(id)))
         {
             Data.Untraced ??= [];
-            if (!Data.Untraced.Contains(resource)) Data.Untraced.Add(resource);
+            Data.Untraced[resource] = true;
         }
     }
 
-    /// <summary>A start or a probe that finds the service ends the search. After any other probe, the search may go on elsewhere.</summary>
-    private void FollowResultInUntraced(ResultCommand command)
+    /// <summary>A node has joined, which may be the target of any untraced service.</summary>
+    private void LookForAllUntraced()
     {
-        if (Data.Untraced is not { } untraced || !untraced.Contains(command.ResourceId)) return;
-        var record = command.Record;
-        var isFound = record.Operation == "monitor" && CopyEvidence.Of(record, isIgnored: false) is CopyNews.Unpromoted or CopyNews.Promoted;
-        if (!isFound && record.Operation != "start")
+        foreach (var resource in Data.Untraced?.Keys.ToList() ?? []) LookForUntraced(resource);
+    }
+
+    private void LookForUntraced(string resource)
+    {
+        if (Data.Untraced is not { } untraced || !untraced.ContainsKey(resource)) return;
+        var copies = Copies.OfPrimitive(resource);
+        var places = Managed.UnprobedTargets[resource].ToList();
+        if (places.Count == 0 || copies.Any(IsFound))
         {
-            DoubtUnprobedPlaces();
+            untraced.Remove(resource);
+            if (untraced.Count == 0) Data.Untraced = null;
             return;
         }
 
-        untraced.Remove(command.ResourceId);
-        if (untraced.Count == 0) Data.Untraced = null;
-    }
-
-    private void DoubtUnprobedPlaces()
-    {
-        if (Data.Untraced is not { } untraced) return;
-
         // A copy that awaits its probe may still be the service. Until then it keeps all starts from passing the gate.
-        var missed = untraced.FindAll(resource => !Copies.OfPrimitive(resource).Any(IsUnrecorded));
-        foreach (var place in UnprobedPlaces.Read(_configuration))
+        if (copies.Any(IsUnrecorded)) return;
+        var members = Data.Nodes.Values.Where(node => node is { IsMember: true, IsShuttingDown: false });
+        foreach (var node in members.Where(node => places.Exists(place => place.IsOn(node.Name))))
         {
-            if (missed.Find(resource => resource == place.Primitive.Id()) is not { } resource) continue;
-            var nodes = Data.Nodes.Values.Where(node => node is { IsMember: true, IsShuttingDown: false } && place.IsOn(node.Name));
-            foreach (var node in nodes.Where(node => !node.History.ContainsKey(resource) && Copies.Find(resource, node.Id) is null))
-            {
-                Copies.Put(Managed.AsConfigured(resource, node.Id));
-                Trigger();
-            }
+            if (node.History.ContainsKey(resource)) continue;
+            Copies.Put(Managed.AsConfigured(resource, node.Id));
+            Trigger();
         }
+
+        bool IsFound(PossibleCopy copy) => !IsUnrecorded(copy) && ShowsCopy(Data.Nodes[copy.NodeId].History[copy.Resource]);
     }
 }

@@ -79,7 +79,7 @@ internal sealed partial class ReplicatedState
         RecordWithMigrations(node, command, action, effects);
         Confirm(node, command);
         NoteCopyResult(node, command, action, effects);
-        FollowResultInUntraced(command);
+        LookForUntraced(command.ResourceId);
         StatusChanged();
 
         // With on-fail=ignore, the failure of a planned action is not counted. A later run of a monitor always counts.
