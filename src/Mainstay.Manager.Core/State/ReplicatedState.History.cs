@@ -59,7 +59,7 @@ internal sealed partial class ReplicatedState
         if (isForgotten) Trigger();
         if (command.IsCancelled || isForgotten)
         {
-            if (Data.AllSpeakRelease5) KeepFailureOvercome(node, command.ResourceId, record.Operation, record.IntervalMs);
+            if (Data.AllSpeakRelease5) SettleOvercomeFailure(node, command.ResourceId, record);
             RemoveRecurring(node, command.ResourceId, record.Operation, record.IntervalMs);
             StatusChanged();
             if (action is not null) effects.Add(new ActionEnded(action, IsSuccess: true));
@@ -209,17 +209,27 @@ internal sealed partial class ReplicatedState
     /// A monitor that has succeeded again after a failure is about to lose its entry, as at the beginning of a maintenance. The
     /// failure would then be the newest result, and a healthy service would be recovered. So it moves before the last start.
     /// </summary>
-    internal static void KeepFailureOvercome(NodeRecord node, string resource, string operation, long intervalMs)
+    /// <returns>Whether there was such a failure.</returns>
+    internal static bool KeepFailureOvercome(NodeRecord node, string resource, string operation, long intervalMs)
     {
-        if (!node.History.TryGetValue(resource, out var history)) return;
+        if (!node.History.TryGetValue(resource, out var history)) return false;
         var success = history.Entries.GetValueOrDefault($"{resource}_{operation}_{intervalMs}");
         var failure = EntryOf(node, resource, "last_failure");
-        if (success is null || failure?.CallId != success.CallId || failure.LastChange >= success.LastChange) return;
-        if (EntryOf(node, resource, "last") is not { CallId: > 1 } last || last.CallId > failure.CallId) return;
+        if (success is null || failure?.CallId != success.CallId || failure.LastChange >= success.LastChange) return false;
+        if (EntryOf(node, resource, "last") is not { CallId: > 1 } last || last.CallId > failure.CallId) return false;
+        history.Entries[failure.Id] = failure with { CallId = last.CallId - 1 };
+        return true;
+    }
 
-        // The scheduler lets neither a probe nor a demotion end a failure, so only the fail count can stay.
-        if (last.Operation is "monitor" or "demote") history.Entries.Remove(failure.Id);
-        else history.Entries[failure.Id] = failure with { CallId = last.CallId - 1 };
+    /// <summary>
+    /// The scheduler lets neither a probe nor a demotion end a failure, so only the fail count stays after those. A failure with
+    /// a lasting reaction, such as a standby, stays until a cleanup.
+    /// </summary>
+    private void SettleOvercomeFailure(NodeRecord node, string resource, OperationRecord monitor)
+    {
+        if (!KeepFailureOvercome(node, resource, monitor.Operation, monitor.IntervalMs)) return;
+        if (EntryOf(node, resource, "last") is not { Operation: "monitor" or "demote" }) return;
+        if (!Managed.HasLastingFailure(resource, monitor.Operation)) node.History[resource].Entries.Remove($"{resource}_last_failure_0");
     }
 
     internal static void RemoveRecurring(NodeRecord node, string resource, string operation, long intervalMs)
