@@ -318,6 +318,11 @@ internal sealed partial class RemoteLinks(IRemoteContext context)
                 monitor.DueMs = NowMs + monitor.TimeoutMs;
                 outbox.Add(new PokeRemote(link.Session));
             }
+            else if (!monitor.IsPlanned && IsInMaintenance(link))
+            {
+                // A maintenance ends the monitors, so the node may be silent.
+                monitor.DueMs = NowMs + monitor.TimeoutMs;
+            }
             else if (NowMs - monitor.DueMs > LateMs && !monitor.IsExtended)
             {
                 monitor.IsExtended = true;
