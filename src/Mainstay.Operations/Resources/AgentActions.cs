@@ -73,7 +73,7 @@ public static class AgentActions
         if (action.IsForced || !canDisturb) return;
         var places = selection.Locations().Select(location => location.Node).ToList();
         var isClone = CibTree.IsClone(CibTree.Outermost(primitive));
-        var isMovedByHand = action.MayMoveUnmanaged && !selection.Instances().Any(instance => instance.IsManaged);
+        var isMovedByHand = action.MayMoveInMaintenance && selection.Instances().All(instance => instance.IsInMaintenance);
         var knowsPlaces = !CibEditor.IsFile(selection.Context) && !isMovedByHand;
         var wouldRunTwice = action.Task == "start" && knowsPlaces && !places.Contains(node);
         var active = places.Find(place => isClone ? place == node : wouldRunTwice);

@@ -31,8 +31,8 @@ public sealed record DirectAction
     /// <summary>Whether the action may disturb an instance of a clone that the cluster runs on this host.</summary>
     public bool IsForced { get; init; }
 
-    /// <summary>Whether the caller moves an unmanaged service by hand. The status then still shows it where it ran before.</summary>
-    public bool MayMoveUnmanaged { get; init; }
+    /// <summary>Whether the caller moves a service in maintenance by hand. The status then still shows it where it ran before.</summary>
+    public bool MayMoveInMaintenance { get; init; }
 
     /// <summary>The action that starts, stops, promotes, demotes, reloads or checks a resource; null for other verbs.</summary>
     public static DirectAction? Find(string verb) => verb switch

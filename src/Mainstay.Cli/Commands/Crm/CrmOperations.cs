@@ -13,7 +13,7 @@ internal static class CrmOperations
         {
             var action = DirectAction.Find(verb) ?? throw CommandFailure.Of(
                 "command-option-unknown", $"Unknown option {"--force-" + verb:option}", exitCode: NativeExit.Usage);
-            var byHand = action with { IsForced = shell.IsForced, MayMoveUnmanaged = true };
+            var byHand = action with { IsForced = shell.IsForced, MayMoveInMaintenance = true };
             var outcome = AgentActions.RunForResource(output.Context, id, byHand);
             AgentActionText.Print(output, outcome);
             outcome.RequireSuccess();
