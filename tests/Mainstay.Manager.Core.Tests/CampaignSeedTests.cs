@@ -106,6 +106,7 @@ public sealed class CampaignSeedTests
     [InlineData(3284384658086424UL, "--profile=combined --bursts=50")] // A new manager is stopped before it has joined.
     [InlineData(3284384658086175UL, "--profile=combined --bursts=50")] // An owner shuts down in a split of two.
     [InlineData(3284384658086391UL, "--profile=remote --time=2m")] // A broken connection stays on a member that awaits its fencing.
+    [InlineData(3284384658087420UL, "--profile=self-fencing --time=4m")] // A frozen partition meets a node that was fenced.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -60,6 +60,28 @@ public sealed class PossibleCopiesTests
     }
 
     [Fact]
+    public void A_frozen_partition_moves_no_service_to_a_node_that_the_majority_takes_for_down()
+    {
+        var plans = ServiceOn("node2");
+        plans.Locate("db", "node5", "200");
+        plans.Options["no-quorum-policy"] = "freeze";
+        var cluster = StartWithDevice(plans, nodes: 5);
+        cluster.StopManager(cluster[5]);
+        cluster[5].PowerOff();
+        cluster.RunFor(20_000);
+        cluster.AssertRunsOn("db", "node2");
+
+        cluster.Devices.Mood = DeviceMood.Fails;
+        cluster.Ring.Reconfigure(node => node.Id is 2 or 5 ? 1 : 0);
+        cluster[5].PowerOn();
+        cluster.RunFor(30_000);
+
+        Assert.True(cluster[2].Core.State!.IsMember(5), cluster.Tail());
+        cluster.AssertRunsOn("db", "node2");
+        Assert.Empty(cluster.Violations);
+    }
+
+    [Fact]
     public void Without_fencing_the_service_of_a_node_that_is_still_on_the_ring_is_not_started_again()
     {
         var plans = ServiceOn("node1");

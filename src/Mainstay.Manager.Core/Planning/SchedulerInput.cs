@@ -54,6 +54,7 @@ internal static class SchedulerInput
         StartState.Apply(nodes, state);
         if (!facts.RunsRemotes) UnsupportedResources.Disable(document.Section("resources"));
         BegunMigrations.PreferTargets(document.Section("constraints"), state);
+        FrozenPlaces.BanNewcomers(document.Section("constraints"), state, facts.Options);
     }
 
     private static void EditStatus(CibDocument document, ReplicatedState state, PlanningFacts facts)

@@ -34,6 +34,9 @@ internal sealed class NodeRecord
     /// <summary>True from its <see cref="QuorumCommand.Rivals"/> entry until it is fenced or has joined; otherwise null.</summary>
     public bool? IsRival { get; set; }
 
+    /// <summary>True from its join until the next report of quorum; otherwise null. See <see cref="FrozenPlaces"/>.</summary>
+    public bool? HasJoinedSinceQuorum { get; set; }
+
     /// <summary>Its manager went away while the node stayed on the ring.</summary>
     public bool IsManagerLost { get; set; }
 

@@ -168,6 +168,7 @@ internal sealed partial class ReplicatedState
         node.IsExpectedDown = false;
         node.IsFenced = false;
         node.IsRival = null;
+        node.HasJoinedSinceQuorum = Data.AllSpeakRelease5 ? true : null;
         WithdrawFencing(node, effects);
         if (!node.IsMember)
         {
@@ -222,6 +223,7 @@ internal sealed partial class ReplicatedState
             });
         }
 
+        foreach (var node in command.IsQuorate ? RingNodes : []) node.HasJoinedSinceQuorum = null;
         UpdateRingMembership(command);
         foreach (var id in command.Rivals ?? []) DoubtRival(id, effects);
         EndCopiesWithoutFencing();
@@ -243,6 +245,7 @@ internal sealed partial class ReplicatedState
         foreach (var node in Data.Nodes.Values)
         {
             node.IsRival = null;
+            node.HasJoinedSinceQuorum = null;
             node.Remote?.LostStandIns = null;
             node.Remote?.HasLeftServices = null;
         }
