@@ -46,6 +46,7 @@ internal abstract class RemoteRecorder : HostRecorder
     /// <summary>In a split, a member on the other side cannot take a connection over.</summary>
     private bool LeavesWithoutSuccessor(SimNode owner) =>
         (Members.IsLeaving(owner) || Members.IsInStandby(owner))
+        && Cluster.Ring.IsQuorate(owner)
         && !Cluster.Nodes.Exists(node => node.Component == owner.Component && Members.MayOwn(node));
 
     /// <summary>A stop that was sent into the connection of an earlier boot can only fail, so the fault is not over yet.</summary>
