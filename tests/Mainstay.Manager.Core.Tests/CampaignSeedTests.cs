@@ -107,6 +107,8 @@ public sealed class CampaignSeedTests
     [InlineData(3284384658086175UL, "--profile=combined --bursts=50")] // An owner shuts down in a split of two.
     [InlineData(3284384658086391UL, "--profile=remote --time=2m")] // A broken connection stays on a member that awaits its fencing.
     [InlineData(3284384658087420UL, "--profile=self-fencing --time=4m")] // A frozen partition meets a node that was fenced.
+    [InlineData(550322274411740UL, "--profile=combined --bursts=50")] // Restored disks lack a deleted resource by chance.
+    [InlineData(550322274412205UL, "--profile=combined --bursts=50")] // A dead remote host never gets its longer promise.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

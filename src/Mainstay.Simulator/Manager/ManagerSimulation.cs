@@ -278,7 +278,12 @@ public sealed class ManagerSimulation
     /// <summary>On a slow ring, a remote host promises a later reset than usual. Its services must not start elsewhere before.</summary>
     private long ExtraResetWaitMs()
     {
-        var longestMs = _cluster.Remotes.Select(host => host.LongestPromiseMs).Append(RemoteResets.AutomaticMs).Max();
+        // The members record a longer promise before the host gets it, and must wait for it even if the host has died first.
+        var recorded = _cluster.Nodes
+            .Where(node => node.IsRunning)
+            .SelectMany(node => node.Core.State?.RemoteNodes ?? [])
+            .Select(node => node.Remote!.Facts?.SelfResetMs ?? 0);
+        var longestMs = _cluster.Remotes.Select(host => host.LongestPromiseMs).Concat(recorded).Append(RemoteResets.AutomaticMs).Max();
         return SelfFencingBounds.WaitMs(longestMs) - SelfFencingBounds.WaitMs(RemoteResets.AutomaticMs);
     }
 

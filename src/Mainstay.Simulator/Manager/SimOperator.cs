@@ -115,7 +115,10 @@ internal sealed class SimOperator
         var committed = disks.FindAll(disk => disk.Ancestry?.Newest == disk.Ancestry?.Committed);
         foreach (var setting in _settings)
         {
-            var isKept = committed.Exists(disk => setting.Allows(disk.Xml, out var found) && found == setting.Known);
+            // A disk from before the last two changes has the acknowledged value by chance. A later disk outranks it.
+            bool HasKnown(StoredConfiguration disk) => setting.Allows(disk.Xml, out var found) && found == setting.Known;
+            var outdatedUntil = disks.Where(disk => !setting.Allows(disk.Xml, out _)).Select(EpochOf).DefaultIfEmpty(-1).Max();
+            var isKept = committed.Exists(disk => HasKnown(disk) && EpochOf(disk) > outdatedUntil);
             if (isKept) continue;
             disks.ForEach(disk => setting.Doubt(disk.Xml, Excuses.ChangeLostWithDisks));
 
@@ -203,6 +206,8 @@ internal sealed class SimOperator
         setting.Load(xml);
         return true;
     }
+
+    private static long EpochOf(StoredConfiguration disk) => CibVersion.OfPrinted(disk.Xml).Epoch;
 
     private static string LossOf(Setting setting, string? found, SimNode node) =>
         $"{setting.Id} is '{found}' on {node.Name}, acknowledged was '{setting.Known}'";
