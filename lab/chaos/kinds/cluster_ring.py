@@ -80,7 +80,9 @@ class MoveLink(LinkChange):
 
     @classmethod
     def draw(cls, world: World, chance: Random) -> Self | None:
-        return cls.drawn(world, chance, chance.choice(facts.RING_PORTS[1:])) if world.layout.links == 2 else None
+        # Like the command that adds a link, it refuses different releases.
+        may_move = world.layout.links == 2 and world.layout.origin is not Origin.MIXED
+        return cls.drawn(world, chance, chance.choice(facts.RING_PORTS[1:])) if may_move else None
 
     def work(self, world: World, terminal: Terminal) -> None:
         terminal.run(self.command, link=1, option=f"mcastport={self.port}")
