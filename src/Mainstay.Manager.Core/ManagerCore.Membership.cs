@@ -193,6 +193,7 @@ public sealed partial class ManagerCore
         if (start.Absent?.Contains(_identity.NodeId) == true)
         {
             // The starter sent this message while it still considered this node absent.
+            if (Protocol >= HelloCommand.Release5Protocol) _rollCall.ForgetAbsent();
             ComeBack(outbox);
             return;
         }

@@ -109,6 +109,7 @@ public sealed class CampaignSeedTests
     [InlineData(3284384658087420UL, "--profile=self-fencing --time=4m")] // A frozen partition meets a node that was fenced.
     [InlineData(550322274411740UL, "--profile=combined --bursts=50")] // Restored disks lack a deleted resource by chance.
     [InlineData(550322274412205UL, "--profile=combined --bursts=50")] // A dead remote host never gets its longer promise.
+    [InlineData(550322274412577UL, "--profile=storm")] // Managers that return together name each other as absent.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {
