@@ -20,6 +20,7 @@ internal static class FrozenPlaces
         {
             foreach (var service in active.Where(primitives => !primitives.Any(primitive => MayRunOn(node, primitive))))
             {
+                if (RunsContainerOf(node, service.Key, state)) continue;
                 constraints?.Add(new XElement(
                     "rsc_location",
                     new XAttribute("id", $"mainstay-frozen-{service.Key}-{node.Id}"),
@@ -31,6 +32,13 @@ internal static class FrozenPlaces
 
         bool MayRunOn(NodeRecord node, string primitive) => state.Copies.OfPrimitive(primitive).Any(copy => copy.NodeId == node.Id);
     }
+
+    /// <summary>The primitive of a bundle runs on a guest. The member has only the container, which the ban would stop.</summary>
+    private static bool RunsContainerOf(NodeRecord node, string service, ReplicatedState state) =>
+        state.RemoteNodes.Any(guest =>
+            guest.Name.StartsWith($"{service}-", StringComparison.Ordinal)
+            && guest.Remote!.Facts?.Container is { } container
+            && state.Copies.Find(container, node.Id) is not null);
 
     private static string OutermostId(XElement primitive) =>
         primitive.AncestorsAndSelf().TakeWhile(element => !element.Is("resources")).Last().Id() ?? "";
