@@ -117,8 +117,7 @@ internal static class Excuses
 
     public static Excuse DependentCannotStart { get; } = Define(
         "dependent-cannot-start", "cluster", "NEED-1",
-        "A working service is stopped because a service that must run with it cannot start or reload there,"
-        + " or has failed a probe elsewhere.",
+        "A working service is stopped because a service that must run with it cannot start or reload there.",
         new StatedReason("The colocation moves both to another host."));
 
     public static Excuse HalfRecovered { get; } = Define(

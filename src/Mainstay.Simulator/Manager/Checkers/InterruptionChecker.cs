@@ -71,10 +71,6 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
         // A service that cannot start here takes its leader to another host. A failed reload counts as a failed start.
         var isStart = run.Action.Name is "start" or "reload" or "reload-agent";
         if (isStart && plans.Leaders.TryGetValue(service, out var leader)) _hinderedLeaders.Add((leader, run.Node));
-
-        // A failed probe counts as a copy, whose stickiness can draw the leader to that host.
-        if (run.Action is not { Name: "monitor", IntervalMs: 0 } || !plans.Leaders.TryGetValue(service, out var drawn)) return;
-        _hinderedLeaders.UnionWith(Cluster.Hosts.Where(host => host != run.Node).Select(host => (drawn, host)));
     }
 
     public override void Begun(AgentRun run)
