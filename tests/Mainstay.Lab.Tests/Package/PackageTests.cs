@@ -1,5 +1,3 @@
-using Mainstay.Lab.Tests.Harness;
-
 namespace Mainstay.Lab.Tests.Package;
 
 /// <summary>The package and its units, as an administrator meets them.</summary>
