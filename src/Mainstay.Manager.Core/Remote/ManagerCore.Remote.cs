@@ -87,8 +87,11 @@ public sealed partial class ManagerCore : IRemoteContext
     {
         switch (effect)
         {
-            case ConnectionFailureCleared cleared when cleared.NodeId == _identity.NodeId:
-                _executor.ForgetFailure(cleared.Connection);
+            case FailureCleared cleared when cleared.NodeId == _identity.NodeId:
+                _executor.ForgetFailure(cleared.Resource);
+                break;
+            case FailureCleared cleared when _state?.Data.Nodes.GetValueOrDefault(cleared.NodeId) is { Remote: not null } node:
+                _remotes.ForgetFailure(node.Name, cleared.Resource);
                 break;
             case RemoteNodeChanged changed when IsCoordinator || changed.Owner == _identity.NodeId:
                 outbox.Add(new NodeAlert(NodeId: 0, changed.Node, changed.IsUp));

@@ -41,6 +41,9 @@ internal sealed partial class RemoteLinks
         PassOn(link, orders, outbox);
     }
 
+    /// <summary>Forgets the last failure of a resource on a remote node, so that no hello brings it back.</summary>
+    public void ForgetFailure(string node, string resource) => _executors.GetValueOrDefault(node)?.ForgetFailure(resource);
+
     /// <summary>The open connections for this member's hello; null if there are none.</summary>
     public List<HeldConnection>? ForHello()
     {

@@ -40,8 +40,8 @@ internal sealed record HistoryErased(uint NodeId, string Resource) : Effect;
 /// <summary>The table has given up a copy without a stop: an administrator has confirmed its end, or it is meant to run on.</summary>
 internal sealed record CopyReleased(PossibleCopy Copy, bool IsConfirmed) : Effect;
 
-/// <summary>The failure of a connection has expired. A member must not bring it back with its own history when it joins again.</summary>
-internal sealed record ConnectionFailureCleared(uint NodeId, string Connection) : Effect;
+/// <summary>A failure has left the history. A member must not bring it back when it joins again.</summary>
+internal sealed record FailureCleared(uint NodeId, string Resource) : Effect;
 
 /// <summary>The node may leave.</summary>
 internal sealed record ShutdownPermitted(uint NodeId) : Effect;

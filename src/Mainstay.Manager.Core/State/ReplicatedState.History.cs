@@ -59,7 +59,7 @@ internal sealed partial class ReplicatedState
         if (isForgotten) Trigger();
         if (command.IsCancelled || isForgotten)
         {
-            if (Data.AllSpeakRelease5) SettleOvercomeFailure(node, command.ResourceId, record);
+            if (Data.AllSpeakRelease5) SettleOvercomeFailure(node, command.ResourceId, record, effects);
             RemoveRecurring(node, command.ResourceId, record.Operation, record.IntervalMs);
             StatusChanged();
             if (action is not null) effects.Add(new ActionEnded(action, IsSuccess: true));
@@ -225,11 +225,13 @@ internal sealed partial class ReplicatedState
     /// The scheduler lets neither a probe nor a demotion end a failure, so only the fail count stays after those. A failure with
     /// a lasting reaction, such as a standby, stays until a cleanup.
     /// </summary>
-    private void SettleOvercomeFailure(NodeRecord node, string resource, OperationRecord monitor)
+    private void SettleOvercomeFailure(NodeRecord node, string resource, OperationRecord monitor, List<Effect> effects)
     {
         if (!KeepFailureOvercome(node, resource, monitor.Operation, monitor.IntervalMs)) return;
         if (EntryOf(node, resource, "last") is not { Operation: "monitor" or "demote" }) return;
-        if (!Managed.HasLastingFailure(resource, monitor.Operation)) node.History[resource].Entries.Remove($"{resource}_last_failure_0");
+        if (Managed.HasLastingFailure(resource, monitor.Operation)) return;
+        node.History[resource].Entries.Remove($"{resource}_last_failure_0");
+        effects.Add(new FailureCleared(node.Id, resource));
     }
 
     internal static void RemoveRecurring(NodeRecord node, string resource, string operation, long intervalMs)
@@ -271,7 +273,7 @@ internal sealed partial class ReplicatedState
         if (!Data.Nodes.TryGetValue(command.NodeId, out var node)) return;
         ClearFailures(node, command.Resource, command.Operation, command.IntervalMs);
         if (node.History.TryGetValue(command.Resource, out var history)) ForgetLastFailure(history, command.Resource);
-        if (FindRemote(command.Resource) is not null) effects.Add(new ConnectionFailureCleared(node.Id, command.Resource));
+        if (FindRemote(command.Resource) is not null) effects.Add(new FailureCleared(node.Id, command.Resource));
         StatusChanged();
         Trigger();
     }
