@@ -162,7 +162,7 @@ public sealed partial class ManagerCore
         Depart([new Departure(command.NodeId, DepartureReason.ProcessDown)], outbox);
         if (isSelf)
         {
-            ComeBack(outbox);
+            ComeBack(outbox, awaitsAll: false);
             return;
         }
 
@@ -173,7 +173,7 @@ public sealed partial class ManagerCore
     /// <summary>
     /// Rejoins after this node was declared absent. It decides nothing until it has the cluster's state again.
     /// </summary>
-    private void ComeBack(CoreOutbox outbox)
+    private void ComeBack(CoreOutbox outbox, bool awaitsAll)
     {
         // The others have forgotten this node's attributes, including its request to shut down.
         KeepOwnAttributes();
@@ -185,16 +185,16 @@ public sealed partial class ManagerCore
             "request-manager-rejoins",
             "This node's manager stood still and joins anew; whether the request took effect is not known."));
         AnswerAll(refusal, outbox);
-        _exchange.Start(outbox);
+        _exchange.Start(outbox, awaitsAll);
     }
 
     private void BeginExchange(uint sender, SyncStartCommand start, CoreOutbox outbox)
     {
         if (start.Absent?.Contains(_identity.NodeId) == true)
         {
-            // The starter sent this message while it still considered this node absent.
-            if (Protocol >= HelloCommand.Release5Protocol) _rollCall.ForgetAbsent();
-            ComeBack(outbox);
+            // The starter still took this node for absent. If the answer named others, managers that return together
+            // could exclude each other for ever. A new roll call finds those that still hang.
+            ComeBack(outbox, awaitsAll: Protocol >= HelloCommand.Release5Protocol);
             return;
         }
 

@@ -199,12 +199,6 @@ internal sealed class RollCall(IReplicaContext replica)
         _call = null;
     }
 
-    /// <summary>
-    /// Lets this node's next start of an exchange name nobody as absent. Each member that a start names answers with a start of
-    /// its own, so managers that return together could exclude each other for ever. A new roll call finds those that still hang.
-    /// </summary>
-    public void ForgetAbsent() => _absent.Clear();
-
     /// <summary>The connection to the ring is lost.</summary>
     public void Reset()
     {

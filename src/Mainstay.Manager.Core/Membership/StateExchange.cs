@@ -65,9 +65,13 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
     }
 
     /// <summary>Asks all members for their hellos.</summary>
-    public void Start(CoreOutbox outbox) =>
-        replica.Send(
-            new SyncStartCommand(replica.NextNonce(), [.. rollCall.Absent]) { Time = replica.Now.WallMs }, outbox);
+    /// <param name="outbox">Receives the outputs.</param>
+    /// <param name="awaitsAll">Whether the members that were declared absent are asked too.</param>
+    public void Start(CoreOutbox outbox, bool awaitsAll = false)
+    {
+        var start = new SyncStartCommand(replica.NextNonce(), awaitsAll ? [] : [.. rollCall.Absent]);
+        replica.Send(start with { Time = replica.Now.WallMs }, outbox);
+    }
 
     /// <summary>The message that starts an exchange was delivered. The caller sends this node's hello next.</summary>
     public void Begin(uint starter, SyncStartCommand start, CoreOutbox outbox)
