@@ -44,6 +44,10 @@ internal sealed class ManagedResources
 
     public bool Contains(string resource) => FindPrimitive(resource) is not null || BundlesOf(resource).Any();
 
+    /// <summary>Whether a resource is a container, an address or a connection that a bundle implies.</summary>
+    public bool IsPartOfBundle(string resource, XElement bundle) =>
+        FindPrimitive(resource) is null && BundlesOf(resource).MaxBy(other => other.Id()!.Length)?.Id() == bundle.Id();
+
     /// <summary>
     /// The entry of a copy of which only the name is known. It has the parameters that its first probe will have, so that
     /// it can be stopped even if it is deleted before. Parameters under a rule stay unknown.

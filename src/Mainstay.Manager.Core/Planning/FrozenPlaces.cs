@@ -13,33 +13,31 @@ internal static class FrozenPlaces
     public static void BanNewcomers(XElement? constraints, ReplicatedState state, ClusterOptionValues options)
     {
         if (state.Data.Quorum.IsQuorate || options.Choice("no-quorum-policy") != "freeze") return;
-        var active = EffectiveResource.Primitives(state.Configuration.Section("resources"))
-            .Where(primitive => state.Copies.OfPrimitive(primitive.Id).Count > 0)
-            .ToLookup(primitive => OutermostId(primitive.Element), primitive => primitive.Id, StringComparer.Ordinal);
-        foreach (var node in state.RingNodes.Where(node => node is { IsMember: true, HasJoinedSinceQuorum: true }))
+        var newcomers = state.RingNodes.Where(node => node is { IsMember: true, HasJoinedSinceQuorum: true }).ToList();
+        if (newcomers.Count == 0) return;
+        foreach (var service in state.Configuration.Section("resources")?.Elements() ?? [])
         {
-            foreach (var service in active.Where(primitives => !primitives.Any(primitive => MayRunOn(node, primitive))))
-            {
-                if (RunsContainerOf(node, service.Key, state)) continue;
-                constraints?.Add(new XElement(
-                    "rsc_location",
-                    new XAttribute("id", $"mainstay-frozen-{service.Key}-{node.Id}"),
-                    new XAttribute("rsc", service.Key),
-                    new XAttribute("node", node.Name),
-                    new XAttribute("score", "-INFINITY")));
-            }
+            var places = CopiesOf(service, state).Select(copy => copy.NodeId).ToHashSet();
+            if (places.Count == 0) continue;
+            constraints?.Add(newcomers.Where(node => !places.Contains(node.Id)).Select(node => Ban(service, node)));
         }
-
-        bool MayRunOn(NodeRecord node, string primitive) => state.Copies.OfPrimitive(primitive).Any(copy => copy.NodeId == node.Id);
     }
 
-    /// <summary>The primitive of a bundle runs on a guest. The member has only the container, which the ban would stop.</summary>
-    private static bool RunsContainerOf(NodeRecord node, string service, ReplicatedState state) =>
-        state.RemoteNodes.Any(guest =>
-            guest.Name.StartsWith($"{service}-", StringComparison.Ordinal)
-            && guest.Remote!.Facts?.Container is { } container
-            && state.Copies.Find(container, node.Id) is not null);
+    /// <summary>The copies that must not be doubled. A primitive that requires nothing may run on both sides of a split.</summary>
+    private static IEnumerable<PossibleCopy> CopiesOf(XElement service, ReplicatedState state)
+    {
+        // The members of the ring have only the containers of a bundle. A primitive in them runs on a guest.
+        if (service.Is("bundle")) return state.Copies.All.Where(copy => state.Managed.IsPartOfBundle(copy.Resource, service));
+        return service.DescendantsAndSelf("primitive")
+            .Select(EffectiveResource.Of)
+            .Where(primitive => primitive.Meta("requires") != "nothing")
+            .SelectMany(primitive => state.Copies.OfPrimitive(primitive.Id));
+    }
 
-    private static string OutermostId(XElement primitive) =>
-        primitive.AncestorsAndSelf().TakeWhile(element => !element.Is("resources")).Last().Id() ?? "";
+    private static XElement Ban(XElement service, NodeRecord node) => new(
+        "rsc_location",
+        new XAttribute("id", $"mainstay-frozen-{service.Id()}-{node.Id}"),
+        new XAttribute("rsc", service.Id() ?? ""),
+        new XAttribute("node", node.Name),
+        new XAttribute("score", "-INFINITY"));
 }
