@@ -28,6 +28,12 @@ internal readonly record struct ManagerDeviations(bool IsOn)
     public bool FreezesAfterFailedProbes => IsOn;
 
     /// <summary>
+    /// Whether stickiness stays where a resource most likely runs after a probe has failed. Pacemaker gives it to the node of
+    /// that probe, or to none, and can so move a healthy primary.
+    /// </summary>
+    public bool SticksDespiteFailedProbes => IsOn;
+
+    /// <summary>
     /// Whether the expired failure of a monitor is cleared although it has no fail count. A node brings such a failure along if it
     /// was away from the ring. Pacemaker keeps it, and starts the monitor again in every plan.
     /// </summary>

@@ -66,9 +66,25 @@ public sealed class SecondPrimaryTests
         Assert.Equal(isPromoted ? ["db_promote_0", "ip_start_0"] : [], ChangesOnB(cib));
     }
 
-    private static List<string> ChangesOnB(XElement cib)
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Only_in_Pacemaker_does_the_failed_probe_of_a_stopped_address_draw_the_primary(bool isManager)
     {
-        var plan = Planner.Plan(CibDocument.FromRoot(cib), new PlannerOptions { Now = 1_700_000_000 }.AsManager());
+        var cib = Cluster(isGroup: false, Online);
+        cib.Descendants("primitive").Last().Add(XElement.Parse(Pair("meta_attributes", "resource-stickiness", "1000")));
+        cib.Descendants("nvpair").Single(pair => pair.Id() == "master-db-5").SetAttributeValue("value", "200");
+        var probe = cib.Descendants("lrm_rsc_op").Last();
+        probe.SetAttributeValue("operation", "monitor");
+        probe.SetAttributeValue("rc-code", "1");
+
+        Assert.Equal(isManager ? ["ip_stop_0"] : ["db_promote_0", "ip_start_0", "ip_stop_0"], ChangesOnB(cib, isManager));
+    }
+
+    private static List<string> ChangesOnB(XElement cib, bool isManager = true)
+    {
+        var options = new PlannerOptions { Now = 1_700_000_000 };
+        var plan = Planner.Plan(CibDocument.FromRoot(cib), isManager ? options.AsManager() : options);
         return
         [
             .. plan.Graph.Synapses.SelectMany(synapse => synapse.Actions)

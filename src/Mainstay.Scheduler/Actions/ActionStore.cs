@@ -225,7 +225,9 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
     }
 
     private bool IsOnlySuspected(ClusterResource resource) =>
-        state.Deviations.FreezesAfterFailedProbes && resource.SuspectedCopies > 0 && resource.SuspectedCopies >= resource.Active.Count;
+        state.Deviations.FreezesAfterFailedProbes
+        && resource.SuspectedOn.Count > 0
+        && resource.SuspectedOn.Count >= resource.Active.Count;
 
     private QuorumPolicy EffectivePolicy(ClusterResource resource, ClusterNode node)
     {

@@ -98,12 +98,19 @@ internal sealed class CriteriaPass(ClusterState state, ActionStore actions)
     private void ApplyStickiness(ClusterResource resource, RestartPlaces restarts)
     {
         foreach (var child in resource.ChildList) ApplyStickiness(child, restarts);
-        if (!resource.IsPrimitive || !resource.IsManaged || resource.Settings.Stickiness < 1 || resource.Active.Count > 1) return;
-        var node = resource.IsActiveAnywhere ? resource.Active[0] : restarts.Find(resource);
+        if (!resource.IsPrimitive || !resource.IsManaged || resource.Settings.Stickiness < 1) return;
+        var node = resource.IsActiveAnywhere ? OnlyPlaceOf(resource) : restarts.Find(resource);
         if (node is null) return;
         if (!state.Options.Symmetric && !resource.Table.Contains(node)) return;
         resource.AddLocation(state, node, resource.Settings.Stickiness);
         state.Reasons?.Sticks(resource, node);
+    }
+
+    private ClusterNode? OnlyPlaceOf(ClusterResource primitive)
+    {
+        var isDoubtful = state.Deviations.SticksDespiteFailedProbes && primitive.SuspectedOn.Count > 0;
+        if (isDoubtful) return LikelyPlaces.Of(primitive) is [var likely] ? likely : null;
+        return primitive.Active.Count == 1 ? primitive.Active[0] : null;
     }
 
     private void ApplyThreshold(ClusterResource resource, ClusterNode node)

@@ -80,9 +80,9 @@ public sealed partial class ClusterResource
     [ChangedBy(Passes.Unpack | Passes.Actions)]
     public bool IsFailed { get; internal set; }
 
-    /// <summary>The number of nodes on which the resource counts as active only because its probe has failed.</summary>
+    /// <summary>The nodes on which the resource counts as active only because its probe has failed.</summary>
     [ChangedBy(Passes.Unpack)]
-    internal int SuspectedCopies { get; set; }
+    internal IReadOnlyList<ClusterNode> SuspectedOn { get; set; } = [];
 
     /// <summary>True if the failure has no consequence (<c>on-fail=ignore</c>).</summary>
     public bool IsFailureIgnored { get; internal set; }
