@@ -12,6 +12,7 @@ from .world import World
 _PLAIN_MEMBER = {"online": "true", "standby": "false", "unclean": "false", "shutdown": "false", "pending": "false"}
 _SHOWN_ROLES = {Role.STARTED: ("Started", "Unpromoted", "Promoted"), Role.PROMOTED: ("Promoted",)}
 _DATABASE_AGENTS = ("ocf:mainstay:PostgreSQL", "ocf:mainstay:MariaDB", "ocf:mainstay:MySQL")
+_DETACHED_REPLICA = "the replica has no link to its primary"
 
 # These findings rest on times that the cluster has measured. They can be true of a whole cluster.
 _MEASURED = {"pause-nearly-used", "failover-too-slow", "two-node-delay-short", "timeout-too-short",
@@ -96,6 +97,12 @@ class Health:
         return Health(report["verdict"], findings)
 
 
+def _has_detached_replica(world: World) -> bool:
+    """Asks Redis itself. Its agent does not notice a replica that has missed the order to follow the primary."""
+    question = "redis-cli -s /var/run/redis/redis.sock info replication"
+    return any("master_link_status:down" in world.lab.try_run(node, question).output for node in world.layout.nodes)
+
+
 def false_alarms(world: World, health: Health) -> Iterator[Violation]:
     """Finds what `health` has against a whole cluster."""
     possible = set(EXCUSED_FINDINGS)
@@ -103,6 +110,8 @@ def false_alarms(world: World, health: Health) -> Iterator[Violation]:
         possible.add("version-differs")
     if any(is_outdated(world.lab, node, unit) for node in world.layout.nodes for unit in world.layout.units(node)):
         possible.add("daemon-outdated")
+    if _DETACHED_REPLICA in health.findings.get("service-not-ready", "") and _has_detached_replica(world):
+        possible.update(("service-not-ready", "loss-unknown"))
     for code, summary in health.findings.items():
         if code not in possible:
             yield Violation(Rule.FALSE_WORD, f"the cluster is whole, but health reports {code}: {summary}")
