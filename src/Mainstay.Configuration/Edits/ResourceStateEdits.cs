@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Configuration.Checks;
+using RestartMark = Mainstay.Cib.RestartMark;
 
 namespace Mainstay.Configuration.Edits;
 
@@ -10,13 +11,18 @@ public static class ResourceStateEdits
     private const string TargetRole = "target-role";
 
     /// <summary>Removes the target role from a resource, from its containers, and from what a clone holds.</summary>
-    public static void Enable(ICibDraft draft, XElement resource) => Release(draft, resource, TargetRole, WithShells(resource));
+    public static void Enable(ICibDraft draft, XElement resource)
+    {
+        Release(draft, resource, TargetRole, WithShells(resource));
+        RestartMark.Remove(resource);
+    }
 
     /// <summary>Sets the target role to Stopped.</summary>
     public static void Disable(ICibDraft draft, XElement resource)
     {
         NvSetEditor.SetInFront(resource, Meta, [new(TargetRole, "Stopped")], draft.Ids);
         ExtendToMembers(resource, TargetRole, "Stopped", draft.Ids);
+        RestartMark.Remove(resource);
     }
 
     /// <summary>Makes the members of a container follow its hold. Their own values would override it.</summary>

@@ -123,7 +123,7 @@ internal sealed partial class TransitionEngine
         _byFencing.Clear();
         _busy = BusyFamilies(state);
         GiveUp();
-        Restarts.Note(graph, IsHeld);
+        Restarts.Note(graph, IsHeld, state.Configuration);
         _mustPlan = false;
         _isVerified = isFollowUp && _isVerified;
 

@@ -15,12 +15,18 @@ internal sealed class BegunRestarts
     /// <summary>Takes the restarts from a new plan. An earlier restart lasts for as long as each plan has its start.</summary>
     /// <param name="graph">The plan.</param>
     /// <param name="isHeld">Whether a resource waits for a running action, and will then be planned again.</param>
-    public void Note(TransitionGraph graph, Func<string, bool> isHeld)
+    /// <param name="configuration">Shows the restarts of commands, whose starts are planned only after all stops.</param>
+    public void Note(TransitionGraph graph, Func<string, bool> isHeld, CibDocument configuration)
     {
-        List<BegunRestart> candidates = [.. _restarts, .. Places(graph, "stop")];
+        var stops = Places(graph, "stop").ToList();
+        List<BegunRestart> candidates = [.. _restarts, .. stops];
         if (candidates.Count == 0) return;
         var starts = Places(graph, "start").ToHashSet();
-        var held = _restarts.Where(restart => isHeld(restart.Resource)).ToHashSet();
+        var marked = MarkedResources(configuration);
+        var held = _restarts.Where(restart => marked.Count > 0 || isHeld(restart.Resource)).ToHashSet();
+
+        // What depends on a marked resource stops in the same plan.
+        if (stops.Exists(stop => marked.Contains(InstanceName.Base(stop.Resource)))) held.UnionWith(stops);
         _restarts.Clear();
         _restarts.AddRange(candidates.Distinct().Where(restart => starts.Contains(restart) || held.Contains(restart)));
     }
@@ -42,6 +48,12 @@ internal sealed class BegunRestarts
 
     /// <summary>Saves or restores the fields.</summary>
     public void Keep(Checkpoint checkpoint) => checkpoint.Keep(_restarts);
+
+    private static HashSet<string> MarkedResources(CibDocument configuration) =>
+        RestartMark.Holders(configuration.Configuration)
+            .SelectMany(holder => holder.DescendantsAndSelf("primitive"))
+            .Select(primitive => primitive.Id() ?? "")
+            .ToHashSet(StringComparer.Ordinal);
 
     private static IEnumerable<BegunRestart> Places(TransitionGraph graph, string task)
     {

@@ -113,11 +113,15 @@ internal sealed class PlannedFuture
     }
 
     /// <summary>Plays a restart: the resource is disabled, and enabled again once it has stopped.</summary>
+    /// <param name="before">The draft before the restart.</param>
+    /// <param name="disabled">The draft in which the resource is held down.</param>
     public XDocument Restart(XDocument before, XDocument disabled)
     {
         var first = _moves.Moves.Count;
-        var stopped = WithStatusOf(before, Settle(disabled));
+        var isMarked = XNode.DeepEquals(CibTree.Section(before, "constraints"), CibTree.Section(disabled, "constraints"));
+        var stopped = WithStatusOf(before, Settle(isMarked ? WithStickyPlaces(disabled) : disabled));
         var started = Settle(stopped);
+        started.Descendants("node_state").Attributes(ClusterNode.RestartingAttribute).Remove();
         _moves.JoinRestarts(first);
         return started;
     }
@@ -224,6 +228,21 @@ internal sealed class PlannedFuture
 
     private string PlaceOf(XDocument cib, string id) =>
         PlannedCluster.Outcome(Planner.Plan(Upgraded(cib), _options), id);
+
+    /// <summary>As the manager does for a <see cref="RestartMark"/>, lets all that stops keep its stickiness.</summary>
+    private XDocument WithStickyPlaces(XDocument draft)
+    {
+        var marked = new XDocument(draft);
+        var running = StateOf(draft).Resources.SelectMany(ResourceStatus.Primitives)
+            .SelectMany(primitive => primitive.ActiveNodes, (primitive, node) => (Node: node.Name, Id: ResourceStatus.Name(primitive)))
+            .ToLookup(place => place.Node, place => place.Id, StringComparer.Ordinal);
+        foreach (var node in marked.Descendants("node_state"))
+        {
+            node.SetAttributeValue(ClusterNode.RestartingAttribute, string.Join(' ', running[node.Text("uname") ?? ""]));
+        }
+
+        return marked;
+    }
 
     private ClusterForecast Forecast(XDocument draft)
     {

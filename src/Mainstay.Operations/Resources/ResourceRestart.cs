@@ -79,6 +79,7 @@ public sealed class ResourceRestart(OperationContext context, IReadOnlyList<stri
         var holds = ids.Select(id => new RestartHold(cluster, ResourceSelection.Open(context, id), node)).ToList();
         try
         {
+            holds.ForEach(hold => hold.Mark());
             if (WriteStop is null) holds.ForEach(hold => hold.Place());
             else WriteStop(cluster);
             Wait();

@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Client;
 using Mainstay.Operations.Local;
+using RestartMark = Mainstay.Cib.RestartMark;
 
 namespace Mainstay.Operations.Resources;
 
@@ -16,6 +17,8 @@ internal sealed class RestartHold(CibLiveSource cluster, ResourceSelection selec
     private const string Meta = "meta_attributes";
     private const string TargetRole = "target-role";
     private const string Stopped = "Stopped";
+
+    private bool _mayHaveMark = true;
 
     private XElement Resource => selection.Resource();
 
@@ -37,6 +40,21 @@ internal sealed class RestartHold(CibLiveSource cluster, ResourceSelection selec
         new XAttribute("rsc", clone),
         new XAttribute("node", nodeName),
         new XAttribute("score", "-INFINITY"));
+
+    /// <summary>Tells the cluster that the stop is part of a restart, so that the resource keeps its stickiness.</summary>
+    public void Mark()
+    {
+        if (IsBan) return;
+        try
+        {
+            Send(CibOperation.Modify, "crm_config", RestartMark.For(Resource.Id()));
+        }
+        catch (CommandFailure failure) when (failure.ExitCode == (int)Cib.CibCode.Permission)
+        {
+            // An access control list may allow only the role to be changed. The restart works without the mark.
+            _mayHaveMark = false;
+        }
+    }
 
     /// <summary>Makes the cluster stop the resource itself, not its group.</summary>
     public void Place()
@@ -69,6 +87,9 @@ internal sealed class RestartHold(CibLiveSource cluster, ResourceSelection selec
         {
             if (CibTree.FindResource(cib, holder.Id()) is { } present) Restore(holder, present, finalRole);
         }
+
+        var mark = RestartMark.For(Resource.Id());
+        if (_mayHaveMark && CibTree.FindById(cib, mark.Id()) is not null) Send(CibOperation.Delete, "crm_config", mark);
     }
 
     /// <summary>Says what to do after <see cref="Release"/> has failed.</summary>

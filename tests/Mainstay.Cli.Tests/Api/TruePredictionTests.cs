@@ -134,6 +134,21 @@ public sealed class TruePredictionTests : IDisposable
     }
 
     [Fact]
+    public void A_restart_keeps_the_stickiness_that_holds_another_resource_in_place()
+    {
+        _api.Do("resource", "create", "c", "ocf:heartbeat:Dummy", "meta", "resource-stickiness=0");
+        _api.Do("resource", "create", "d", "ocf:heartbeat:Dummy", "meta", "resource-stickiness=100");
+        _api.Do("constraint", "colocation", "add", "d", "with", "c");
+        _api.Do("constraint", "location", "c", "prefers", "n1=500");
+        _api.Settle();
+        _api.Do("constraint", "location", "c", "prefers", "n3=550");
+        _api.Settle();
+
+        Assert.Equal("restart d n1", Moves(Preview("resource restart d")));
+        Assert.Contains("move c n1 n3", Moves(Preview("resource restart d; resource disable d")), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void An_enabled_resource_that_no_node_may_run_is_named_by_preview_and_task()
     {
         _api.Do("resource", "create", "c", "ocf:heartbeat:Dummy", "--disabled");

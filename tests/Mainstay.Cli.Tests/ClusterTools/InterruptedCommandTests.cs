@@ -48,6 +48,8 @@ public sealed class InterruptedCommandTests : IDisposable
     private IEnumerable<string> Writes =>
         _manager.Requests.Where(request => request.StartsWith(Write, StringComparison.Ordinal));
 
+    private bool IsMarked => RestartMark.Holders(_cib.Configuration).Any();
+
     public void Dispose()
     {
         _manager.Dispose();
@@ -78,6 +80,45 @@ public sealed class InterruptedCommandTests : IDisposable
         Assert.True(_signal.IsCancellationRequested);
         Assert.Equal(["web=Stopped", "web=Started"], _writtenRoles);
         Assert.StartsWith(Write, _manager.Requests[^1], StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [MemberData(nameof(Commands))]
+    public void A_restart_marks_its_stop_until_it_ends(string line)
+    {
+        var wasMarked = false;
+        _duringWait = () => wasMarked |= IsMarked;
+
+        Run(line);
+
+        Assert.True(wasMarked);
+        Assert.False(IsMarked);
+    }
+
+    [Fact]
+    public void A_user_who_may_change_only_the_role_restarts_without_the_mark()
+    {
+        _manager.DeniedText = "mainstay-restart-of-web";
+
+        Run("pcs resource restart web");
+
+        Assert.Equal(["web=Stopped", "web=Started"], _writtenRoles);
+    }
+
+    [Theory]
+    [InlineData("pcs resource enable web")]
+    [InlineData("pcs resource disable shop")]
+    [InlineData("crm resource start web")]
+    public void A_new_role_removes_the_mark_of_a_killed_restart(string line)
+    {
+        var cib = XElement.Parse(Cib.Replace("Started", "Stopped"));
+        cib.Descendants("crm_config").Single().Add(RestartMark.For("web"));
+        _cib = CibDocument.FromRoot(cib);
+        Assert.True(IsMarked);
+
+        Run(line);
+
+        Assert.False(IsMarked, _text.ToString());
     }
 
     [Fact]
@@ -118,7 +159,7 @@ public sealed class InterruptedCommandTests : IDisposable
 
         Run("pcs resource restart web");
 
-        Assert.Single(Writes);
+        Assert.Equal(["web=Stopped"], _writtenRoles);
     }
 
     [Fact]
@@ -213,9 +254,11 @@ public sealed class InterruptedCommandTests : IDisposable
         var change = new CibRequest(Enum.Parse<CibOperationKind>((string)body["operation"]!, ignoreCase: true))
         {
             Scope = (string?)body["scope"],
+            AllowCreate = (bool?)body["allowCreate"] == true,
             Input = XElement.Parse((string)body["xml"]!),
         };
         _cib = CibOperations.Apply(_cib, change).Document;
+        if (change.Scope == "crm_config") return;
         var roles = _cib.Root.Descendants("meta_attributes").Elements()
             .Select(pair => $"{CibTree.Id(pair.Parent!.Parent!)}={pair.Text("value")}");
         _writtenRoles.Add(string.Join(' ', roles.Order(StringComparer.Ordinal)));

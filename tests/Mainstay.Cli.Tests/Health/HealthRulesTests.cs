@@ -126,6 +126,18 @@ public sealed class HealthRulesTests
     }
 
     [Fact]
+    public void A_service_that_a_killed_restart_has_left_disabled_is_a_fault()
+    {
+        _cluster.Set("web-meta", "target-role", "Stopped");
+        _cluster.Cib.Descendants("crm_config").Single().Add(Cib.RestartMark.For("web"));
+
+        var finding = Assert.Single(_cluster.Check().Findings, finding => finding.Code == "restart-unfinished");
+
+        Assert.Equal(HealthSeverity.Warning, finding.Severity);
+        Assert.Equal("mainstay resource enable web", finding.Command);
+    }
+
+    [Fact]
     public void A_missing_agent_counts_only_where_the_resource_may_run()
     {
         _cluster.Constrain("<rsc_location id='not-n3' rsc='web' node='n3' score='-INFINITY'/>");

@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
+using RestartMark = Mainstay.Cib.RestartMark;
 
 namespace Mainstay.Operations.Health.Rules;
 
@@ -95,7 +96,7 @@ internal sealed class ServiceRules(ClusterFacts cluster)
         primitive is { IsRemoved: false, IsImplicit: false, AgentClass: not "stonith" }
         && !ResourceStatus.IsDisabled(primitive);
 
-    /// <summary>This may be on purpose, but a restart or a deletion that was killed leaves the same state.</summary>
+    /// <summary>This may be on purpose, but a deletion that was killed leaves the same state.</summary>
     private static bool IsSwitchedOff(ClusterResource primitive) =>
         primitive is { IsRemoved: false, IsImplicit: false, AgentClass: not "stonith" } && ResourceStatus.IsDisabled(primitive);
 
@@ -104,6 +105,23 @@ internal sealed class ServiceRules(ClusterFacts cluster)
         && (service.Meta["promoted-max"] ?? service.Meta["master-max"]) != "0"
         && primitives.Exists(primitive => primitive.IsManaged && !ResourceStatus.IsHeldBack(primitive))
         && !primitives.Exists(primitive => Runs(primitive) && primitive.CurrentRole == Role.Promoted);
+
+    private HealthFinding OfDisabled(ClusterResource service, List<ClusterResource> disabled)
+    {
+        var ids = disabled.Select(ResourceFamily.ConfiguredId).ToHashSet(StringComparer.Ordinal);
+        var restarted = RestartMark.Holders(cluster.Cib.Configuration)
+            .FirstOrDefault(holder => holder.DescendantsAndSelf("primitive").Any(member => ids.Contains(CibTree.Id(member))));
+        if (restarted is null)
+        {
+            return Finding(service.Id, "service-disabled", Notice, "mainstay resource enable", Message.Of(
+                "health-service-disabled", $"{service.Id:resource} is disabled, wholly or in part, so the cluster keeps it stopped."));
+        }
+
+        var id = CibTree.Id(restarted);
+        return Finding(id, "restart-unfinished", Warning, "mainstay resource enable", Message.Of(
+            "health-restart-unfinished",
+            $"A restart has disabled {id:resource}, and has not ended. If that command no longer runs, enable the resource."));
+    }
 
     private IEnumerable<HealthFinding> OfService(ClusterResource service)
     {
@@ -116,12 +134,7 @@ internal sealed class ServiceRules(ClusterFacts cluster)
 
         if (all.Find(RunsTwice) is { } twice) yield return OfSecondCopy(service, twice);
         var wanted = all.FindAll(IsWanted);
-        if (all.Exists(IsSwitchedOff))
-        {
-            yield return Finding(service.Id, "service-disabled", Notice, "mainstay resource enable", Message.Of(
-                "health-service-disabled", $"{service.Id:resource} is disabled, wholly or in part, so the cluster keeps it stopped."));
-        }
-
+        if (all.Exists(IsSwitchedOff)) yield return OfDisabled(service, all.FindAll(IsSwitchedOff));
         if (OfUnmanaged(service, wanted) is { } unmanaged) yield return unmanaged;
         if (cluster.State.Options.Values!.Boolean("stop-all-resources")) yield break;
 

@@ -92,6 +92,11 @@ internal static class ResourceSwitches
     private static void SetMeta(CrmShell shell, string[] names, string name, string value)
     {
         EditMeta(shell, names, name, value);
+        if (name == TargetRole)
+        {
+            foreach (var resource in Targets(shell.Draft, names)) Cib.RestartMark.Remove(resource);
+        }
+
         Commit.Write(shell);
     }
 

@@ -114,7 +114,7 @@ internal static class ResourceControlDeclarations
         Description = """
             Resources that depend on it restart too. With NODE, only the copy of a clone on that node restarts. If the
             time runs out or you press Ctrl-C, the command enables the resource again. A lost terminal does not leave it
-            disabled either. After `kill -9`, check with `resource status` that the resource is not left disabled.
+            disabled either. If `kill -9` or the loss of your node leaves it disabled, `mainstay health` warns of that.
             """,
         Options = [WaitFor("The limit for the stop, and again for the start. The default is one hour.")],
         Examples = [new("resource restart server")],
