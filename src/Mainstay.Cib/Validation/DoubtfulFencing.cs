@@ -17,6 +17,7 @@ internal static class DoubtfulFencing
 
     public static CibProblem? OfPair(XElement pair, string name, string value, KnownNodes nodes)
     {
+        if (name == "no-quorum-policy") return OfQuorumPolicy(pair, value, nodes);
         if (!name.StartsWith("pcmk_", StringComparison.Ordinal) || !pair.Parent!.Is("instance_attributes")) return null;
         return name switch
         {
@@ -30,6 +31,16 @@ internal static class DoubtfulFencing
             _ when IsTime(name) && Interval.TryParse(value, out _) => OfTime(pair, name, value),
             _ => null,
         };
+    }
+
+    // Two nodes have no majority anyway, and many guides give them this setting.
+    private static CibProblem? OfQuorumPolicy(XElement pair, string value, KnownNodes nodes)
+    {
+        if (!value.Equals("ignore", StringComparison.OrdinalIgnoreCase) || nodes.MemberCount < 3) return null;
+        return CibProblem.Warning(
+            pair,
+            Message.Of("quorum-policy-unsafe", "with no-quorum-policy=ignore, a node that is cut off can fence the healthy ones"),
+            Message.Of("advice-quorum-policy", "keep the default, which is 'stop'"));
     }
 
     private static bool IsTime(string name) =>

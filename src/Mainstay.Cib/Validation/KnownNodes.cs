@@ -10,6 +10,9 @@ public sealed class KnownNodes(XElement configuration)
     /// <summary>Whether the configuration names no node, as a new file does.</summary>
     public bool IsEmpty => Names.Count == 0;
 
+    /// <summary>The number of the nodes that are members of the ring.</summary>
+    public int MemberCount => Names.Count(name => !IsRemote(name));
+
     private IEnumerable<XElement> Nodes => configuration.Elements("nodes").Elements("node");
 
     private SortedSet<string> Names => field ??= new SortedSet<string>(

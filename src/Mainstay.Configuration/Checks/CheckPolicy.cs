@@ -27,7 +27,7 @@ public sealed record CheckPolicy
         "value-partly-read", "value-without-effect", "value-carriage-return", "value-outer-space", "value-equals-sign",
         "parameter-inside-value", "promoted-max-too-large", "rule-attribute-misspelt", "date-spec-never",
         "fence-node-misspelt", "fence-map-invalid", "fence-action-misspelt", "level-pattern-invalid", "level-duplicate",
-        "fence-map-swapped", "stop-timeout-tiny",
+        "fence-map-swapped", "stop-timeout-tiny", "quorum-policy-unsafe",
         "order-loop", "colocation-with-itself", "constraint-needs-promotable", "constraint-duplicate",
         "acl-xpath-invalid", "shared-setting-changed", "claimed-twice", "address-cloned", "check-misses-address",
         "value-overridden", "value-dormant", "setting-inherited", "switch-without-effect",

@@ -88,6 +88,7 @@ public sealed class SameMistakeTests : IDisposable
         { "fence-map-invalid", Fence + "pcmk_host_map=n1:1,n2:2", FenceText + "pcmk_host_map=n1:1,n2:2", "" },
         { "fence-map-swapped", Fence + "pcmk_host_map=n1:n2", FenceText + "pcmk_host_map=n1:n2", "" },
         { "stop-timeout-tiny", Create + "Dummy op stop timeout=20ms", "primitive x Dummy op stop timeout=20ms", "" },
+        { "quorum-policy-unsafe", "property set|no-quorum-policy=ignore", "property no-quorum-policy=ignore", "" },
         { "fence-action-misspelt", Fence + "pcmk_reboot_action=of", FenceText + "pcmk_reboot_action=of", "" },
         { "level-pattern-invalid", "stonith level add|1 regexp%n[ power", "fencing_topology pattern:n[ power", "" },
         { "planning-pattern", "constraint location|regexp%d[ prefers n1", "location l /d[/ inf: n1", "crm apply" },
