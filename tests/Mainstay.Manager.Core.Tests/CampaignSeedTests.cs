@@ -110,6 +110,7 @@ public sealed class CampaignSeedTests
     [InlineData(550322274411740UL, "--profile=combined --bursts=50")] // Restored disks lack a deleted resource by chance.
     [InlineData(550322274412205UL, "--profile=combined --bursts=50")] // A dead remote host never gets its longer promise.
     [InlineData(550322274412577UL, "--profile=storm")] // Managers that return together name each other as absent.
+    [InlineData(165219975420737UL, "--profile=combined")] // A manager is killed 4 ms after the token has become longer.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

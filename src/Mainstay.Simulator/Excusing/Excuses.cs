@@ -52,6 +52,11 @@ internal static class Excuses
         "A host resets itself because its restarted manager cannot join while another manager hangs.",
         new KnownFaultRow("join-beside-hung-manager"));
 
+    public static Excuse LossAtLongerTimeouts { get; } = Define(
+        "loss-at-longer-timeouts", "cluster", "HEALTHY-1, NEED-1",
+        "A host resets itself because a peer is lost within 200 ms after the ring's timeouts were raised.",
+        new KnownFaultRow("loss-at-longer-timeouts"));
+
     public static Excuse HangingPeers { get; } = Define(
         "hanging-peers", "cluster", "HEALTHY-1, NEED-1",
         "A node has quorum only with peers that hang or are paused, and is fenced, reset or emptied.",

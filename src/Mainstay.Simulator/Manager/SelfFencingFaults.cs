@@ -77,10 +77,13 @@ internal sealed class SelfFencingFaults(SimCluster cluster, SelfFencingSetup set
         if (!isWhole || !isStored || cluster.Ring.IsSilent) return;
         var timings = setup.TimingsFor(SelfFencingSetup.DrawTokenMs(random));
         cluster.Note($"RELOAD token {timings.TokenMs}");
+        var isLonger = timings.TokenMs > cluster.Ring.Timings?.TokenMs;
         cluster.Ring.Timings = timings;
         if (cluster.Mutation == ManagerMutation.ReloadIgnored) return;
         foreach (var node in powered) node.Watchdog.ReportTimings();
+        cluster.IsRaisingTimeouts = isLonger;
         cluster.RunFor(ReloadMs);
+        cluster.IsRaisingTimeouts = false;
     }
 
     private void CutOffArbiter(SimNode node)

@@ -66,6 +66,9 @@ internal sealed class SimCluster
     /// <summary>Option <c>two_node</c> of the ring: each of two nodes has quorum alone.</summary>
     public bool IsTwoNode { get; init; }
 
+    /// <summary>Whether the ring has just got longer timeouts, so that the managers may not have stored the new promises.</summary>
+    public bool IsRaisingTimeouts { get; set; }
+
     /// <summary>Option <c>wait_for_all</c> of the ring's model. On the real ring, <c>two_node</c> implies it.</summary>
     public bool WaitsForAll { get; init; }
 

@@ -99,6 +99,7 @@ internal sealed class MemberTroubles : HostRecorder
     {
         if (node is not SimNode member) return;
         Of(member).AwaySinceMs ??= Cluster.Now;
+        Of(member).HasMissedPromises |= Cluster.IsRaisingTimeouts && Cluster.Ring.Device is not null;
         Cluster.At(QuickRestartMs, Look);
         Cluster.At(ManagerReturnMs, Look);
     }
@@ -164,6 +165,11 @@ internal sealed class MemberTroubles : HostRecorder
         member.HangSeenAtMs = node.IsHung ? Cluster.Now : null;
         if (node.IsHung) OwnResets.Note(node, Excuses.StalledManager);
         if (IsJoinHeldUp(node)) OwnResets.Note(node, Excuses.JoinBesideHungManager);
+        if (Cluster.Ring.IsSilent && _members.Values.Any(other => other.HasMissedPromises))
+        {
+            OwnResets.Note(node, Excuses.LossAtLongerTimeouts);
+        }
+
         if (member.HungMs >= HangMs) Ledger.Note(node, Excuses.HangingManager);
 
         // A manager that is stopped before it has joined has probed nothing, so it may not close the watchdog.
@@ -265,6 +271,9 @@ internal sealed class MemberTroubles : HostRecorder
         /// <summary>When its last manager that had joined ended.</summary>
         public long? AwaySinceMs { get; set; }
 
+        /// <summary>Whether its manager may have ended before it stored the promises for the ring's longer timeouts.</summary>
+        public bool HasMissedPromises { get; set; }
+
         public long HungMs { get; set; }
 
         /// <summary>The time of the last look, if the manager hung then.</summary>
@@ -283,6 +292,7 @@ internal sealed class MemberTroubles : HostRecorder
         public void Recover()
         {
             AwaySinceMs = null;
+            HasMissedPromises = false;
             HungMs = 0;
             HangSeenAtMs = null;
             Stop = null;
