@@ -18,20 +18,23 @@ internal static class FrozenPlaces
         foreach (var service in state.Configuration.Section("resources")?.Elements() ?? [])
         {
             var places = CopiesOf(service, state).Select(copy => copy.NodeId).ToHashSet();
-            if (places.Count == 0) continue;
+            if (places.Count == 0 || RequiresNothing(service)) continue;
             constraints?.Add(newcomers.Where(node => !places.Contains(node.Id)).Select(node => Ban(service, node)));
         }
     }
 
-    /// <summary>The copies that must not be doubled. A primitive that requires nothing may run on both sides of a split.</summary>
+    /// <summary>Such a service may run on both sides of a split.</summary>
+    private static bool RequiresNothing(XElement service) =>
+        !service.Is("bundle") && PrimitivesOf(service).All(primitive => primitive.Meta("requires") == "nothing");
+
+    private static IEnumerable<EffectiveResource> PrimitivesOf(XElement service) =>
+        service.DescendantsAndSelf("primitive").Select(EffectiveResource.Of);
+
     private static IEnumerable<PossibleCopy> CopiesOf(XElement service, ReplicatedState state)
     {
         // The members of the ring have only the containers of a bundle. A primitive in them runs on a guest.
         if (service.Is("bundle")) return state.Copies.All.Where(copy => state.Managed.IsPartOfBundle(copy.Resource, service));
-        return service.DescendantsAndSelf("primitive")
-            .Select(EffectiveResource.Of)
-            .Where(primitive => primitive.Meta("requires") != "nothing")
-            .SelectMany(primitive => state.Copies.OfPrimitive(primitive.Id));
+        return PrimitivesOf(service).SelectMany(primitive => state.Copies.OfPrimitive(primitive.Id));
     }
 
     private static XElement Ban(XElement service, NodeRecord node) => new(
