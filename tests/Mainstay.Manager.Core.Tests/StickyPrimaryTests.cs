@@ -30,6 +30,21 @@ public sealed class StickyPrimaryTests
     }
 
     [Fact]
+    public void A_mark_that_is_left_on_an_enabled_resource_keeps_no_stickiness()
+    {
+        var cluster = StartPrimary();
+        PreferPrimary(cluster, "node2", score: 5000);
+        cluster.Modify(cluster[1], "crm_config", RestartMark.For("ip").ToString());
+
+        cluster.SetProperty(cluster[1], "stop-all-resources", "true");
+        cluster.RunFor(10_000);
+        cluster.SetProperty(cluster[1], "stop-all-resources", "false");
+        cluster.RunFor(30_000);
+
+        cluster.AssertRunsOn("ip", "node2");
+    }
+
+    [Fact]
     public void A_failed_probe_elsewhere_leaves_the_stickiness_with_the_running_address()
     {
         var cluster = StartPrimary();

@@ -11,29 +11,40 @@ public static class RestartMark
     private const string Kind = "cluster_property_set";
     private const string IdPrefix = "mainstay-restart-of-";
 
-    /// <summary>The mark of a resource, for the section <c>crm_config</c>.</summary>
-    public static XElement For(string resource) => new(Kind, new XAttribute("id", IdPrefix + resource));
+    /// <summary>
+    /// The mark of a resource, for the section <c>crm_config</c>. Access control lists let anybody create an element
+    /// that has only an id, but not delete it. With a score, both need the same right.
+    /// </summary>
+    public static XElement For(string resource) =>
+        new(Kind, new XAttribute("id", IdPrefix + resource), new XAttribute("score", 0));
 
-    /// <summary>The resources that have a mark.</summary>
+    /// <summary>All marks of a configuration.</summary>
+    public static IEnumerable<XElement> All(XElement? configuration) =>
+        (configuration?.Element("crm_config")?.Elements(Kind) ?? [])
+            .Where(set => !set.HasElements && set.Id()?.StartsWith(IdPrefix, StringComparison.Ordinal) == true);
+
+    /// <summary>The disabled resources that have a mark. A killed command can leave one on an enabled resource.</summary>
     public static IEnumerable<XElement> Holders(XElement? configuration)
     {
-        var ids = Marks(configuration).Select(ResourceOf).ToHashSet(StringComparer.Ordinal);
+        var ids = All(configuration).Select(ResourceOf).ToHashSet(StringComparer.Ordinal);
         if (ids.Count == 0) return [];
-        return configuration!.Elements("resources").Descendants().Where(element => ids.Contains(element.Id() ?? ""));
+        var marked = configuration!.Elements("resources").Descendants().Where(part => ids.Contains(part.Id() ?? ""));
+        return marked.Where(IsDisabled);
     }
 
-    /// <summary>Removes the marks of a resource, of its members and of its containers.</summary>
+    /// <summary>Removes the marks of a resource, of its members and of its containers, as part of another edit.</summary>
     public static void Remove(XElement resource)
     {
+        // Under access control lists, the removal could get the whole edit refused.
+        var configuration = resource.Ancestors("configuration").FirstOrDefault();
+        var properties = configuration?.Elements("crm_config").Descendants("nvpair") ?? [];
+        if (properties.Any(pair => pair.Value("name") == "enable-acl" && CibBoolean.IsTrue(pair.Value("value")))) return;
         var family = resource.AncestorsAndSelf().Concat(resource.Descendants()).Select(element => element.Id());
-        Marks(resource.Ancestors("configuration").FirstOrDefault())
-            .Where(mark => !mark.HasElements && family.Contains(ResourceOf(mark)))
-            .Remove();
+        All(configuration).Where(mark => family.Contains(ResourceOf(mark))).Remove();
     }
 
-    private static IEnumerable<XElement> Marks(XElement? configuration) =>
-        (configuration?.Element("crm_config")?.Elements(Kind) ?? [])
-            .Where(set => set.Id()?.StartsWith(IdPrefix, StringComparison.Ordinal) == true);
+    private static bool IsDisabled(XElement resource) =>
+        string.Equals(EffectiveResource.Of(resource).Meta("target-role"), "Stopped", StringComparison.OrdinalIgnoreCase);
 
     private static string ResourceOf(XElement mark) => mark.Id()![IdPrefix.Length..];
 }

@@ -123,7 +123,7 @@ internal sealed partial class TransitionEngine
         _byFencing.Clear();
         _busy = BusyFamilies(state);
         GiveUp();
-        Restarts.Note(graph, IsHeld, state.Configuration);
+        Restarts.Note(graph, IsHeld, state.Managed);
         _mustPlan = false;
         _isVerified = isFollowUp && _isVerified;
 

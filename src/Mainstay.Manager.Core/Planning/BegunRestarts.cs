@@ -15,18 +15,14 @@ internal sealed class BegunRestarts
     /// <summary>Takes the restarts from a new plan. An earlier restart lasts for as long as each plan has its start.</summary>
     /// <param name="graph">The plan.</param>
     /// <param name="isHeld">Whether a resource waits for a running action, and will then be planned again.</param>
-    /// <param name="configuration">Shows the restarts of commands, whose starts are planned only after all stops.</param>
-    public void Note(TransitionGraph graph, Func<string, bool> isHeld, CibDocument configuration)
+    /// <param name="resources">Shows the restarts of commands, whose starts are planned only after all stops.</param>
+    public void Note(TransitionGraph graph, Func<string, bool> isHeld, ManagedResources resources)
     {
         var stops = Places(graph, "stop").ToList();
         List<BegunRestart> candidates = [.. _restarts, .. stops];
         if (candidates.Count == 0) return;
         var starts = Places(graph, "start").ToHashSet();
-        var marked = MarkedResources(configuration);
-        var held = _restarts.Where(restart => marked.Count > 0 || isHeld(restart.Resource)).ToHashSet();
-
-        // What depends on a marked resource stops in the same plan.
-        if (stops.Exists(stop => marked.Contains(InstanceName.Base(stop.Resource)))) held.UnionWith(stops);
+        var held = _restarts.Where(restart => isHeld(restart.Resource)).Concat(OfCommands(stops, resources)).ToHashSet();
         _restarts.Clear();
         _restarts.AddRange(candidates.Distinct().Where(restart => starts.Contains(restart) || held.Contains(restart)));
     }
@@ -49,12 +45,6 @@ internal sealed class BegunRestarts
     /// <summary>Saves or restores the fields.</summary>
     public void Keep(Checkpoint checkpoint) => checkpoint.Keep(_restarts);
 
-    private static HashSet<string> MarkedResources(CibDocument configuration) =>
-        RestartMark.Holders(configuration.Configuration)
-            .SelectMany(holder => holder.DescendantsAndSelf("primitive"))
-            .Select(primitive => primitive.Id() ?? "")
-            .ToHashSet(StringComparer.Ordinal);
-
     private static IEnumerable<BegunRestart> Places(TransitionGraph graph, string task)
     {
         foreach (var action in graph.Synapses.SelectMany(synapse => synapse.Actions))
@@ -62,6 +52,22 @@ internal sealed class BegunRestarts
             if (action.Task != task || action is not { Resource: { } resource, NodeName: { } node }) continue;
             yield return new BegunRestart(resource.Id, node);
         }
+    }
+
+    /// <summary>The restarts that last while a command keeps a resource stopped. Its dependents stop in the same plan.</summary>
+    private IEnumerable<BegunRestart> OfCommands(List<BegunRestart> stops, ManagedResources resources)
+    {
+        var marked = RestartMark.Holders(resources.Configuration.Configuration).ToList();
+        if (marked.Count == 0) return [];
+
+        // A resource that stops now has started since its earlier restart, and may have moved.
+        var stopping = stops.Select(stop => stop.Resource).ToHashSet(StringComparer.Ordinal);
+        var earlier = _restarts.Where(restart => !stopping.Contains(restart.Resource));
+        var primitives = marked.DescendantsAndSelf("primitive").Select(member => member.Id()).ToHashSet(StringComparer.Ordinal);
+        return stopping.Any(IsMarked) ? earlier.Concat(stops) : earlier;
+
+        bool IsMarked(string resource) =>
+            primitives.Contains(InstanceName.Base(resource)) || marked.Exists(holder => resources.IsPartOfBundle(resource, holder));
     }
 }
 

@@ -30,10 +30,11 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
         return warnings;
     }
 
-    // An undo neither ends a trial nor begins one again.
-    private static XDocument WithoutTrials(XDocument cib)
+    // An undo neither ends a trial or a restart, nor begins one again.
+    private static XDocument WithoutMarks(XDocument cib)
     {
         ReservedRecords.Trials(cib).Remove();
+        ReservedRecords.RestartMarks(cib).Remove();
         return cib;
     }
 
@@ -62,13 +63,13 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
         if (log.FindFork(name) is { } fork)
         {
             var (dropped, common) = log.Read(fork);
-            return (WithoutTrials(dropped), WithoutTrials(common));
+            return (WithoutMarks(dropped), WithoutMarks(common));
         }
 
         var revision = log.Find(name);
         CheckSingleChange(revision);
-        var before = WithoutTrials(log.Read(revision.Previous!));
-        var after = WithoutTrials(log.Read(revision));
+        var before = WithoutMarks(log.Read(revision.Previous!));
+        var after = WithoutMarks(log.Read(revision));
         before = IncludeStopOfDeleted(log, revision, before, after);
 
         // The cluster has entered its members again after a change that has only removed their entries.
@@ -84,7 +85,7 @@ internal sealed class RevisionUndo(ApiSession session, string name, bool isForce
         var previous = revision.Previous!;
         if (!previous.IsSingleChange || !DeletionRevisions.MayBeOneCommand(previous.File, revision.File)) return before;
         if (!DeletionRevisions.HasDependents(before, after)) return before;
-        var earlier = WithoutTrials(log.Read(previous.Previous!));
+        var earlier = WithoutMarks(log.Read(previous.Previous!));
         if (!DeletionRevisions.IsPreparedBy(earlier, before, after)) return before;
         _remarks.Add(Report.Warning(
             "undo-includes-stop",

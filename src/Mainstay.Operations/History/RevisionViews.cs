@@ -30,6 +30,7 @@ public static class RevisionViews
 
             // Rolling work writes its progress at every step, which would push all other changes out of the list.
             if (views.Count > 0 && before is not null && IsOnlyProgress(before, after)) continue;
+            if (before is not null && IsOnlyRestartMark(before, after)) continue;
             views.Add(Describe(revision, before, after));
             if (views.Count == count) break;
         }
@@ -77,6 +78,19 @@ public static class RevisionViews
         if (!log.Keeps(fork)) return view;
         var (before, after) = log.Read(fork);
         return view with { Objects = Objects(before, after) };
+    }
+
+    private static bool IsOnlyRestartMark(XDocument before, XDocument after)
+    {
+        if (ReservedRecords.RestartMarks(before).Count() == ReservedRecords.RestartMarks(after).Count()) return false;
+        return XNode.DeepEquals(Unmarked(before), Unmarked(after));
+
+        static XElement Unmarked(XDocument cib)
+        {
+            var configuration = new XElement(CibTree.Configuration(cib));
+            RestartMark.All(configuration).Remove();
+            return configuration;
+        }
     }
 
     private static bool IsOnlyProgress(XDocument before, XDocument after)

@@ -49,6 +49,9 @@ internal static class ReservedRecords
     /// <summary>The property sets of the changes that wait for confirmation.</summary>
     public static IEnumerable<XElement> Trials(XDocument cib) => TrialRecord.All(cib.Root!).Select(trial => trial.FindIn(cib.Root!)!);
 
+    /// <summary>The property sets with which restarts mark their stops.</summary>
+    public static IEnumerable<XElement> RestartMarks(XDocument cib) => RestartMark.All(CibTree.Configuration(cib));
+
     /// <summary>The attributes in which drills have recorded a fencing of some nodes.</summary>
     public static IEnumerable<XElement> Proofs(IEnumerable<XElement> nodes) =>
         nodes.Descendants("nvpair").Where(pair => pair.Text("name") is ProofAttribute or ProofSettingsAttribute);

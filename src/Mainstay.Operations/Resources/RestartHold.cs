@@ -18,8 +18,6 @@ internal sealed class RestartHold(CibLiveSource cluster, ResourceSelection selec
     private const string TargetRole = "target-role";
     private const string Stopped = "Stopped";
 
-    private bool _mayHaveMark = true;
-
     private XElement Resource => selection.Resource();
 
     private XElement Outermost => CibTree.Outermost(Resource);
@@ -44,16 +42,7 @@ internal sealed class RestartHold(CibLiveSource cluster, ResourceSelection selec
     /// <summary>Tells the cluster that the stop is part of a restart, so that the resource keeps its stickiness.</summary>
     public void Mark()
     {
-        if (IsBan) return;
-        try
-        {
-            Send(CibOperation.Modify, "crm_config", RestartMark.For(Resource.Id()));
-        }
-        catch (CommandFailure failure) when (failure.ExitCode == (int)Cib.CibCode.Permission)
-        {
-            // An access control list may allow only the role to be changed. The restart works without the mark.
-            _mayHaveMark = false;
-        }
+        if (!IsBan) SendMark(CibOperation.Modify);
     }
 
     /// <summary>Makes the cluster stop the resource itself, not its group.</summary>
@@ -88,8 +77,7 @@ internal sealed class RestartHold(CibLiveSource cluster, ResourceSelection selec
             if (CibTree.FindResource(cib, holder.Id()) is { } present) Restore(holder, present, finalRole);
         }
 
-        var mark = RestartMark.For(Resource.Id());
-        if (_mayHaveMark && CibTree.FindById(cib, mark.Id()) is not null) Send(CibOperation.Delete, "crm_config", mark);
+        if (CibTree.FindById(cib, RestartMark.For(Resource.Id()).Id()) is not null) SendMark(CibOperation.Delete);
     }
 
     /// <summary>Says what to do after <see cref="Release"/> has failed.</summary>
@@ -127,6 +115,18 @@ internal sealed class RestartHold(CibLiveSource cluster, ResourceSelection selec
 
     private void SetRole(XElement holder, NvPair pair, string role) =>
         Send(CibOperation.Modify, "resources", (pair with { Value = role }).ToResource(holder, Meta));
+
+    private void SendMark(CibOperation operation)
+    {
+        try
+        {
+            Send(operation, "crm_config", RestartMark.For(Resource.Id()));
+        }
+        catch (CommandFailure failure) when (failure.ExitCode == (int)Cib.CibCode.Permission)
+        {
+            // An access control list may allow only the role to be changed. The restart works without the mark.
+        }
+    }
 
     private void Delete(string section, string name, string id) =>
         Send(CibOperation.Delete, section, new XElement(name, new XAttribute("id", id)));

@@ -237,6 +237,19 @@ public sealed class UndoTests : IDisposable
         _cluster.Writes[0].Save(_api.CibPath);
     }
 
+    [Fact]
+    public void The_mark_of_a_restart_is_neither_listed_nor_brought_back()
+    {
+        var marked = _cluster.Read();
+        marked.Descendants("crm_config").Single().Add(Cib.RestartMark.For("a"));
+        var unmarked = _cluster.Read();
+        _cluster.Write(unmarked, marked);
+        _cluster.Write(_cluster.Read(), unmarked);
+
+        Assert.DoesNotContain("mainstay-restart", _api.Do("history"), StringComparison.Ordinal);
+        Assert.Contains("No change", _api.Do("undo", _api.Version, "--yes"), StringComparison.Ordinal);
+    }
+
     private string Change(string command)
     {
         _api.Do(command.Split(' '));

@@ -48,7 +48,7 @@ public sealed class InterruptedCommandTests : IDisposable
     private IEnumerable<string> Writes =>
         _manager.Requests.Where(request => request.StartsWith(Write, StringComparison.Ordinal));
 
-    private bool IsMarked => RestartMark.Holders(_cib.Configuration).Any();
+    private bool IsMarked => RestartMark.All(_cib.Configuration).Any();
 
     public void Dispose()
     {
@@ -103,6 +103,24 @@ public sealed class InterruptedCommandTests : IDisposable
         Run("pcs resource restart web");
 
         Assert.Equal(["web=Stopped", "web=Started"], _writtenRoles);
+    }
+
+    [Fact]
+    public void Access_control_lists_do_not_let_a_user_leave_a_mark_that_only_others_can_remove()
+    {
+        var cib = XElement.Parse(Cib);
+        cib.Descendants("cluster_property_set").Single().Add(XElement.Parse("<nvpair id='acl' name='enable-acl' value='true'/>"));
+        cib.Element("configuration")!.Add(XElement.Parse("""
+            <acls><acl_role id="operator"><acl_permission id="reads" kind="read" xpath="/cib"/>
+              <acl_permission id="writes" kind="write" reference="web"/></acl_role>
+              <acl_target id="ann"><role id="operator"/></acl_target></acls>
+            """));
+        var mark = new CibRequest(CibOperationKind.Modify) { Scope = "crm_config", AllowCreate = true, Input = RestartMark.For("web") };
+
+        var result = CibOperations.Apply(CibDocument.FromRoot(cib), mark, user: new CibUser("ann", []));
+
+        Assert.Empty(RestartMark.All(result.Document.Configuration));
+        Assert.Equal(CibCode.Permission, result.Code);
     }
 
     [Theory]
