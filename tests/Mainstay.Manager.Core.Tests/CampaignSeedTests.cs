@@ -111,6 +111,8 @@ public sealed class CampaignSeedTests
     [InlineData(550322274412205UL, "--profile=combined --bursts=50")] // A dead remote host never gets its longer promise.
     [InlineData(550322274412577UL, "--profile=storm")] // Managers that return together name each other as absent.
     [InlineData(165219975420737UL, "--profile=combined")] // A manager is killed 4 ms after the token has become longer.
+    [InlineData(165219975421505UL, "--profile=combined --bursts=50")] // A stop fails on the source of a half migrated machine.
+    [InlineData(165219975421555UL, "--profile=combined --bursts=50")] // A remote node that has vouched is lost a second time.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

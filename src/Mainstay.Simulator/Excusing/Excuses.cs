@@ -111,7 +111,7 @@ internal static class Excuses
 
     public static Excuse LostMigrationResult { get; } = Define(
         "lost-migration-result", "cluster", "HEALTHY-2, NEED-1",
-        "A service is restarted after a manager died during its half of a live migration, or after the source went down between both.",
+        "A service is restarted after a manager died during its half of a live migration, or if the source fails between both.",
         new StatedReason("The result of the migration is lost, so only a restart is safe."));
 
     public static Excuse MigrationFromLeavingRemote { get; } = Define(

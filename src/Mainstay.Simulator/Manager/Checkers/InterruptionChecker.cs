@@ -115,7 +115,8 @@ internal sealed class InterruptionChecker(ServicePlans plans, HostTroubles hosts
         if (_services.Contains(service) || _copies.Contains((service, host))) return Grounds.Required;
         if (plans.Homes.TryGetValue(service, out var home) && home != host.Name) return Grounds.Required;
         var grounds = Grounds.None;
-        var hasLostSource = _departures.GetValueOrDefault(service)?.Node is { IsPowered: false };
+        var hasLostSource = _departures.GetValueOrDefault(service)?.Node is { } source
+            && (!source.IsPowered || hosts.GroundsToFence(source) == Grounds.Required);
         if (_lostMigrations.Contains(service) || hasLostSource) grounds = Grounds.Excused(Excuses.LostMigrationResult);
         var hasLeavingSource = _departures.GetValueOrDefault(service)?.Node is SimRemoteHost { IsShuttingDown: true };
         if (hasLeavingSource) grounds = grounds.Or(Grounds.Excused(Excuses.MigrationFromLeavingRemote));

@@ -164,12 +164,15 @@ internal sealed class OwnershipChecker : ManagerChecker
         foreach (var other in HostsOf(resource))
         {
             if (other == node) continue;
+
+            // The host may be away again at the next start.
+            if (HasVouched(other, resource)) Release((resource, other.Id));
             if (other.Agents.Find(resource) is { Life: not ServiceLife.Down } service)
             {
                 var harm = $"{resource} is started on {node.Name} while it runs ({service.Life}) on {other.Name}";
                 Check(run, other, ExcuseOf(other), "RES-1", harm);
             }
-            else if (_owners.Contains((resource, other.Id)) && !HasVouched(other, resource))
+            else if (_owners.Contains((resource, other.Id)))
             {
                 var harm = $"{resource} is started on {node.Name} before it is known to be down on {other.Name}";
                 Check(run, other, ExcuseOfUnknownEnd(other), "RES-2", harm);
