@@ -37,14 +37,16 @@ public static class RestartMark
     {
         // Under access control lists, the removal could get the whole edit refused.
         var configuration = resource.Ancestors("configuration").FirstOrDefault();
-        var properties = configuration?.Elements("crm_config").Descendants("nvpair") ?? [];
-        if (properties.Any(pair => pair.Value("name") == "enable-acl" && CibBoolean.IsTrue(pair.Value("value")))) return;
+        if (configuration is null || HasAcls(configuration)) return;
         var family = resource.AncestorsAndSelf().Concat(resource.Descendants()).Select(element => element.Id());
-        All(configuration).Where(mark => family.Contains(ResourceOf(mark))).Remove();
+        All(configuration).Where(mark => family.Contains(ResourceOf(mark), StringComparer.Ordinal)).Remove();
     }
 
+    private static bool HasAcls(XElement configuration) => configuration.Elements("crm_config").Descendants("nvpair")
+        .Any(pair => pair.Value("name") == "enable-acl" && CibBoolean.IsTrue(pair.Value("value")));
+
     private static bool IsDisabled(XElement resource) =>
-        string.Equals(EffectiveResource.Of(resource).Meta("target-role"), "Stopped", StringComparison.OrdinalIgnoreCase);
+        "Stopped".Equals(EffectiveResource.Of(resource).Meta("target-role"), StringComparison.OrdinalIgnoreCase);
 
     private static string ResourceOf(XElement mark) => mark.Id()![IdPrefix.Length..];
 }

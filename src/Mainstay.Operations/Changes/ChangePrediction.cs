@@ -182,11 +182,13 @@ public sealed class ChangePrediction(ApiSession session, ChangeRequest request, 
                 draft.Write(draft.Cib, future.Move(before, draft.Cib, move.Resource));
                 break;
             case RestartStep { Node: { } node } restart:
-                draft.Write(draft.Cib, future.Restart(before, future.HoldOn(before, restart.Resource, node)));
+                var held = future.HoldOn(before, restart.Resource, node);
+                var isMarked = !CibTree.IsClone(CibTree.Outermost(CibTree.FindResource(before, restart.Resource)!));
+                draft.Write(draft.Cib, future.Restart(before, held, isMarked));
                 break;
             case RestartStep:
                 MakeInterimEdit(step, draft, earlierReports);
-                draft.Write(draft.Cib, future.Restart(before, draft.Cib));
+                draft.Write(draft.Cib, future.Restart(before, draft.Cib, isMarked: true));
                 break;
             case { } other:
                 Play(other, draft, future);

@@ -115,10 +115,10 @@ internal sealed class PlannedFuture
     /// <summary>Plays a restart: the resource is disabled, and enabled again once it has stopped.</summary>
     /// <param name="before">The draft before the restart.</param>
     /// <param name="disabled">The draft in which the resource is held down.</param>
-    public XDocument Restart(XDocument before, XDocument disabled)
+    /// <param name="isMarked">Whether the command marks its stop. It does not for one instance of a clone.</param>
+    public XDocument Restart(XDocument before, XDocument disabled, bool isMarked)
     {
         var first = _moves.Moves.Count;
-        var isMarked = XNode.DeepEquals(CibTree.Section(before, "constraints"), CibTree.Section(disabled, "constraints"));
         var stopped = WithStatusOf(before, Settle(isMarked ? WithStickyPlaces(disabled) : disabled));
         var started = Settle(stopped);
         started.Descendants("node_state").Attributes(ClusterNode.RestartingAttribute).Remove();
@@ -233,12 +233,15 @@ internal sealed class PlannedFuture
     private XDocument WithStickyPlaces(XDocument draft)
     {
         var marked = new XDocument(draft);
-        var running = StateOf(draft).Resources.SelectMany(ResourceStatus.Primitives)
-            .SelectMany(primitive => primitive.ActiveNodes, (primitive, node) => (Node: node.Name, Id: ResourceStatus.Name(primitive)))
-            .ToLookup(place => place.Node, place => place.Id, StringComparer.Ordinal);
+        var places =
+            from primitive in StateOf(draft).Resources.SelectMany(ResourceStatus.Primitives)
+            from node in primitive.ActiveNodes
+            select (Node: node.Name, Id: ResourceStatus.Name(primitive));
+        var running = places.ToLookup(place => place.Node, place => place.Id, StringComparer.Ordinal);
         foreach (var node in marked.Descendants("node_state"))
         {
-            node.SetAttributeValue(ClusterNode.RestartingAttribute, string.Join(' ', running[node.Text("uname") ?? ""]));
+            var ids = string.Join(' ', running[node.Text("uname") ?? ""]);
+            node.SetAttributeValue(ClusterNode.RestartingAttribute, ids);
         }
 
         return marked;
