@@ -46,6 +46,12 @@ internal readonly record struct ManagerDeviations(bool IsOn)
     public bool ProbesLeavingGuests => IsOn;
 
     /// <summary>
+    /// Whether a remote node in maintenance is connected once if nobody has seen it, and is not fenced for a stop that cannot
+    /// reach it. Pacemaker fences it in both cases, together with its healthy services.
+    /// </summary>
+    public bool SparesRemotesInMaintenance => IsOn;
+
+    /// <summary>
     /// Whether a primitive that is half migrated goes to its target, if it may run there. Pacemaker restarts it if another node has
     /// a better score by now.
     /// </summary>

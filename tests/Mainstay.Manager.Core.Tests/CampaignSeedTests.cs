@@ -113,6 +113,8 @@ public sealed class CampaignSeedTests
     [InlineData(165219975420737UL, "--profile=combined")] // A manager is killed 4 ms after the token has become longer.
     [InlineData(165219975421505UL, "--profile=combined --bursts=50")] // A stop fails on the source of a half migrated machine.
     [InlineData(165219975421555UL, "--profile=combined --bursts=50")] // A remote node that has vouched is lost a second time.
+    [InlineData(165219975420583UL, "--profile=remote --time=2m --bursts=50")] // All managers restart beside a node in maintenance.
+    [InlineData(165219975420803UL, "--profile=remote --time=2m --bursts=50")] // A refresh meets a failed probe in a maintenance.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -94,11 +94,6 @@ internal static class Excuses
         + " lost quorum or been told to leave.",
         new StatedReason("No member could hold the connection."));
 
-    public static Excuse RemoteAgentFailed { get; } = Define(
-        "remote-agent-failed", "cluster", "HEALTHY-2",
-        "A remote host in maintenance is fenced after an action or a service has failed on it, and it has lost its owner.",
-        new StatedReason("The failed service must be stopped, and no member connects to a node in maintenance."));
-
     public static Excuse RemoteStillBanned { get; } = Define(
         "remote-still-banned", "cluster", "HEALTHY-2",
         "A remote host or guest goes down while a start that failed at an earlier fault still bans its connection.",

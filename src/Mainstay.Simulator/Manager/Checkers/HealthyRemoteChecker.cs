@@ -15,12 +15,6 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
     /// <summary>The hosts whose connections a failed start from an earlier episode still bans from a member.</summary>
     private readonly HashSet<SimHost> _banned = [];
 
-    /// <summary>The hosts on which an action or a service has failed.</summary>
-    private readonly HashSet<SimHost> _withFailures = [];
-
-    /// <summary>The hosts that have been without an owner during a maintenance.</summary>
-    private readonly HashSet<SimHost> _stranded = [];
-
     /// <summary>The machines with a failure on a member without quorum. The others learn of it only when that member joins.</summary>
     private readonly HashSet<string> _failedApart = new(StringComparer.Ordinal);
 
@@ -40,8 +34,6 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
         _banned.RemoveWhere(host => !attributes.Any(attribute => attribute.Name == $"fail-count-{host.Name}#start_0"));
         base.Recovered();
         _inStandby.Clear();
-        _withFailures.Clear();
-        _stranded.Clear();
         _failedApart.Clear();
         _destinations.Clear();
         _sources.Clear();
@@ -60,11 +52,7 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
         Look();
     }
 
-    public override void Crashed(SimService service)
-    {
-        _withFailures.Add(service.Node);
-        FailGuestIn(service.Id);
-    }
+    public override void Crashed(SimService service) => FailGuestIn(service.Id);
 
     public override void PoweredOff(SimHost node)
     {
@@ -76,7 +64,6 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
     {
         var isAnswer = run.Action.Name == "monitor" && run.ExitCode is 7 or 8;
         if (run.ExitCode == 0 || isAnswer) return;
-        _withFailures.Add(run.Node);
         if (run.Node is SimNode member && !Cluster.Ring.IsQuorate(member)) _failedApart.Add(run.Action.ResourceId);
         FailGuestIn(run.Action.ResourceId);
         base.Ended(run);
@@ -97,8 +84,7 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
 
     public override void Resetting(SimHost node) => Check(node, "reset", null);
 
-    public override void Switching(SimHost target) =>
-        Check(target, "fenced", _withFailures.Contains(target) && WasStranded(target) ? Excuses.RemoteAgentFailed : null);
+    public override void Switching(SimHost target) => Check(target, "fenced", null);
 
     protected override void Observe()
     {
@@ -106,16 +92,8 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
         foreach (var host in Cluster.Remotes)
         {
             if (host.Carrier is { } carrier && !Cluster.Ring.IsQuorate(carrier)) Ledger.NoteFaultUntilBoot(host);
-            if (_withFailures.Contains(host) && IsStranded(host)) _stranded.Add(host);
         }
     }
-
-    /// <summary>The plan that ends a maintenance orders the fencing, so the device acts after that end.</summary>
-    private bool WasStranded(SimHost host) => _stranded.Contains(host) || IsStranded(host);
-
-    /// <summary>Whether a node in maintenance has lost its owner. No member connects to it then.</summary>
-    private bool IsStranded(SimHost host) => Cluster.Nodes.Exists(member =>
-        member.IsRunning && member.Core.State?.FindRemote(host.Name)?.Remote is { IsInMaintenance: true, Owner: 0 });
 
     /// <summary>Whether a fault of the host has failed the start of its connection on each member that could still hold it.</summary>
     private bool IsBannedEverywhere(SimHost host)
