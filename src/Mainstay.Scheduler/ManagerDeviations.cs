@@ -46,8 +46,8 @@ internal readonly record struct ManagerDeviations(bool IsOn)
     public bool ProbesLeavingGuests => IsOn;
 
     /// <summary>
-    /// Whether a remote node in maintenance is connected once if nobody has seen it, and is not fenced for a stop that cannot
-    /// reach it. Pacemaker fences it in both cases, together with its healthy services.
+    /// Whether a remote node in maintenance is spared if the stop of a failed resource cannot reach it. Pacemaker fences it,
+    /// although nobody may stop that resource.
     /// </summary>
     public bool SparesRemotesInMaintenance => IsOn;
 

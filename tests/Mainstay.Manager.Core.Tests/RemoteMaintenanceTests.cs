@@ -3,24 +3,23 @@ using static Mainstay.Manager.Core.Tests.KnownFaults.Scenes;
 
 namespace Mainstay.Manager.Core.Tests;
 
-/// <summary>The cluster may not manage the connection of a remote node that runs <c>svc1</c> and <c>svc2</c>.</summary>
+/// <summary>A remote node that runs <c>svc1</c> and <c>svc2</c> is in maintenance.</summary>
 public sealed class RemoteMaintenanceTests
 {
     [Theory]
-    [InlineData("maintenance", "true", "false")]
-    [InlineData("is-managed", "false", "true")]
-    [InlineData("maintenance-mode", "true", "false")]
-    public void The_node_outlives_a_restart_of_all_managers(string option, string hold, string release)
+    [InlineData("node")]
+    [InlineData("cluster")]
+    public void The_node_outlives_a_restart_of_all_managers(string scope)
     {
         var cluster = StartRemote();
-        SetOption(cluster, option, hold);
+        SetMaintenance(cluster, scope, "true");
 
         cluster.Nodes.ForEach(node => node.KillManager());
         cluster.RunFor(1000);
         cluster.Nodes.ForEach(node => node.StartManager());
         cluster.RunFor(120_000);
         AssertUndisturbed(cluster);
-        SetOption(cluster, option, release);
+        SetMaintenance(cluster, scope, "false");
         cluster.RunFor(60_000);
 
         AssertUndisturbed(cluster);
@@ -28,13 +27,12 @@ public sealed class RemoteMaintenanceTests
     }
 
     [Fact]
-    public void A_node_that_does_not_answer_after_a_restart_of_all_managers_is_fenced_before_its_services_start_elsewhere()
+    public void An_unseen_node_to_which_nobody_may_connect_is_fenced_before_its_services_start_elsewhere()
     {
         var cluster = StartRemote();
-        SetOption(cluster, "maintenance", "true");
+        SetMaintenance(cluster, "connection", "true");
 
         cluster.Nodes.ForEach(node => node.KillManager());
-        cluster.Remotes[0].EndDaemon();
         cluster.Nodes.ForEach(node => node.StartManager());
         var copies = cluster.WatchCopies("svc1", 300_000);
 
@@ -46,7 +44,7 @@ public sealed class RemoteMaintenanceTests
     public void A_failed_service_does_not_get_the_node_fenced_when_its_owner_is_lost()
     {
         var cluster = StartRemote();
-        SetOption(cluster, "maintenance", "true");
+        SetMaintenance(cluster, "connection", "true");
         cluster.Remotes[0].Agents.FailOnce["svc2_monitor"] = 1;
         cluster.Refresh(cluster[1], "svc2");
         cluster.RunFor(10_000);
@@ -67,11 +65,15 @@ public sealed class RemoteMaintenanceTests
         return cluster;
     }
 
-    private static void SetOption(SimCluster cluster, string name, string value)
+    private static void SetMaintenance(SimCluster cluster, string scope, string value)
     {
-        var connection = $"<primitive id='remote1'><meta_attributes id='own'>{Pair(name, value)}</meta_attributes></primitive>";
-        if (name == "maintenance-mode") cluster.SetProperty(cluster[1], name, value);
-        else cluster.Modify(cluster[1], "resources", connection);
+        var pair = Pair("maintenance", value);
+        var connection = $"<primitive id='remote1'><meta_attributes id='own'>{pair}</meta_attributes></primitive>";
+        var attributes = $"<instance_attributes id='own'>{pair}</instance_attributes>";
+        var node = $"<node id='remote1' uname='remote1' type='remote'>{attributes}</node>";
+        if (scope == "cluster") cluster.SetProperty(cluster[1], "maintenance-mode", value);
+        if (scope == "node") cluster.Modify(cluster[1], "nodes", node);
+        if (scope == "connection") cluster.Modify(cluster[1], "resources", connection);
         cluster.RunFor(5000);
     }
 

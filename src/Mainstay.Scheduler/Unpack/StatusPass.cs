@@ -146,15 +146,7 @@ internal sealed class StatusPass(ClusterState state, ConfigReader config, Action
         {
             if (node.ShuttingDown && node.Connection is { } connection) connection.NextRole = Role.Stopped;
             if (!node.HistoryUnpacked) NodeStates.DetermineRemote(node);
-            if (state.Deviations.SparesRemotesInMaintenance) AllowFirstConnection(node);
         }
-    }
-
-    /// <summary>After a restart of all managers, only a connection or a fencing shows what runs on a remote node.</summary>
-    private void AllowFirstConnection(ClusterNode node)
-    {
-        if (state.Options.MaintenanceMode || node is not { Kind: NodeKind.Remote, Seen: false, Unclean: true }) return;
-        if (node.Connection is { IsFailed: false, IsBlocked: false } connection) connection.IsManaged = true;
     }
 
     private void ReadCopies(List<XElement> nodeStates)

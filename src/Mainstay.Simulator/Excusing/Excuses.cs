@@ -94,6 +94,11 @@ internal static class Excuses
         + " lost quorum or been told to leave.",
         new StatedReason("No member could hold the connection."));
 
+    public static Excuse UnseenRemoteInMaintenance { get; } = Define(
+        "unseen-remote-in-maintenance", "cluster", "HEALTHY-2, NEED-1",
+        "A remote host is fenced after all managers have restarted, because its connection is in maintenance or unmanaged.",
+        new KnownFaultRow("unseen-remote-in-maintenance"));
+
     public static Excuse RemoteStillBanned { get; } = Define(
         "remote-still-banned", "cluster", "HEALTHY-2",
         "A remote host or guest goes down while a start that failed at an earlier fault still bans its connection.",

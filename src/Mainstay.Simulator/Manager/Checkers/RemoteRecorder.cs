@@ -22,6 +22,16 @@ internal abstract class RemoteRecorder : HostRecorder
         Look();
     }
 
+    public override void FencingOrdered(SimHost target)
+    {
+        if (target is SimRemoteHost && Cluster.Nodes.Exists(member => MayNotConnectToUnseen(member, target)))
+        {
+            Ledger.Note(target, Excuses.UnseenRemoteInMaintenance);
+        }
+
+        base.FencingOrdered(target);
+    }
+
     protected override void Joined() => Members = Cluster.Share<MemberTroubles>();
 
     protected override void Observe()
@@ -42,6 +52,11 @@ internal abstract class RemoteRecorder : HostRecorder
         && remote.Owners.Exists(Members.MayOwn)
         && !Cluster.Ring.IsSilent
         && !HasStopOnBrokenConnection(remote);
+
+    private static bool MayNotConnectToUnseen(SimNode member, SimHost host) =>
+        member is { IsRunning: true, Core.State: { } state }
+        && state.FindRemote(host.Name)?.Remote?.Facts is null
+        && state.Managed.IsLeftAlone(host.Name, member.Name);
 
     /// <summary>In a split, a member on the other side cannot take a connection over.</summary>
     private bool LeavesWithoutSuccessor(SimNode owner) =>
