@@ -60,11 +60,11 @@ internal sealed class BegunRestarts
         var marked = RestartMark.Holders(resources.Configuration.Configuration).ToList();
         if (marked.Count == 0) return [];
 
-        // A resource that stops now has started since its earlier restart, and may have moved.
-        var stopping = stops.Select(stop => stop.Resource).ToHashSet(StringComparer.Ordinal);
-        var earlier = _restarts.Where(restart => !stopping.Contains(restart.Resource));
+        // A resource that stops on a new node has moved since its earlier restart.
+        var moved = stops.Except(_restarts).Select(stop => stop.Resource).ToHashSet(StringComparer.Ordinal);
+        var earlier = _restarts.Where(restart => !moved.Contains(restart.Resource));
         var primitives = marked.DescendantsAndSelf("primitive").Select(member => member.Id()).ToHashSet(StringComparer.Ordinal);
-        return stopping.Any(IsMarked) ? earlier.Concat(stops) : earlier;
+        return stops.Exists(stop => IsMarked(stop.Resource)) ? earlier.Concat(stops) : earlier;
 
         bool IsMarked(string resource) =>
             primitives.Contains(InstanceName.Base(resource)) || marked.Exists(holder => resources.IsPartOfBundle(resource, holder));
