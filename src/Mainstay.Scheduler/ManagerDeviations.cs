@@ -34,6 +34,12 @@ internal readonly record struct ManagerDeviations(bool IsOn)
     public bool SticksDespiteFailedProbes => IsOn;
 
     /// <summary>
+    /// Whether a probe that finds an unpromoted copy overrides an earlier monitor of the promoted role. Pacemaker never probes
+    /// where it has a history. The manager does, and that probe replaces the entry of the demotion.
+    /// </summary>
+    public bool TakesRolesFromLaterProbes => IsOn;
+
+    /// <summary>
     /// Whether the expired failure of a monitor is cleared although it has no fail count. A node brings such a failure along if it
     /// was away from the ring. Pacemaker keeps it, and starts the monitor again in every plan.
     /// </summary>

@@ -115,6 +115,7 @@ public sealed class CampaignSeedTests
     [InlineData(165219975421555UL, "--profile=combined --bursts=50")] // A remote node that has vouched is lost a second time.
     [InlineData(165219975420583UL, "--profile=remote --time=2m --bursts=50")] // All managers restart beside a node in maintenance.
     [InlineData(165219975420803UL, "--profile=remote --time=2m --bursts=50")] // A refresh meets a failed probe in a maintenance.
+    [InlineData(165219975421292UL, "--profile=storm --bursts=50")] // A probe replaces the entry of a demotion.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -154,6 +154,8 @@ internal sealed partial class HistoryPass
         }
         else
         {
+            var isDemoted = entry.IsProbe && exitStatus == 0 && resource.CurrentRole == Role.Promoted;
+            if (isDemoted && state.Deviations.TakesRolesFromLaterProbes) resource.CurrentRole = Role.Unpromoted;
             clears = ApplySuccessfulTask(run, entry);
         }
 
