@@ -82,6 +82,9 @@ internal sealed class Migration
     /// <summary>Whether the target was away while the source could deliver. Its watchdog may not guard what has arrived.</summary>
     public bool IsTargetUnguarded { get; set; }
 
+    /// <summary>Whether the agent on the source is known to have ended without delivering the service.</summary>
+    public bool IsUndelivered { get; set; }
+
     /// <summary>The actions and fencings on the target that began while the source could deliver. They prove nothing.</summary>
     public List<string> EarlyAttempts { get; set; } = [];
 
@@ -102,6 +105,10 @@ internal sealed class Migration
     /// <summary>Whether the service may be on the target, although no result of that node shows it.</summary>
     [JsonIgnore]
     public bool IsTargetInDoubt => !IsConnection && Phase != MigrationPhase.Arrived && TargetState != MigrationTarget.Settled;
+
+    /// <summary>Whether the source may have delivered the service, and no agent on the target has answered since.</summary>
+    [JsonIgnore]
+    public bool IsDeliveryUnconfirmed => !IsConnection && !IsUndelivered && Arrival is not { Status: 0 };
 
     [JsonIgnore]
     public bool IsOver => Phase switch
@@ -132,6 +139,7 @@ internal sealed class Migration
     public void BreakUndelivered()
     {
         if (TargetState is MigrationTarget.FencedEarly or MigrationTarget.OutOfReach) TargetState = MigrationTarget.Settled;
+        IsUndelivered = true;
         IsTargetUnguarded = false;
         EarlyAttempts.Clear();
         Break();

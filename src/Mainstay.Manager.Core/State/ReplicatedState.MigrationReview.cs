@@ -115,6 +115,10 @@ internal sealed partial class ReplicatedState
         }
 
         if (target is { IsMember: true, IsFenced: false }) migration.ReachTarget();
+
+        // A remote host can boot without breaking its connection. Its new daemon guards nothing that has arrived since.
+        var isRemoteAway = target is { Remote: not null, IsMember: false } && Data.Quorum.IsCurrent;
+        migration.IsTargetUnguarded |= isRemoteAway && migration.IsDeliveryUnconfirmed;
         if (migration.IsConnection && IsHandOverStuck(migration, source, target, onTarget)) migration.Break();
         if (!migration.MayDeliver) return;
 
