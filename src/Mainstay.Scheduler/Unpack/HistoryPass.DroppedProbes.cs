@@ -17,8 +17,12 @@ internal sealed partial class HistoryPass
         foreach (var probe in possibleCopies) UnpackResource(probe.History);
     }
 
-    private static bool RunsSoundly(ClusterResource resource) =>
-        resource is { Active.Count: 1, IsFailed: false, MigrationTarget: null } && resource.Active.All(node => node.IsOnlineAndClean);
+    private static bool RunsSoundly(ClusterResource resource)
+    {
+        if (resource is not { IsFailed: false, Active.Count: > 0 } || !resource.Active.All(node => node.IsOnlineAndClean)) return false;
+        if (resource.MigrationTarget is null) return resource.Active.Count == 1;
+        return resource.Active.All(node => node == resource.MigrationSource || node == resource.MigrationTarget);
+    }
 
     /// <summary>Puts off a history that has only a dropped probe, until those of all other nodes are read.</summary>
     private bool TryDeferDroppedProbe(SortedHistory history)
