@@ -116,6 +116,10 @@ public sealed class CampaignSeedTests
     [InlineData(165219975420583UL, "--profile=remote --time=2m --bursts=50")] // All managers restart beside a node in maintenance.
     [InlineData(165219975420803UL, "--profile=remote --time=2m --bursts=50")] // A refresh meets a failed probe in a maintenance.
     [InlineData(165219975421292UL, "--profile=storm --bursts=50")] // A probe replaces the entry of a demotion.
+    [InlineData(2340945798549015UL, "--profile=remote --time=2m")] // A service migrates to a remote host that has just booted.
+    [InlineData(2340945798550142UL, "--profile=combined --bursts=50")] // A service with a dropped probe migrates.
+    [InlineData(2340945798549883UL, "--profile=combined --bursts=50")] // A split in a hand-over leaves two owners.
+    [InlineData(2340945798549165UL, "--profile=self-fencing --time=4m --bursts=50")] // A woken machine's manager restarts.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

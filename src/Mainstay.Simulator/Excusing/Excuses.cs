@@ -12,8 +12,9 @@ internal static class Excuses
         new KnownFaultRow("lying-fence-device"));
 
     public static Excuse PausedWithWatchdog { get; } = Define(
-        "paused-with-watchdog", "cluster", "RES-1, RES-2",
-        "A service starts beside a machine that was paused together with its watchdog.",
+        "paused-with-watchdog", "cluster", "RES-1, RES-2, RES-3",
+        "A service starts beside a machine that was paused together with its watchdog."
+        + " Or that machine rejoins with a new manager after the others have lost quorum.",
         new KnownFaultRow("paused-with-watchdog"));
 
     public static Excuse WatchdogWaitUnchecked { get; } = Define(

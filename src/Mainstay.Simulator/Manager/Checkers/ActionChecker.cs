@@ -25,7 +25,7 @@ internal sealed class ActionChecker : ManagerChecker
         }
 
         if (action.Name == "monitor" || action.IntervalMs > 0) return;
-        if (orders.Open.TryGetValue(action.ResourceId, out var earlier))
+        if (orders.Open.TryGetValue(action.ResourceId, out var earlier) && !HasOwnersApart(node))
         {
             Report("ACT-2", $"{Describe(action)} on {node.Name} is ordered while {Describe(earlier)} is not over");
         }
@@ -59,6 +59,10 @@ internal sealed class ActionChecker : ManagerChecker
 
     /// <summary>A manager has gone, and all it had ordered with it.</summary>
     public override void ManagerGone(SimHost node) => Forget(node);
+
+    /// <summary>A split during a hand-over leaves two owners that cannot know of each other's orders.</summary>
+    private static bool HasOwnersApart(SimHost node) =>
+        node is SimRemoteHost remote && remote.Owners.DistinctBy(owner => owner.Component).Count() > 1;
 
     private static string Describe(RunAction action) => $"{action.Name} of {action.ResourceId}";
 

@@ -1,3 +1,5 @@
+using Mainstay.Simulator.Excusing;
+
 namespace Mainstay.Simulator.Manager.Checkers;
 
 /// <summary>
@@ -8,7 +10,23 @@ internal sealed class WokenNodeChecker : ManagerChecker
 {
     private readonly Dictionary<uint, int> _runAtPause = [];
 
-    public override void Paused(SimNode node) => _runAtPause[node.Id] = node.Run;
+    /// <summary>The paused machines whose fencing no member with unbroken quorum can witness.</summary>
+    private readonly HashSet<SimNode> _withoutWitness = [];
+
+    public override void Paused(SimNode node)
+    {
+        _runAtPause[node.Id] = node.Run;
+        _withoutWitness.Remove(node);
+    }
+
+    public override void FencingReported(SimNode by, Mainstay.Manager.Core.FencingEntry entry) =>
+        _withoutWitness.RemoveWhere(node => node.Name == entry.Target);
+
+    public override void ConditionChanged()
+    {
+        var hasWitness = Cluster.Nodes.Exists(node => node is { IsRunning: true, IsPaused: false } && Cluster.Ring.IsQuorate(node));
+        if (!hasWitness) _withoutWitness.UnionWith(Cluster.Nodes.Where(node => node.IsPaused));
+    }
 
     /// <summary>A cluster that has let the node in finds the two copies and stops them.</summary>
     public override void Begun(AgentRun run)
@@ -19,11 +37,17 @@ internal sealed class WokenNodeChecker : ManagerChecker
         foreach (var woken in owners.Where(node => node.IsRunning && (node.HasLostTime || HasPausedManager(node))))
         {
             var successor = owners.Find(node => node != woken && AreMembers(node, woken) && AreMembers(woken, node));
-            if (successor is not null) Report("RES-3", $"{woken.Name} has rejoined with {resource}, which runs on {successor.Name}");
+            if (successor is null) continue;
+            var harm = $"{woken.Name} has rejoined with {resource}, which runs on {successor.Name}";
+            if (owners.Exists(IsUnrecognizable)) LetPass(Excuses.PausedWithWatchdog, harm);
+            else Report("RES-3", harm);
         }
     }
 
     private static bool AreMembers(SimNode judge, SimNode other) => judge.IsRunning && judge.Core.State?.IsMember(other.Id) == true;
+
+    /// <summary>Without a witness, a declaration counts only against the manager that it names.</summary>
+    private bool IsUnrecognizable(SimNode node) => node.HasLostTime && _withoutWitness.Contains(node) && !HasPausedManager(node);
 
     private bool HasPausedManager(SimNode node) => _runAtPause.GetValueOrDefault(node.Id) == node.Run;
 }
