@@ -102,7 +102,7 @@ internal static class Excuses
 
     public static Excuse RemoteStillBanned { get; } = Define(
         "remote-still-banned", "cluster", "HEALTHY-2",
-        "A remote host or guest goes down while a start that failed at an earlier fault still bans its connection.",
+        "A remote host or guest goes down while a start or a hand-over that failed earlier still bans its connection.",
         new StatedReason("The ban can leave no member that may hold the connection."));
 
     public static Excuse GuestBesideStandby { get; } = Define(

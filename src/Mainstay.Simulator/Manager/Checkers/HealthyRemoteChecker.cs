@@ -31,7 +31,7 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
     {
         var attributes = Cluster[1].Core.GetAttributes();
         _banned.UnionWith(Cluster.Remotes.Where(Ledger.Contains));
-        _banned.RemoveWhere(host => !attributes.Any(attribute => attribute.Name == $"fail-count-{host.Name}#start_0"));
+        _banned.RemoveWhere(host => !attributes.Any(attribute => IsBan(attribute.Name, host)));
         base.Recovered();
         _inStandby.Clear();
         _failedApart.Clear();
@@ -95,13 +95,16 @@ internal sealed class HealthyRemoteChecker : RemoteRecorder
         }
     }
 
+    /// <summary>A member that fails to take a connection over is banned as after a failed start.</summary>
+    private static bool IsBan(string attribute, SimHost host) =>
+        attribute == $"fail-count-{host.Name}#start_0" || attribute == $"fail-count-{host.Name}#migrate_from_0";
+
     /// <summary>Whether a fault of the host has failed the start of its connection on each member that could still hold it.</summary>
     private bool IsBannedEverywhere(SimHost host)
     {
-        var failCount = $"fail-count-{host.Name}#start_0";
         var able = Cluster.Nodes.FindAll(member => member.IsRunning && Members.MayOwn(member));
         return Ledger.Contains(host) && able.Count > 0 && able.TrueForAll(member =>
-            member.Core.GetAttributes().Any(attribute => attribute.Node == member.Name && attribute.Name == failCount));
+            member.Core.GetAttributes().Any(attribute => attribute.Node == member.Name && IsBan(attribute.Name, host)));
     }
 
     private void FailGuestIn(string machine)
