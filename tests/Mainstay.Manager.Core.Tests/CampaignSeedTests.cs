@@ -121,6 +121,7 @@ public sealed class CampaignSeedTests
     [InlineData(2340945798549883UL, "--profile=combined --bursts=50")] // A split in a hand-over leaves two owners.
     [InlineData(2340945798549165UL, "--profile=self-fencing --time=4m --bursts=50")] // A woken machine's manager restarts.
     [InlineData(183594217419603UL, "--profile=remote --time=2m --bursts=50")] // A failed hand-over still bans a connection.
+    [InlineData(183594217419401UL, "--profile=self-fencing --time=4m --bursts=50")] // A peer is lost after self-fencing ends.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -106,8 +106,10 @@ internal sealed class SelfFencer
         _promises.EndWrite(ticket, isSuccess, _replica.Now.MonotonicMs);
 
         // A node without a watchdog reports too, because a peer keeps a shorter promise until it hears of the write.
-        var isAwaited = _replica.WithdrawsPromises && _promises.All.Any(promise => promise.Status == WatchdogStatus.Armed);
-        if (_promises.OwedMs > 0 || isAwaited) _lease.Hurry();
+        // That includes a peer that has just changed its promise to none.
+        var isAwaited = _promises.All.Any(promise => promise is { Status: WatchdogStatus.Armed } or { Generation: > 1 });
+        if (isAwaited && _replica.WithdrawsPromises) _lease.AnswerNow();
+        else if (_promises.OwedMs > 0) _lease.Hurry();
         _end.EndWrite();
     }
 

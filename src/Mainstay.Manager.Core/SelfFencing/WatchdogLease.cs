@@ -91,6 +91,13 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
         if (_pulseAt != long.MaxValue) _pulseAt = NowMs;
     }
 
+    /// <summary>Brings a scheduled pulse forward, and sends it even if this node has answered all others.</summary>
+    public void AnswerNow()
+    {
+        _owesAnswer |= _pulseAt != long.MaxValue;
+        Hurry();
+    }
+
     /// <summary>
     /// Renews the lease early. The ring has been silent while it formed, and may fall silent again at once.
     /// </summary>
