@@ -8,7 +8,7 @@ namespace Mainstay.Manager.Core.Tests;
 public sealed class InterruptedHandOverTests
 {
     private const int LatestMs = 4;
-    private const int Seeds = 25;
+    private const int Seeds = 60;
 
     public static MatrixTheoryData<string, string, string> Faults { get; } = new(
         ["execution of migrate_to", "execution of migrate_from", "Result of migrate_from"],

@@ -114,7 +114,11 @@ internal sealed partial class ReplicatedState
             return;
         }
 
-        if (!HasOutlivedOwner(remote, facts.Daemon, command.Seconds)) ForgetAttributes(node);
+        // A hand-over can end before the loss of its source has got a time.
+        var isJustHandedOver = Data.AllSpeakRelease5
+            && command.Change == ConnectionChange.TakenOver
+            && remote.OwnerLostAt == LossTimeUnknown;
+        if (!isJustHandedOver && !HasOutlivedOwner(remote, facts.Daemon, command.Seconds)) ForgetAttributes(node);
         if (facts.Daemon.StartsInStandby is { } isStandby) node.Attributes[StartState.Attribute] = StartState.Value(isStandby);
         Connect(node, result.NodeId, facts);
         ComeUp(node, effects);
