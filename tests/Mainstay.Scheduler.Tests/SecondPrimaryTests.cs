@@ -81,19 +81,22 @@ public sealed class SecondPrimaryTests
         Assert.Equal(isManager ? ["ip_stop_0"] : ["db_promote_0", "ip_start_0", "ip_stop_0"], ChangesOnB(cib, isManager));
     }
 
-    [Fact]
-    public void A_probe_ends_the_role_that_an_earlier_monitor_has_seen()
+    [Theory]
+    [InlineData(8, 100)]
+    [InlineData(0, 300)]
+    public void A_probe_ends_the_role_only_if_a_monitor_has_seen_it_earlier(int expectedCode, int time)
     {
         var cib = Cluster(isGroup: false, WithoutManager);
         var probe = cib.Descendants("lrm_rsc_op").First();
         probe.SetAttributeValue("operation", "monitor");
         probe.SetAttributeValue("transition-key", "1:1:7:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx");
-        probe.AddBeforeSelf(XElement.Parse("""
+        probe.SetAttributeValue("last-rc-change", 200);
+        probe.AddBeforeSelf(XElement.Parse($"""
             <lrm_rsc_op id="db_monitor_9000" operation="monitor" call-id="3" rc-code="8" op-status="0" interval="9000"
-              transition-key="1:1:8:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx"/>
+              transition-key="1:1:{expectedCode}:xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx" last-rc-change="{time}"/>
             """));
 
-        Assert.Equal(["db_promote_0", "ip_start_0"], ChangesOnB(cib));
+        Assert.Equal(time < 200, ChangesOnB(cib).Contains("db_promote_0"));
     }
 
     private static List<string> ChangesOnB(XElement cib, bool isManager = true)

@@ -154,13 +154,19 @@ internal sealed partial class HistoryPass
         }
         else
         {
-            var isDemoted = entry.IsProbe && exitStatus == 0 && resource.CurrentRole == Role.Promoted;
-            if (isDemoted && state.Deviations.TakesRolesFromLaterProbes) resource.CurrentRole = Role.Unpromoted;
+            if (exitStatus == 0 && EndsPromotedRole(run, entry)) resource.CurrentRole = Role.Unpromoted;
             clears = ApplySuccessfulTask(run, entry);
         }
 
         if (clears) ClearFailure(run);
     }
+
+    /// <summary>A monitor keeps its call id, so its failure can be newer than a probe that is sorted after it.</summary>
+    private bool EndsPromotedRole(ResourceRun run, HistoryEntry entry) =>
+        state.Deviations.TakesRolesFromLaterProbes
+        && entry.IsProbe
+        && run.Resource.CurrentRole == Role.Promoted
+        && !(run.LastFailure?.LastChange >= entry.LastChange);
 
     private bool ApplySuccessfulTask(ResourceRun run, HistoryEntry entry)
     {
