@@ -25,7 +25,7 @@ internal sealed class ActionChecker : ManagerChecker
         }
 
         if (action.Name == "monitor" || action.IntervalMs > 0) return;
-        if (orders.Open.TryGetValue(action.ResourceId, out var earlier) && !HasOwnersApart(node))
+        if (orders.Open.TryGetValue(action.ResourceId, out var earlier) && !AreOfTwoSides(node, earlier, action))
         {
             Report("ACT-2", $"{Describe(action)} on {node.Name} is ordered while {Describe(earlier)} is not over");
         }
@@ -61,8 +61,12 @@ internal sealed class ActionChecker : ManagerChecker
     public override void ManagerGone(SimHost node) => Forget(node);
 
     /// <summary>A split during a hand-over leaves two owners that cannot know of each other's orders.</summary>
-    private static bool HasOwnersApart(SimHost node) =>
-        node is SimRemoteHost remote && remote.Owners.DistinctBy(owner => owner.Component).Count() > 1;
+    private static bool AreOfTwoSides(SimHost node, RunAction earlier, RunAction later) =>
+        node is SimRemoteHost remote
+        && remote.Owners.DistinctBy(owner => owner.Component).Count() > 1
+        && CoordinatorOf(earlier) != CoordinatorOf(later);
+
+    private static string CoordinatorOf(RunAction action) => action.TransitionKey.Split(':')[^1];
 
     private static string Describe(RunAction action) => $"{action.Name} of {action.ResourceId}";
 

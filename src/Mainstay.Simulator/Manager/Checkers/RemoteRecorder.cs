@@ -24,11 +24,7 @@ internal abstract class RemoteRecorder : HostRecorder
 
     public override void FencingOrdered(SimHost target)
     {
-        if (target is SimRemoteHost && Cluster.Nodes.Exists(member => MayNotConnectToUnseen(member, target)))
-        {
-            Ledger.Note(target, Excuses.UnseenRemoteInMaintenance);
-        }
-
+        if (target is SimRemoteHost && IsUnseenAndBarred(target)) Ledger.Note(target, Excuses.UnseenRemoteInMaintenance);
         base.FencingOrdered(target);
     }
 
@@ -53,10 +49,12 @@ internal abstract class RemoteRecorder : HostRecorder
         && !Cluster.Ring.IsSilent
         && !HasStopOnBrokenConnection(remote);
 
-    private static bool MayNotConnectToUnseen(SimNode member, SimHost host) =>
+    /// <summary>Only a setting of the connection itself counts. The maintenance of a member or the cluster is no excuse.</summary>
+    private bool IsUnseenAndBarred(SimHost host) => Cluster.Nodes.Exists(member =>
         member is { IsRunning: true, Core.State: { } state }
         && state.FindRemote(host.Name)?.Remote?.Facts is null
-        && state.Managed.IsLeftAlone(host.Name, member.Name);
+        && !state.TimelessOptions.Boolean("maintenance-mode")
+        && state.Managed.IsLeftAlone(host.Name, node: ""));
 
     /// <summary>In a split, a member on the other side cannot take a connection over.</summary>
     private bool LeavesWithoutSuccessor(SimNode owner) =>
