@@ -122,6 +122,7 @@ public sealed class CampaignSeedTests
     [InlineData(2340945798549165UL, "--profile=self-fencing --time=4m --bursts=50")] // A woken machine's manager restarts.
     [InlineData(183594217419603UL, "--profile=remote --time=2m --bursts=50")] // A failed hand-over still bans a connection.
     [InlineData(183594217419401UL, "--profile=self-fencing --time=4m --bursts=50")] // A peer is lost after self-fencing ends.
+    [InlineData(3979197783912131UL, "--profile=combined --bursts=50")] // All members leave except one that hangs.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {
