@@ -56,7 +56,7 @@ internal static class BegunMigrations
             if (FindWait(migration, run, step, state) is { } wait) return wait;
         }
 
-        return null;
+        return FindMachineWait(run, step, state);
     }
 
     /// <summary>Why a node may not shut down yet. A service that arrived after its manager had left could not be stopped.</summary>
@@ -65,6 +65,14 @@ internal static class BegunMigrations
         var incoming = state.Migrations.FirstOrDefault(migration =>
             migration.MayDeliver && migration.Target == node.Name && state.IsAwaited(migration));
         return incoming is null ? null : Wait.ForAction(incoming.Order, state);
+    }
+
+    /// <summary>The stop of a guest's connection begins the restart of its machine, so it waits as the machine's stop does.</summary>
+    private static Wait? FindMachineWait(GraphRun run, Step step, ReplicatedState state)
+    {
+        if (!state.Data.Quorum.IsQuorate || state.FindRemote(step.Resource)?.Remote?.Facts?.Container is not { } machine) return null;
+        var migration = state.Migrations.FirstOrDefault(migration => migration.Resource == machine);
+        return migration is null ? null : FindFencedEnd(migration, run, step, state);
     }
 
     /// <summary>The scheduler can plan the second half without the first, if the target's connection moves in the same plan.</summary>
