@@ -74,7 +74,7 @@ internal sealed class SelfFencingFaults(SimCluster cluster, SelfFencingSetup set
         var isWhole = powered.TrueForAll(node =>
             node is { IsInGroup: true, IsHung: false, IsPaused: false } && node.Core.GetStatus().IsQuorate && cluster.Ring.IsQuorate(node));
         var isStored = powered.TrueForAll(node => node.DiskDelayMs < ReloadMs / 10);
-        if (!isWhole || !isStored || cluster.Ring.IsSilent) return;
+        if (!isWhole || !isStored || cluster.Ring.IsSilent || HasUnnoticedLoss()) return;
         var timings = setup.TimingsFor(SelfFencingSetup.DrawTokenMs(random));
         cluster.Note($"RELOAD token {timings.TokenMs}");
         var isLonger = timings.TokenMs > cluster.Ring.Timings?.TokenMs;
@@ -85,6 +85,10 @@ internal sealed class SelfFencingFaults(SimCluster cluster, SelfFencingSetup set
         cluster.RunFor(ReloadMs);
         cluster.IsRaisingTimeouts = false;
     }
+
+    /// <summary>The real ring does not call itself silent before it has missed a dead member, but it delivers nothing.</summary>
+    private bool HasUnnoticedLoss() => cluster.Nodes.Exists(lost =>
+        !lost.IsPowered && cluster.Nodes.Exists(node => node.IsRunning && node.Core.State?.IsMember(lost.Id) == true));
 
     private void CutOffArbiter(SimNode node)
     {
