@@ -34,10 +34,11 @@ internal sealed class DeletionChecker : ManagerChecker
         var unseen = Cluster.Remotes.Where(host => version is null || state.FindRemote(host.Name)?.Remote?.Facts is null);
         foreach (var host in unseen.Where(host => RunsUnlisted(host, state))) _excused.TryAdd(host, Excuses.DeletedUnseen);
 
-        if (node.Agents.IsActive(Settings.ExtraId) && HasMissedVersion(node, state, version, change) && RunsUnlisted(node, state))
-        {
-            _excused.TryAdd(node, Excuses.DeletedUnseen);
-        }
+        // Only this member has known of its own copy, and of those on the remote hosts that it owns.
+        SimHost[] ownHosts = [node, .. Cluster.Remotes.Where(host => host.Owners.Contains(node))];
+        var unlisted = Array.FindAll(ownHosts, host => RunsUnlisted(host, state));
+        if (unlisted.Length == 0 || !HasMissedVersion(node, state, version, change)) return;
+        foreach (var host in unlisted) _excused.TryAdd(host, Excuses.DeletedUnseen);
     }
 
     public override void Recovered()
