@@ -66,6 +66,7 @@ class Impact:
     fragile: tuple[str, ...] = ()           # These hosts may fail if another event hits them or stirs the ring.
     loser: str | None = None                # This node loses the contest, although it may have the lower id.
     hung_disks: tuple[str, ...] = ()        # Their ring daemons stand still when a rebooted node returns.
+    restarted_rings: tuple[str, ...] = ()   # Their ring daemons return as after a reboot.
     taken_along: tuple[str, ...] = ()       # The winner of the contest may not reach these hosts, and fence them.
     further_licences: tuple[Licence, ...] = ()      # They apply only if another event may interrupt a service.
     unmanaged: tuple[str, ...] = ()         # Until the repair, the cluster need not recover or watch these services.

@@ -196,6 +196,7 @@ class Situation:
                          for host in first.fragile
                          if self._strains(second, host) and not self._has_returned(host, begin, later))
             rebooted = {host for _, host in self.traces.resets if host in self.layout.nodes}
+            rebooted.update(host for impact in self.impacts for host in impact.restarted_rings)
             hosts.update(host for impact in self.impacts for host in impact.hung_disks if rebooted - {host})
         return hosts
 

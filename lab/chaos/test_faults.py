@@ -7,7 +7,7 @@ from random import Random
 from labkit import Lab
 
 from .event import Event
-from .kinds.daemons import HangManager, KillManager, KillNodeAgent
+from .kinds.daemons import HangManager, KillManager, KillNodeAgent, KillRing
 from .kinds.network import Cut, LargePackets
 from .kinds.pauses import CarrierLoss
 from .kinds.power import FenceFails, PowerOff
@@ -42,6 +42,9 @@ class FaultTests(unittest.TestCase):
     def test_a_hung_disk_may_cost_its_node_when_another_node_reboots(self) -> None:
         situation = after(THREE, DiskHang(("n1",)), PowerOff("n2"))
         self.assertEqual({"n1", "n2"}, replace(situation, traces=Traces(resets=((1.0, "n2"),))).harmed)
+
+    def test_a_hung_disk_may_cost_its_node_when_another_ring_daemon_restarts(self) -> None:
+        self.assertEqual({"n1", "n2"}, after(THREE, DiskHang(("n1",)), KillRing("n2")).harmed)
 
     def test_only_a_disk_that_refuses_may_cost_its_node_at_a_new_membership(self) -> None:
         self.assertEqual({"n1", "n2"}, after(THREE, DiskFull(("n1",)), PowerOff("n2")).harmed)

@@ -63,6 +63,9 @@ class KillRing(Kill):
     kind = "kill-ring"
     unit = "mainstay-ring"
 
+    def impact(self, world: World) -> Impact:
+        return replace(super().impact(world), restarted_rings=(self.host,))
+
 
 class HangRing(Hang):
     kind = "hang-ring"
