@@ -27,6 +27,7 @@ public sealed class InterruptionSearchTests
     [InlineData("leave/pair/watchdog/always/order-start/maintenance+undo")] // A maintenance ends just as a node leaves.
     [InlineData("move/remote,guest/device/always/after/maintenance+loss@remote1,maintenance+loss@guest1")] // A probe is dropped.
     [InlineData("migrate/pair/watchdog/always/order-migrate_to/unmanage+stop@node1")] // The judge reads calls without a log.
+    [InlineData("migrate/remote/watchdog/always/order-migrate_to/maintenance+loss@remote2")] // The target is out of reach.
     public void A_case_that_has_found_a_fault_breaks_no_rule(string name) => AssertSound(new EnumerationSettings { Pattern = name });
 
     [Fact]

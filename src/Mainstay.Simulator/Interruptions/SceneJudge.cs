@@ -16,6 +16,9 @@ internal enum RightWait
 
     /// <summary>Every host on which the service may run has had a fault.</summary>
     NoHostLeft,
+
+    /// <summary>The remote target of a migration has never answered, and only a watchdog can fence it.</summary>
+    UnguardedTarget,
 }
 
 /// <summary>Something that is not as it should be at the end.</summary>
@@ -75,6 +78,7 @@ internal sealed class SceneJudge(SceneCluster stage, SceneAdministrator administ
         if (stage.Scene.Fencing == SceneFencing.Watchdog && isUnfenceable) return RightWait.StoppedWithServices;
         if (faults.Stopped.Any(host => IsStranded(host) && host.Name == administrator.RefreshedHost)) return RightWait.UnconfirmedCopy;
         var isDown = IsWanted && _cluster.Where(Service).Count == 0;
+        if (isDown && stage.Scene.Fencing == SceneFencing.Watchdog && MayHaveReachedLostRemote()) return RightWait.UnguardedTarget;
         return isDown && stage.AllowedHosts.All(IsHarmed) ? RightWait.NoHostLeft : null;
     }
 
@@ -96,6 +100,13 @@ internal sealed class SceneJudge(SceneCluster stage, SceneAdministrator administ
     private bool IsStranded(SimHost host) =>
         host is not SimRemoteHost { Machine: not null }
         && stage.Plans.Services.Exists(service => host.Agents.Find(service.Id) is { Life: not ServiceLife.Down });
+
+    /// <summary>Nobody can tell a remote target that was off from one that has booted, and has received the service unguarded.</summary>
+    private bool MayHaveReachedLostRemote() =>
+        _cluster.Hosts.Any(host => host.Agents.History.Contains($"migrate_to {Service}"))
+        && _cluster.Nodes.Exists(node => node.IsRunning && node.Core.State?.Migrations is [{ Arrival: not { Status: 0 } }])
+        && Home is SimRemoteHost { Machine: null } target
+        && IsHarmed(target);
 
     /// <summary>An agent may move its service only in the second half of a migration, so the source counts until then.</summary>
     private bool MayHoldServices(SimHost host) =>
