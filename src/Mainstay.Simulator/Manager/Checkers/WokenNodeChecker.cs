@@ -39,7 +39,7 @@ internal sealed class WokenNodeChecker : ManagerChecker
             var successor = owners.Find(node => node != woken && AreMembers(node, woken) && AreMembers(woken, node));
             if (successor is null) continue;
             var harm = $"{woken.Name} has rejoined with {resource}, which runs on {successor.Name}";
-            if (owners.Exists(IsUnrecognizable)) LetPass(Excuses.PausedWithWatchdog, harm);
+            if (IsUnrecognizable(woken) || IsUnrecognizable(successor)) LetPass(Excuses.PausedWithWatchdog, harm);
             else Report("RES-3", harm);
         }
     }
