@@ -52,8 +52,9 @@ internal static class WaitText
             WaitKind.MigrationProbe => Message.Of("wait-migration-probe", "the target of a live migration has not been probed"),
             WaitKind.MigrationTarget => Message.Of(
                 "wait-migration-target",
-                $"a live migration may have put it on {node:node} after the reset of that node. Start the cluster there, "
-                + $"or its remote daemon and connection. Or switch the node off and run 'mainstay stonith confirm {node:node}'"),
+                $"a live migration may have put it on {node:node} after the reset of that node. Start the cluster there. "
+                + $"On a remote node, start the daemon and clean up the connection. "
+                + $"Or switch the node off and run 'mainstay stonith confirm {node:node}'"),
             WaitKind.MigrationSource => Message.Of("wait-migration-source", $"a live migration has taken it from {node:node}"),
             WaitKind.FirstHalf => Message.Of("wait-first-half", "the first half of the live migration has not ended"),
             WaitKind.Connection => Message.Of("wait-connection", $"the cluster has no connection to {node:node}"),
