@@ -70,7 +70,8 @@ internal static class BegunMigrations
     /// <summary>The stop of a guest's connection begins the restart of its machine, so it waits as the machine's stop does.</summary>
     private static Wait? FindMachineWait(GraphRun run, Step step, ReplicatedState state)
     {
-        if (!state.Data.Quorum.IsQuorate || state.FindRemote(step.Resource)?.Remote?.Facts?.Container is not { } machine) return null;
+        if (!state.Data.Quorum.IsQuorate) return null;
+        if (state.FindRemote(step.Resource)?.Remote?.Facts?.Container is not { } machine) return null;
         var migration = state.Migrations.FirstOrDefault(migration => migration.Resource == machine);
         return migration is null ? null : FindFencedEnd(migration, run, step, state);
     }

@@ -22,7 +22,8 @@ internal sealed class BegunRestarts
         List<BegunRestart> candidates = [.. _restarts, .. stops];
         if (candidates.Count == 0) return;
         var starts = Places(graph, "start").ToHashSet();
-        var held = _restarts.Where(restart => isHeld(restart.Resource)).Concat(OfCommands(stops, resources)).ToHashSet();
+        var held = _restarts.Where(restart => isHeld(restart.Resource)).ToHashSet();
+        held.UnionWith(OfCommands(stops, resources));
         _restarts.Clear();
         _restarts.AddRange(candidates.Distinct().Where(restart => starts.Contains(restart) || held.Contains(restart)));
     }
@@ -63,11 +64,14 @@ internal sealed class BegunRestarts
         // A resource that stops on a new node has moved since its earlier restart.
         var moved = stops.Except(_restarts).Select(stop => stop.Resource).ToHashSet(StringComparer.Ordinal);
         var earlier = _restarts.Where(restart => !moved.Contains(restart.Resource));
-        var primitives = marked.DescendantsAndSelf("primitive").Select(member => member.Id()).ToHashSet(StringComparer.Ordinal);
+        var primitives = marked.DescendantsAndSelf("primitive")
+            .Select(member => member.Id())
+            .ToHashSet(StringComparer.Ordinal);
         return stops.Exists(stop => IsMarked(stop.Resource)) ? earlier.Concat(stops) : earlier;
 
         bool IsMarked(string resource) =>
-            primitives.Contains(InstanceName.Base(resource)) || marked.Exists(holder => resources.IsPartOfBundle(resource, holder));
+            primitives.Contains(InstanceName.Base(resource))
+            || marked.Exists(holder => resources.IsPartOfBundle(resource, holder));
     }
 }
 

@@ -183,7 +183,8 @@ internal sealed class ActionStore(ClusterState state, ConfigReader config)
         if (!onDc && !node.Online && (!node.IsGuest || node.RemoteReset))
         {
             action.Clear(ActionFlags.Runnable);
-            var isSpared = state.Deviations.SparesRemotesInMaintenance && node is { Kind: NodeKind.Remote, Maintenance: true };
+            var isSpared = state.Deviations.SparesRemotesInMaintenance
+                && node is { Kind: NodeKind.Remote, Maintenance: true };
             if (resource.IsManaged && action.Task == TaskKind.Stop && !node.Unclean && !isSpared)
             {
                 Fencing.Fence(state, this, node, DueTo.StopUnrunnable, false);

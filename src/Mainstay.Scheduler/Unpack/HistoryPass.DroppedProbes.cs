@@ -19,7 +19,8 @@ internal sealed partial class HistoryPass
 
     private static bool RunsSoundly(ClusterResource resource)
     {
-        if (resource is not { IsFailed: false, Active.Count: > 0 } || !resource.Active.All(node => node.IsOnlineAndClean)) return false;
+        if (resource is not { IsFailed: false, Active.Count: > 0 }) return false;
+        if (!resource.Active.All(node => node.IsOnlineAndClean)) return false;
         if (resource.MigrationTarget is null) return resource.Active.Count == 1;
         return resource.Active.All(node => node == resource.MigrationSource || node == resource.MigrationTarget);
     }

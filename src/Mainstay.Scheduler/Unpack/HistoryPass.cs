@@ -63,7 +63,8 @@ internal sealed partial class HistoryPass(ClusterState state, ConfigReader confi
         run.Begin(resource, history);
         resource.CurrentRole = Role.Unknown;
         foreach (var entry in history.Sorted) UnpackEntry(run, entry);
-        if (run.EndsWithFailedProbe && resource.CurrentRole > Role.Stopped) resource.SuspectedOn = [.. resource.SuspectedOn, node];
+        var isSuspected = run.EndsWithFailedProbe && resource.CurrentRole > Role.Stopped;
+        if (isSuspected) resource.SuspectedOn = [.. resource.SuspectedOn, node];
         CreateActiveRecurring(run);
         ApplyConsequences(run);
         if (ResourcesPass.TargetRole(resource) is { } target && (resource.NextRole == Role.Unknown || resource.NextRole > target))

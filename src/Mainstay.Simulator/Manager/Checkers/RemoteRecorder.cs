@@ -34,7 +34,8 @@ internal abstract class RemoteRecorder : HostRecorder
     {
         // The shutdown or the standby of the last running manager does not wait for one that hangs or is being restarted.
         var isAnyLeaving = Cluster.Nodes.Exists(node => Members.IsLeaving(node) || Members.IsInStandby(node));
-        var hasOwner = Cluster.Nodes.Exists(node => Members.MayOwn(node) && (node is { IsRunning: true, IsHung: false } || !isAnyLeaving));
+        var hasOwner = Cluster.Nodes.Exists(node =>
+            Members.MayOwn(node) && (node is { IsRunning: true, IsHung: false } || !isAnyLeaving));
         if (!hasOwner) Cluster.Remotes.ForEach(host => Ledger.Note(host, Excuses.NoOwnerLeft));
         if (!isAnyLeaving) return;
         foreach (var host in Cluster.Remotes.Where(host => host.Owners.Exists(LeavesWithoutSuccessor)))
