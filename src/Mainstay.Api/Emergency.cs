@@ -61,4 +61,9 @@ public sealed record Emergency(
     [property: Description("What the cause means for the services.")] Message Consequence,
     [property: Description("What an administrator can do, the safest first.")] IReadOnlyList<WayOut> WaysOut,
     [property: Description("The keys of the findings that state the cause or follow from it.")]
-    IReadOnlyList<string> FindingKeys);
+    IReadOnlyList<string> FindingKeys)
+{
+    /// <summary>The kind of the root cause. It is null if no service is known to wait for it.</summary>
+    [Description("The kind of the root cause. It is absent if no service is known to wait for it.")]
+    public BlockerKind? Kind { get; init; }
+}

@@ -145,6 +145,18 @@ public sealed record HealthReport(
     [Description("The replicated databases. It is absent if there is none.")]
     public IReadOnlyList<DatabaseView>? Databases { get; init; }
 
+    /// <summary>Whether all services run that are not switched off. It is null from earlier releases.</summary>
+    [Description("Whether all services run that are not switched off. It is absent from earlier releases.")]
+    public Conclusion? Runs { get; init; }
+
+    /// <summary>Whether they would survive the loss of any one node. It is null from earlier releases.</summary>
+    [Description("Whether they would survive the loss of any one node, with their data. It is absent from earlier releases.")]
+    public Conclusion? Survives { get; init; }
+
+    /// <summary>The two answers for each service, in the order of the configuration.</summary>
+    [Description("The two answers for each service, in the order of the configuration.")]
+    public IReadOnlyList<ServiceVerdict> Services { get; set; } = [];
+
     /// <summary>What the verdict does not cover. Each entry is a phrase for a list.</summary>
     [Description("What the verdict does not cover. Each entry is a phrase for a list.")]
     public IReadOnlyList<Message> NotChecked { get; set; } = [];
