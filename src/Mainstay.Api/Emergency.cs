@@ -50,6 +50,10 @@ public sealed record WayOut(
     [Description("The resource or fence device that the act concerns.")]
     public string? Resource { get; init; }
 
+    /// <summary>The command as a step of a change, if the kind is <c>command</c> and the command is complete.</summary>
+    [Description("The command as a step of a change. It is absent unless the kind is 'command' and the API can run it as it stands.")]
+    public ChangeStep? Step { get; init; }
+
     /// <summary>Whether the act corrupts data if the condition in its summary does not hold.</summary>
     [Description("Whether the act can corrupt data if the condition in its summary does not hold.")]
     public bool IsDangerous { get; init; }
@@ -63,7 +67,7 @@ public sealed record Emergency(
     [property: Description("The keys of the findings that state the cause or follow from it.")]
     IReadOnlyList<string> FindingKeys)
 {
-    /// <summary>The kind of the root cause. It is null if no service is known to wait for it.</summary>
-    [Description("The kind of the root cause. It is absent if no service is known to wait for it.")]
+    /// <summary>The kind of the root cause. It is null if the cause keeps no service from recovering.</summary>
+    [Description("The kind of the root cause. It is absent if the cause keeps no service from recovering.")]
     public BlockerKind? Kind { get; init; }
 }

@@ -160,11 +160,11 @@ public enum BlockerKind
     /// <summary>No running copy of a database is known to be complete, or no standby stores its commits.</summary>
     DatabaseCopy,
 
-    /// <summary>A constraint bans the service from the nodes that are online.</summary>
-    Ban,
-
     /// <summary>An operation of the service has failed.</summary>
     Failure,
+
+    /// <summary>A constraint bans the service from the nodes that are online.</summary>
+    Ban,
 
     /// <summary>The nodes that could run the service are offline.</summary>
     NodeOffline,

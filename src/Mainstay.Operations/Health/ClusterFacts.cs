@@ -1,6 +1,7 @@
 using Mainstay.Client;
 using Mainstay.Operations.Databases;
 using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Health.Verdicts;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 using CibDocument = Mainstay.Cib.CibDocument;
@@ -59,6 +60,11 @@ public sealed class ClusterFacts(CibDocument cib, long time)
     internal AllowedNodes AllowedNodes => field ??= new AllowedNodes(State);
 
     internal ResourceDefinitionReader Definitions => field ??= new ResourceDefinitionReader(cib, Planning);
+
+    internal TicketWaits Tickets => field ??= new TicketWaits(this);
+
+    /// <summary>Whether actions are under way.</summary>
+    internal bool IsBusy => Status is { Transition.IsRunning: true };
 
     internal AcceptedFindings Acceptances => field ??= new AcceptedFindings(cib.Section("crm_config"), time);
 

@@ -2,6 +2,7 @@ using Mainstay.Api;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Health.Rules;
+using Mainstay.Operations.Health.Verdicts;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Quorum;
 using Mainstay.Scheduler;
@@ -39,13 +40,13 @@ public static class ClusterHealth
         return Judge(context, cluster, shared with { LastRuns = LastRun.ReadAll(paths, cluster.Time) });
     });
 
-    /// <summary>Judges the present state together with the last survey. It asks no other host.</summary>
+    /// <summary>Judges the present state together with the last survey. It asks no other host, and omits facts that hold.</summary>
     public static HealthReport Read(OperationContext context, ManagerReading? manager = null) =>
         OfRunningCluster(context, () => Read(context, ClusterFacts.ReadLive(context, isBrief: true, manager)));
 
     /// <inheritdoc cref="Read(OperationContext, ManagerReading)"/>
     public static HealthReport Read(OperationContext context, ClusterFacts cluster) =>
-        HealthRules.Evaluate(cluster, MemoryFor(context, cluster));
+        Conclusions.Shorten(HealthRules.Evaluate(cluster, MemoryFor(context, cluster)));
 
     /// <summary>Judges a CIB file. Its hosts are unknown, so the verdict is never ok.</summary>
     public static HealthReport OfFile(OperationContext context, string? file)

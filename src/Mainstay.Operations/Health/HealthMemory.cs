@@ -36,8 +36,16 @@ public sealed record HealthMemory(HealthSurvey? Survey, IReadOnlyDictionary<stri
     {
         var firstSeen = new Dictionary<string, long>(StringComparer.Ordinal);
         foreach (var finding in report.Findings) firstSeen[finding.Key] = finding.Since ?? now;
+        foreach (var service in report.Services.Where(service => service.Blockers.Count > 0))
+        {
+            firstSeen[OutageKey(service.Name)] = service.DownSince ?? now;
+        }
+
         return this with { FirstSeen = firstSeen };
     }
+
+    /// <summary>When this node first saw the present outage of a service. Its findings can change while it lasts.</summary>
+    public long? DownSince(string service) => FirstSeen.TryGetValue(OutageKey(service), out var seen) ? seen : null;
 
     /// <summary>Stores the memory, unless a check that began later has stored its own meanwhile.</summary>
     /// <exception cref="HostException">The file cannot be written.</exception>
@@ -48,4 +56,6 @@ public sealed record HealthMemory(HealthSurvey? Survey, IReadOnlyDictionary<stri
         if (storedTime > Survey?.Time && storedTime <= now) return;
         HostFile.Write(paths.HealthFile, HealthJson.Write(this));
     }
+
+    private static string OutageKey(string service) => $"outage//{service}/";
 }

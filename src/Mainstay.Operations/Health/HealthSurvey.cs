@@ -2,6 +2,7 @@ using Mainstay.Api;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Health.Rules;
+using Mainstay.Operations.Health.Verdicts;
 using Mainstay.Operations.Quorum;
 using Mainstay.Scheduler;
 
@@ -23,6 +24,9 @@ public sealed record HealthSurvey(
 
     /// <summary>Whether the nodes could run their services. It is null if they were not asked.</summary>
     public ClusterReadiness? Readiness { get; init; }
+
+    /// <summary>What the loss of each node would do to each service. An earlier release did not store that.</summary>
+    public IReadOnlyList<SimulatedLoss>? Outcomes { get; init; }
 
     /// <summary>The nodes that were missing from the ring, and yet ran the cluster. It is null if there were none.</summary>
     public IReadOnlyList<OutsideMember>? Outside { get; init; }
@@ -46,22 +50,27 @@ public sealed record HealthSurvey(
     public static HealthSurvey Of(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts, ClusterReadiness? readiness = null)
     {
         var live = cluster.Status is null ? null : (readiness ?? ClusterReadiness.None).AddTo(PredictionFacts.Of(cluster, hosts), cluster);
-        return new HealthSurvey(cluster.Time, cluster.Situation, hosts, LossRules.Find(cluster, live))
+        var (losses, outcomes) = LossRules.Find(cluster, live);
+        return new HealthSurvey(cluster.Time, cluster.Situation, hosts, losses)
         {
+            Outcomes = outcomes,
             Readiness = readiness,
-            WasClusterBusy = cluster.Status is { Transition.IsRunning: true },
+            WasClusterBusy = cluster.IsBusy,
             DeviceSettings = [.. cluster.Means.Devices.Select(device => SettingsOf(device, cluster))],
             Operations = cluster.IsLimitedByAcls ? [] : OperationRules.Find(cluster),
         };
     }
 
-    /// <summary>Whether it is younger than an age. A clock that was set back does not keep it young.</summary>
-    public bool IsYoungerThan(TimeSpan age, long now) => TimeSpan.FromMilliseconds(Math.Abs(now - Time)) < age;
+    /// <summary>Its age in milliseconds. A clock that was set back does not keep it young.</summary>
+    public long AgeAt(long now) => Math.Abs(now - Time);
+
+    /// <summary>Whether it is younger than an age.</summary>
+    public bool IsYoungerThan(TimeSpan age, long now) => TimeSpan.FromMilliseconds(AgeAt(now)) < age;
 
     /// <summary>Whether the survey needs no repetition before its <see cref="RefreshAge"/>.</summary>
     internal bool IsSettled(ClusterFacts cluster)
     {
-        if (WasClusterBusy || Outside is not null) return false;
+        if (WasClusterBusy || Outcomes is null || Outside is not null) return false;
 
         // The death of a routine's driver changes nothing in the cluster, so only an inspection finds it.
         if (UnfinishedWorkRules.DriverOf(cluster) is not null) return false;

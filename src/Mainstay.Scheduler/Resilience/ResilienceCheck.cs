@@ -31,6 +31,9 @@ public sealed class ResilienceCheck
     private readonly ClusterForecast _before;
     private readonly ServiceCensus _census;
     private readonly ServiceCensus? _presentCensus;
+
+    /// <summary>Where the services run now, which can differ from where they would come to rest.</summary>
+    private readonly ServiceCensus _placedCensus;
     private readonly LiveFacts _live;
     private readonly FenceCoverage _coverage;
 
@@ -49,6 +52,7 @@ public sealed class ResilienceCheck
         _present = cib;
         _before = ClusterForecast.Of(cib, _options);
         _census = ServiceCensus.Of(_before.State);
+        _placedCensus = cib == _before.Cib ? _census : ServiceCensus.Of(Planner.ReadState(cib, options));
 
         // A running cluster can be idle although a new plan would move resources. A node loss then affects the current
         // placement.
@@ -136,6 +140,7 @@ public sealed class ResilienceCheck
             after.State,
             isDown: (id, node) => HasFailedToStart(id, node) || (!hasQuorum && _coverage.ResetsItself(node.Name)));
         var services = new List<LostService>();
+        var successors = new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
         int recovered = 0;
         var carriers = nodes.Select(n => LostNodes.CarrierOf(state, n)?.Id).OfType<string>().ToList();
         foreach (var (id, had) in _census.Services)
@@ -143,6 +148,8 @@ public sealed class ResilienceCheck
             // A lost node's connection or hosting resource is part of the loss, so it is not a lost service.
             if (carriers.Contains(id, StringComparer.Ordinal)) continue;
             var has = left.CountOf(id);
+            var placed = _placedCensus.CountOf(id);
+            if (placed.Nodes.Exists(host => nodes.Exists(gone => gone.Name == host.Name))) successors[id] = has.NodesBeyond(placed);
             if (Compare(after.State, id, had, has, nodes) is { } loss) services.Add(loss);
             else if (had.Nodes.Exists(nodes.Contains) && has.Active >= had.Active) recovered++;
         }
@@ -158,6 +165,7 @@ public sealed class ResilienceCheck
             FencingGaps = [.. unfenced.Select(name => new FencingGap(null, name, FenceCoverage.Uncovered)).Union(gaps)],
             Doubts = [.. doubts.DistinctBy(doubt => doubt.Text, StringComparer.Ordinal)],
             Recovered = recovered,
+            Successors = successors,
             Steps = after.Steps,
             Unsettled = [.. after.RemainingWithout(nodes).Except(_before.Remaining, StringComparer.Ordinal)],
         };

@@ -82,6 +82,13 @@ public sealed record ScenarioOutcome
     /// <summary>Fencing that would not work for the lost nodes or for a further failure.</summary>
     public required IReadOnlyList<FencingGap> FencingGaps { get; init; }
 
+    /// <summary>
+    /// For each service that runs on a lost node now, the nodes that start or promote it instead. The list is empty if the service
+    /// only goes on where it ran already.
+    /// </summary>
+    public IReadOnlyDictionary<string, IReadOnlyList<string>> Successors { get; init; } =
+        new Dictionary<string, IReadOnlyList<string>>(StringComparer.Ordinal);
+
     /// <summary>How many services other nodes take over.</summary>
     public required int Recovered { get; init; }
 

@@ -5,12 +5,21 @@ internal sealed class ServiceCount
 {
     public int Active { get; set; }
 
-    public int Promoted { get; set; }
+    public int Promoted => PromotedOn.Count;
+
+    public List<string> PromotedOn { get; } = [];
 
     public List<ClusterNode> Nodes { get; } = [];
 
     /// <summary>The primitives of the service, whether they run or not.</summary>
     public List<ClusterResource> Instances { get; } = [];
+
+    /// <summary>The nodes on which the service has been started or promoted since an earlier count.</summary>
+    public List<string> NodesBeyond(ServiceCount earlier)
+    {
+        var started = Nodes.Select(node => node.Name).Except(earlier.Nodes.Select(node => node.Name), StringComparer.Ordinal);
+        return [.. started.Union(PromotedOn.Except(earlier.PromotedOn, StringComparer.Ordinal), StringComparer.Ordinal)];
+    }
 }
 
 /// <summary>The services of a cluster: primitives, the instances of an anonymous clone taken together.</summary>
@@ -65,7 +74,7 @@ internal sealed class ServiceCensus
             if (!node.Online || isDown?.Invoke(id, node) == true) continue;
             count.Active++;
             count.Nodes.Add(node);
-            if (primitive.CurrentRole == Role.Promoted) count.Promoted++;
+            if (primitive.CurrentRole == Role.Promoted) count.PromotedOn.Add(node.Name);
         }
     }
 }

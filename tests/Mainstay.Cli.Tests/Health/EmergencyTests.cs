@@ -1,7 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Client;
-using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Health;
 
@@ -68,29 +67,71 @@ public sealed class EmergencyTests
 
         var emergency = _cluster.Check().Emergency!;
 
-        Assert.Equal("Apart from that, a start of web has failed.", emergency.Consequence.Text);
+        Assert.StartsWith("web has another cause: The start of web has failed on n1", emergency.Consequence.Text);
         Assert.DoesNotContain("service-down//web/", emergency.FindingKeys);
     }
 
     [Fact]
-    public void A_service_that_was_lost_with_its_node_is_named_in_maintenance_too()
+    public void A_forgotten_maintenance_is_the_cause_before_and_after_a_confirmation()
     {
-        Lose("n1");
-        Assert.Contains("web", _cluster.Check().Emergency!.Consequence.Text);
-
         _cluster.Set("options", "maintenance-mode", "true");
+        Lose("n1");
+
+        string[] expected =
+        [
+            "CRITICAL: n1 is lost. The cluster is in maintenance, so it fences and recovers nothing. 1 service waits for recovery: web.",
+            "  * End the maintenance: mainstay property set maintenance-mode=false",
+            "",
+        ];
+        Assert.Equal(expected, HealthText.Lines(_cluster.Check()).Take(3));
+
+        _cluster.Lose("n1", isFenced: true);
 
         var report = _cluster.Check();
-        Assert.Contains(report.Findings, finding => finding.Code == "maintenance-mode");
-        var consequence = report.Emergency!.Consequence.Text;
-        KnownFault.Expect("maintenance-hides-outage", () => Assert.Contains("web", consequence));
+        Assert.Equal(BlockerKind.Maintenance, report.Emergency!.Kind);
+        Assert.Equal("1 service waits for recovery: web.", report.Emergency.Consequence.Text);
+        Assert.Equal(VerdictAnswer.No, report.Runs!.Answer);
     }
 
-    private void Lose(string node)
+    [Fact]
+    public void A_node_that_has_left_in_order_during_a_maintenance_is_no_emergency()
     {
-        var state = _cluster.Cib.Descendants("node_state").Single(element => (string?)element.Attribute("id") == node);
-        state.SetAttributeValue("in_ccm", "false");
-        state.SetAttributeValue("crmd", "offline");
-        state.SetAttributeValue("join", "down");
+        _cluster.Set("options", "maintenance-mode", "true");
+        Lose("n1");
+        _cluster.Cib.Descendants("node_state").First().SetAttributeValue("expected", "down");
+
+        var report = _cluster.Check();
+
+        Assert.Null(report.Emergency);
+        Assert.Equal(VerdictAnswer.Unknown, report.Runs!.Answer);
+        Assert.Equal("mainstay cluster start n1", report.Findings.Single(finding => finding.Code == "maintenance-mode").Command);
     }
+
+    [Fact]
+    public void A_standby_comes_before_the_node_that_is_off()
+    {
+        _cluster.Lose("n1", isFenced: true);
+        _cluster.Set("n2-set", "standby", "on");
+        _cluster.Set("n3-set", "standby", "on");
+
+        var emergency = _cluster.Check().Emergency!;
+
+        Assert.Equal("n2 and n3 are in standby, and no other node can take over.", emergency.Cause.Text);
+        string[] commands = ["mainstay node unstandby n2", "mainstay node unstandby n3", "mainstay cluster start n1"];
+        Assert.Equal(commands, emergency.WaysOut.Select(way => way.Command));
+    }
+
+    [Fact]
+    public void A_constraint_that_ties_a_service_to_a_node_is_not_blamed_while_that_node_is_off()
+    {
+        _cluster.Constrain("<rsc_location id='not-n2' rsc='web' node='n2' score='-INFINITY'/>");
+        _cluster.Constrain("<rsc_location id='not-n3' rsc='web' node='n3' score='-INFINITY'/>");
+        _cluster.Lose("n1", isFenced: true);
+
+        var blocker = Assert.Single(_cluster.Check().Services[0].Blockers);
+
+        Assert.Equal("n1 is offline, and no other node can take over.", blocker.Summary.Text);
+    }
+
+    private void Lose(string node) => _cluster.Lose(node);
 }

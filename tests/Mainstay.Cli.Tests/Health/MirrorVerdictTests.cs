@@ -41,6 +41,7 @@ public sealed class MirrorVerdictTests
     private void Record(string node, string operation, int promotionScore)
     {
         _cluster.Set($"{node}-set", "master-disk", $"{promotionScore}");
+        var (interval, result) = operation == "promote" ? (10_000, 8) : (20_000, 0);
         var state = _cluster.Cib.Descendants("node_state").Single(element => (string?)element.Attribute("id") == node);
         state.Descendants("lrm_resources").Single().ReplaceNodes(XElement.Parse($"""
             <lrm_resource id="disk" class="ocf" provider="linbit" type="drbd">
@@ -48,6 +49,10 @@ public sealed class MirrorVerdictTests
                           rc-code="0" op-status="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"
                           transition-key="1:1:0:aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa"
                           transition-magic="0:0;1:1:0:aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa"/>
+              <lrm_rsc_op id="disk_monitor_{interval}" operation_key="disk_monitor_{interval}" operation="monitor" call-id="99"
+                          interval="{interval}" rc-code="{result}" op-status="0"
+                          transition-key="2:1:{result}:aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa"
+                          transition-magic="0:{result};2:1:{result}:aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa"/>
             </lrm_resource>
             """));
     }

@@ -2,8 +2,10 @@ using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib;
 using Mainstay.Client;
+using Mainstay.Operations.Databases;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Quorum;
 using Mainstay.Scheduler;
@@ -39,6 +41,7 @@ internal sealed class SampleCluster
             """);
         Set("web-set", "password", "lrm://");
         Record("start", result: 0);
+        Monitor(result: 0);
         Votes = new PresentVotes(names.ToDictionary(name => name, _ => 1), size, size == 2 ? 1 : (size / 2) + 1);
         Hosts = names.ToDictionary(name => name, name => new InspectedHost(name, SoundHost(names), null, 0));
     }
@@ -63,6 +66,14 @@ internal sealed class SampleCluster
 
     public Dictionary<string, InspectedHost> Hosts { get; }
 
+    public List<ReadinessIssue> Issues { get; } = [];
+
+    public List<UnitWatch> Units { get; } = [];
+
+    public List<DatabaseFacts> Databases { get; } = [];
+
+    public ClusterReadiness Readiness => ClusterReadiness.None with { Checked = [.. Hosts.Keys], Issues = Issues, Units = Units };
+
     public ClusterFacts Facts => SeenFrom("n1");
 
     public ClusterFacts SeenFrom(string node) => new(CibDocument.FromRoot(new XElement(Cib)), Now)
@@ -71,11 +82,12 @@ internal sealed class SampleCluster
         Ring = new RingFacts(Votes, BrokenLinks, null) { Arbiter = Arbiter },
         HasQuorumDevice = HasQuorumDevice,
         Fencing = Fencing,
+        Databases = Databases,
     };
 
     public HealthMemory Survey() => HealthMemory.Empty with
     {
-        Survey = HealthSurvey.Of(Facts, [.. Hosts.Values]) with { Outside = Outside.Count > 0 ? Outside : null },
+        Survey = HealthSurvey.Of(Facts, [.. Hosts.Values], Readiness) with { Outside = Outside.Count > 0 ? Outside : null },
     };
 
     public HealthReport Check() => HealthRules.Evaluate(Facts, Survey());
@@ -105,6 +117,31 @@ internal sealed class SampleCluster
                       transition-magic="0:{result};1:1:0:aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa"/>
         </lrm_resource>
         """));
+
+    /// <summary>Gives "web" on n1 the result of a recurring monitor, which first came a minute before <see cref="Start"/>.</summary>
+    public void Monitor(int result, int intervalMs = 10_000)
+    {
+        var history = Cib.Descendants("lrm_resource").First();
+        history.Elements().Where(entry => (string?)entry.Attribute("operation") == "monitor").Remove();
+        history.Add(XElement.Parse($"""
+            <lrm_rsc_op id="web_monitor_{intervalMs}" operation_key="web_monitor_{intervalMs}" operation="monitor" call-id="6"
+                        interval="{intervalMs}" rc-code="{result}" op-status="0" last-rc-change="{(Start / 1000) - 60}"
+                        transition-key="2:1:0:aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa"
+                        transition-magic="0:{result};2:1:0:aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa"/>
+            """));
+    }
+
+    /// <summary>Takes a node out of the cluster without notice. A node that has been fenced keeps no history.</summary>
+    public void Lose(string node, bool isFenced = false)
+    {
+        var state = Cib.Descendants("node_state").Single(element => (string?)element.Attribute("id") == node);
+        state.SetAttributeValue("in_ccm", "false");
+        state.SetAttributeValue("crmd", "offline");
+        state.SetAttributeValue("join", "down");
+        if (!isFenced) return;
+        state.SetAttributeValue("expected", "down");
+        state.Descendants("lrm_resource").Remove();
+    }
 
     private static string NodeXml(string name) =>
         $"<node id='{name}' uname='{name}'><instance_attributes id='{name}-set'/></node>";

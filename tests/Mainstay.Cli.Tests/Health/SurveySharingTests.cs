@@ -91,7 +91,7 @@ public sealed class SurveySharingTests
         var own = _stored.GetValueOrDefault(node);
         var survey = sharing.KeepIfRecent(own) ?? sharing.Fetch(own);
         if (survey is null) _surveyors.Add(node);
-        _stored[node] = survey ?? new HealthSurvey(facts.Time, facts.Situation, [.. _cluster.Hosts.Values], Losses: []);
+        _stored[node] = survey ?? new HealthSurvey(facts.Time, facts.Situation, [.. _cluster.Hosts.Values], Losses: []) { Outcomes = [] };
     }
 
     private HealthMemory? Ask(string node, bool refreshes)

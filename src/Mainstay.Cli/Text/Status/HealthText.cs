@@ -20,38 +20,25 @@ internal static class HealthText
     /// <summary>A severity as it is spelled in JSON and in metrics.</summary>
     public static string Name(HealthSeverity severity) => severity.ToString().ToLowerInvariant();
 
-    /// <summary>The whole report. A monitoring system shows its first line.</summary>
+    /// <summary>The verdict, the services and the exceptions. A monitoring system shows the first line.</summary>
     public static IEnumerable<string> Lines(HealthReport report, bool isFull = false)
     {
         yield return $"{Name(report.Verdict).ToUpperInvariant()}: {Headline(report)}";
         foreach (var way in report.Emergency?.WaysOut ?? []) yield return $"  * {OneLine(way.Summary)}: {way.Command}";
-        foreach (var finding in report.Findings)
-        {
-            yield return "";
-            yield return Name(finding.Severity).PadRight(Indent.Length) + OneLine(finding.Summary);
-            foreach (var evidence in finding.Evidence) yield return Indent + OneLine(evidence);
-            if (finding.Since is { } since) yield return $"{Indent}Since: {LocalTime.Text(since / 1000)}";
-            if (finding.Accepted is { } accepted)
-            {
-                var reason = OneLine(Message.Verbatim(accepted.Reason));
-                yield return $"{Indent}Accepted until {LocalTime.Text(accepted.Until / 1000)}: {reason}";
-            }
-
-            if (isFull) yield return $"{Indent}Key: {finding.Key}";
-            yield return $"{Indent}Run: {finding.Command}";
-        }
-
+        foreach (var line in VerdictText.Lines(report, isFull)) yield return line;
+        foreach (var line in FindingLines(report, isFull)) yield return line;
         foreach (var line in ReadinessLines(report, isFull)) yield return line;
         if (report.Failover is { } failover)
         {
             yield return "";
-            foreach (var line in FailoverText.Lines(failover)) yield return line;
+            foreach (var line in FailoverText.Lines(failover).Take(isFull ? int.MaxValue : 1)) yield return line;
         }
 
-        if (report.Fencing.Count == 0) yield break;
+        var fencing = report.Fencing.Where(node => isFull || node.CanBeFenced != true).ToList();
+        if (fencing.Count == 0) yield break;
         yield return "";
         yield return "Fencing:";
-        foreach (var node in report.Fencing) yield return $"  {node.Node}: {Describe(node)}";
+        foreach (var node in fencing) yield return $"  {node.Node}: {Describe(node)}";
     }
 
     /// <summary>The verdict in one line, for the output of other commands.</summary>
@@ -68,8 +55,11 @@ internal static class HealthText
         var shown = report.Findings.Where(finding =>
             finding is { Severity: not HealthSeverity.Notice, Area: not (HealthArea.Node or HealthArea.Service) }
                 or { Code: "node-quarantined" });
-        return ["", Heading(report), .. shown.Select(finding => "  * " + OneLine(finding.Summary))];
+        return ["", Heading(report), .. VerdictText.Summary(report), .. shown.Select(finding => "  * " + OneLine(finding.Summary))];
     }
+
+    /// <summary>Agents write parts of a message. A monitoring system would read all that follows a bar as performance data.</summary>
+    public static string OneLine(Message message) => message.Text.ReplaceLineEndings(" ").Replace('|', '¦');
 
     private static string Headline(HealthReport report)
     {
@@ -77,14 +67,56 @@ internal static class HealthText
         return faults switch
         {
             _ when report.Emergency is { } emergency => $"{OneLine(emergency.Cause).TrimEnd('.')}. {OneLine(emergency.Consequence)}",
-            [] when report.Findings.Any(finding => finding.Accepted is not null) =>
-                $"The checks have found no fault besides the accepted findings. {NotChecked(report)}".TrimEnd(),
-            [] when report.Findings.Any(finding => finding.Code == "service-disabled") =>
-                $"Some services are disabled. The others run, and would survive the loss of any one node. {NotChecked(report)}".TrimEnd(),
-            [] => $"All services run, and they would survive the loss of any one node. {NotChecked(report)}".TrimEnd(),
+            [] => $"{Answers(report)} {NotChecked(report)}".TrimEnd(),
             [var only] => OneLine(only.Summary),
             [var first, ..] => $"{OneLine(first.Summary)} ({faults.Count - 1} more)",
         };
+    }
+
+    private static string Answers(HealthReport report) => report switch
+    {
+        { Runs: { Answer: not VerdictAnswer.Yes } runs } => OneLine(runs.Reason),
+        { Runs: { } runs, Survives: { Answer: not VerdictAnswer.Yes } survives } => $"{OneLine(runs.Reason)} {OneLine(survives.Reason)}",
+        _ when report.Findings.Any(finding => finding.Accepted is not null) => "The checks have found no fault besides the accepted findings.",
+        _ when report.Findings.Any(finding => finding.Code == "service-disabled") =>
+            "Some services are disabled. The others run, and would survive the loss of any one node.",
+        _ => "All services run, and they would survive the loss of any one node.",
+    };
+
+    /// <summary>One missing file fails several checks, and the simulation too. Without <c>--full</c>, that is one entry.</summary>
+    private static IEnumerable<string> FindingLines(HealthReport report, bool isFull)
+    {
+        var unready = report.Findings.Where(IsUnready).ToList();
+        var repeats = unready.GroupBy(finding => (finding.Node, finding.Resource)).ToDictionary(same => same.First(), same => same.Count() - 1);
+        foreach (var finding in report.Findings)
+        {
+            var isRepeat = IsUnready(finding) && !repeats.ContainsKey(finding);
+            var isInServiceLine = finding.Code == "loss-stops-services" && unready.Count > 0;
+            if (!isFull && (isRepeat || isInServiceLine)) continue;
+            yield return "";
+            foreach (var line in Lines(finding, isFull)) yield return line;
+            if (!isFull && repeats.GetValueOrDefault(finding) is > 0 and var count)
+            {
+                yield return $"{Indent}--full shows {count} more for this resource and node.";
+            }
+        }
+    }
+
+    private static bool IsUnready(HealthFinding finding) => finding is { Code: "service-not-ready", Accepted: null };
+
+    private static IEnumerable<string> Lines(HealthFinding finding, bool isFull)
+    {
+        yield return Name(finding.Severity).PadRight(Indent.Length) + OneLine(finding.Summary);
+        foreach (var evidence in finding.Evidence) yield return Indent + OneLine(evidence);
+        if (finding.Since is { } since) yield return $"{Indent}Since: {LocalTime.Text(since / 1000)}";
+        if (finding.Accepted is { } accepted)
+        {
+            var reason = OneLine(Message.Verbatim(accepted.Reason));
+            yield return $"{Indent}Accepted until {LocalTime.Text(accepted.Until / 1000)}: {reason}";
+        }
+
+        if (isFull) yield return $"{Indent}Key: {finding.Key}";
+        yield return $"{Indent}Run: {finding.Command}";
     }
 
     private static string NotChecked(HealthReport report) =>
@@ -92,12 +124,13 @@ internal static class HealthText
 
     private static IEnumerable<string> ReadinessLines(HealthReport report, bool isFull)
     {
-        if (report.Readiness.Count == 0) yield break;
-        yield return "";
-        yield return "Readiness:";
         var resources = report.Readiness.GroupBy(view => view.Resource, StringComparer.Ordinal)
+            .Where(views => isFull || views.Any(view => view.State == ReadinessState.NotReady))
             .OrderBy(views => views.All(view => view.State == ReadinessState.Ready))
             .ToList();
+        if (resources.Count == 0) yield break;
+        yield return "";
+        yield return "Readiness:";
         var shown = isFull ? resources.Count : ResourcesShown;
         foreach (var views in resources.Take(shown))
         {
@@ -121,9 +154,6 @@ internal static class HealthText
         var past = view.LastRanAt is { } time ? $"last ran {LocalTime.Of(time / 1000):yyyy-MM-dd HH:mm}" : "no run on record";
         return $"{view.Node} {state} ({(view.IsRunning ? "runs there" : past)})";
     }
-
-    // Agents write parts of a message. A monitoring system would read all that follows a bar as performance data.
-    private static string OneLine(Message message) => message.Text.ReplaceLineEndings(" ").Replace('|', '¦');
 
     private static string Describe(NodeFencingView node)
     {

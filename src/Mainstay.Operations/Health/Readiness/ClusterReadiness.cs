@@ -43,6 +43,9 @@ public enum ReadinessIssueKind
 public sealed record ReadinessIssue(
     ReadinessIssueKind Kind, string? Resource, string Node, string? Subject, Message Reason, string Command);
 
+/// <summary>Whether the state of a systemd unit on a node would show a crash of its service.</summary>
+public sealed record UnitWatch(string Unit, string Node, bool ShowsCrash);
+
 /// <summary>The result of asking the nodes whether they could run their services. It holds no digests of files.</summary>
 /// <param name="Services">For each node, the primitives that it may have to run.</param>
 /// <param name="Checked">The nodes that have answered.</param>
@@ -60,6 +63,9 @@ public sealed record ClusterReadiness(
 
     /// <summary>For each node that was asked, the digests of its services' settings. An earlier release has none.</summary>
     public IReadOnlyDictionary<string, Dictionary<string, string>>? Settings { get; init; }
+
+    /// <summary>The units of the services. An earlier release has none.</summary>
+    public IReadOnlyList<UnitWatch>? Units { get; init; }
 
     /// <summary>Gives a prediction the starts that would fail or are in doubt, except for accepted findings.</summary>
     public LiveFacts AddTo(LiveFacts facts, ClusterFacts cluster)

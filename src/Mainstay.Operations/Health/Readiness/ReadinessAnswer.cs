@@ -14,7 +14,11 @@ public sealed record ReadinessAnswer(
 /// <summary>What a host has found for one primitive.</summary>
 /// <param name="Observations">One entry for each thing that the service names.</param>
 /// <param name="Ports">The ports that the configuration of a well-known server names.</param>
-public sealed record ServiceAnswer(IReadOnlyList<HostObservation> Observations, IReadOnlyList<ServicePort> Ports);
+public sealed record ServiceAnswer(IReadOnlyList<HostObservation> Observations, IReadOnlyList<ServicePort> Ports)
+{
+    /// <summary>Whether the service's systemd unit would show a crash. It is null for other agents, and from an earlier release.</summary>
+    public bool? ShowsCrash { get; init; }
+}
 
 /// <summary>A port of a service. The address is null for all addresses.</summary>
 public sealed record ServicePort(string Protocol, string? Address, int Number)

@@ -1,3 +1,4 @@
+using Mainstay.Operations.Health.Readiness.Probes;
 using Mainstay.Operations.Health.Rules;
 
 namespace Mainstay.Operations.Health.Readiness;
@@ -9,6 +10,15 @@ internal sealed class ReadinessJudge(ReadinessQuestions questions)
     private readonly List<ReadinessIssue> _issues = [];
     private readonly List<Message> _gaps = [];
     private readonly Dictionary<string, HashSet<string>> _afterProvider = new(StringComparer.Ordinal);
+
+    /// <summary>What the nodes have said about the units of their services.</summary>
+    public List<UnitWatch> Units =>
+    [
+        .. from entry in _services
+           where entry.Service.ShowsCrash is not null
+           let unit = UnitDefinition.NameOf(entry.Question.Agent.Split(':', 2)[^1])
+           select new UnitWatch(unit, entry.Node, entry.Service.ShowsCrash!.Value),
+    ];
 
     public void Add(string node, ReadinessRequest request, ReadinessAnswer answer)
     {

@@ -49,6 +49,7 @@ public sealed class ReadinessSurvey(ClusterFacts present, Func<string, Readiness
             [.. issues, .. answers.Where(answer => answer.Value is null).Select(OfSilence)],
             gaps)
         {
+            Units = judge.Units,
             Settings = answers.ToDictionary(
                 answer => answer.Name, answer => questions.DigestsOf(requests[answer.Name]), StringComparer.Ordinal),
         };

@@ -48,6 +48,14 @@ internal sealed class ServiceRelations
     private ILookup<string, string> Dependents =>
         field ??= _colocations.ToLookup(pair => pair.Primary, pair => pair.Dependent, StringComparer.Ordinal);
 
+    private ILookup<string, string> Followers =>
+        field ??= _orders.Concat(_colocations).ToLookup(edge => edge.Item1, edge => edge.Item2, StringComparer.Ordinal);
+
+    /// <summary>The primitives that start after any of these or have to run with one, directly or through others.</summary>
+    /// <param name="primitives">The primitives that the others need.</param>
+    /// <param name="known">What earlier calls have reached. It is left out, and grows by the result.</param>
+    public HashSet<string> Needing(IEnumerable<string> primitives, HashSet<string>? known = null) => Reach(Followers, primitives, known);
+
     /// <summary>The primitives that start after any of these, directly or through others.</summary>
     public HashSet<string> After(IEnumerable<string> primitives) => Reach(Later, primitives);
 
@@ -62,13 +70,13 @@ internal sealed class ServiceRelations
     public IEnumerable<string> RivalsOf(string primitive) =>
         _exclusions.Where(members => members.Contains(primitive)).SelectMany(members => members);
 
-    private static HashSet<string> Reach(ILookup<string, string> edges, IEnumerable<string> starts)
+    private static HashSet<string> Reach(ILookup<string, string> edges, IEnumerable<string> starts, HashSet<string>? known = null)
     {
         var reached = new HashSet<string>(StringComparer.Ordinal);
         var waiting = new Queue<string>(starts);
         while (waiting.TryDequeue(out var current))
         {
-            foreach (var next in edges[current].Where(reached.Add)) waiting.Enqueue(next);
+            foreach (var next in edges[current].Where(next => known?.Add(next) != false && reached.Add(next))) waiting.Enqueue(next);
         }
 
         return reached;

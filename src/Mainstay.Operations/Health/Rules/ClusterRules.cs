@@ -8,6 +8,9 @@ namespace Mainstay.Operations.Health.Rules;
 /// <summary>Finds what keeps the whole cluster from its work.</summary>
 internal static class ClusterRules
 {
+    public static Message AllStoppedSummary { get; } =
+        Message.Of("health-all-stopped", "The property stop-all-resources keeps all services down.");
+
     public static IEnumerable<HealthFinding> Find(ClusterFacts cluster)
     {
         if (cluster.Status is { Replica: not "member" } status)
@@ -49,21 +52,24 @@ internal static class ClusterRules
 
         if (properties.Boolean("stop-all-resources"))
         {
-            var summary = Message.Of("health-all-stopped", "The property stop-all-resources keeps all services down.");
-            yield return new HealthFinding("all-resources-stopped", Warning, HealthArea.Cluster, summary)
+            yield return new HealthFinding("all-resources-stopped", Warning, HealthArea.Cluster, AllStoppedSummary)
             {
                 Command = "mainstay property set stop-all-resources=false",
             };
         }
     }
 
-    /// <summary>The end of a maintenance fences a node that has left with running services, so that node must start first.</summary>
+    /// <summary>
+    /// A node that has left in order with running services. The end of the maintenance fences it, so it must start first.
+    /// </summary>
+    public static ClusterNode? FindDepartedNode(ClusterState state) => state.Resources.SelectMany(ResourceStatus.Primitives)
+        .Where(primitive => primitive.AgentClass != "stonith")
+        .SelectMany(primitive => primitive.ActiveNodes)
+        .FirstOrDefault(node => node is { Online: false, ExpectedUp: false, IsRemoteOrGuest: false });
+
     private static HealthFinding OfMaintenance(ClusterState state)
     {
-        var absent = state.Resources.SelectMany(ResourceStatus.Primitives)
-            .Where(primitive => primitive.AgentClass != "stonith")
-            .SelectMany(primitive => primitive.ActiveNodes)
-            .FirstOrDefault(node => node is { Online: false, IsRemoteOrGuest: false });
+        var absent = FindDepartedNode(state);
         var summary = absent is null
             ? Message.Of("problem-maintenance-mode", "The cluster is in maintenance: nothing is recovered.")
             : Message.Of(

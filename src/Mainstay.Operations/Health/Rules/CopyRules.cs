@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Operations.Health.Verdicts;
 using Mainstay.Operations.Resources;
 using Mainstay.Scheduler;
 
@@ -13,27 +14,28 @@ internal static class CopyRules
         CopyWaits.Find(cluster.State).Select(copy => FindingOf(cluster, copy));
 
     /// <summary>The safe way comes first. A wrong confirmation runs the service twice.</summary>
-    public static List<WayOut> WaysOut(ClusterFacts cluster, HealthFinding finding)
+    public static List<WayOut> WaysOut(AwaitedCopy copy)
     {
-        var copy = CopyWaits.Find(cluster.State).First(copy => FindingOf(cluster, copy).Key == finding.Key);
+        var resource = CopyWaits.ResourceOf(copy);
         var confirm = Message.Of(
             "emergency-way-confirm-stopped",
-            $"Only if you have made sure that {CopyWaits.ResourceOf(copy):resource} has stopped on {copy.Node:node}, confirm that");
+            $"Only if you have made sure that {resource:resource} has stopped on {copy.Node:node}, confirm that");
         var confirmation = new WayOut(WayOutKind.Command, confirm, CopyWaits.ConfirmCommand(copy))
         {
-            Node = finding.Node,
-            Resource = finding.Resource,
+            Node = copy.Node.Name,
+            Resource = ResourceFamily.TopOf(copy.Resource).Id,
+            Step = ChangeStep.Of("resource refresh", resource, $"node={copy.Node.Name}").With("strict").With("confirm-stopped"),
             IsDangerous = true,
         };
         if (copy.Mark.OldName is not null) return [confirmation];
         var summary = Message.Of("emergency-way-bring-back", $"Bring {copy.Node:node} back, so that the cluster can look there");
-        return [new WayOut(WayOutKind.Command, summary, finding.Command) { Node = finding.Node }, confirmation];
+        return [Ways.Start(copy.Node) with { Summary = summary }, confirmation];
     }
 
     private static HealthFinding FindingOf(ClusterFacts cluster, AwaitedCopy copy)
     {
         // A running plan may be about to connect to the node, or to stop the service under its old name.
-        var isOutage = cluster.Status is not { Transition.IsRunning: true } && !CopyWaits.RunsElsewhere(copy);
+        var isOutage = !cluster.IsBusy && !CopyWaits.RunsElsewhere(copy);
         var severity = isOutage ? HealthSeverity.Critical : HealthSeverity.Warning;
         var service = ResourceFamily.TopOf(copy.Resource).Id;
         var command = copy switch

@@ -9,6 +9,7 @@ internal static class DatabaseRules
 {
     public const string Waits = "database-waits";
     public const string Blocked = "database-blocked";
+    public const string Electing = "database-electing";
 
     public static IEnumerable<HealthFinding> Find(ClusterFacts cluster) => cluster.Databases.SelectMany(facts => Find(cluster, facts));
 
@@ -26,14 +27,13 @@ internal static class DatabaseRules
     private static IEnumerable<HealthFinding> Find(ClusterFacts cluster, DatabaseFacts facts)
     {
         var view = facts.View();
-        var isStarting = cluster.Status is { Transition.IsRunning: true };
         var (code, severity) = view.Condition switch
         {
             DatabaseCondition.Unknown => ("database-unknown", Unknown),
             DatabaseCondition.Degraded => ("database-degraded", Warning),
             DatabaseCondition.Blocked => (Blocked, Critical),
-            DatabaseCondition.Electing => ("database-electing", Warning),
-            DatabaseCondition.Waiting => (Waits, isStarting ? Warning : Critical),
+            DatabaseCondition.Electing => (Electing, Warning),
+            DatabaseCondition.Waiting => (Waits, cluster.IsBusy ? Warning : Critical),
             DatabaseCondition.Protected when facts.Record!.IsAsynchronous => ("database-asynchronous", Notice),
             _ => (null, Ok),
         };

@@ -47,6 +47,16 @@ internal sealed class FencingRules
     /// <summary>How each node would be fenced.</summary>
     public IReadOnlyList<NodeFencingView> Nodes { get; }
 
+    public static Message NoDeviceSummary { get; } =
+        Message.Of("problem-no-fence-device", "Nothing starts, because fencing is on and has no device: add one.");
+
+    /// <summary>Whether fencing is on, and the cluster has neither a device nor watchdogs.</summary>
+    public static bool LacksAllMeans(ClusterFacts cluster) =>
+        cluster.Means.IsEnabled
+        && !cluster.State.Options.Values!.Boolean("have-watchdog")
+        && !cluster.State.Resources.SelectMany(ResourceStatus.Primitives)
+            .Any(primitive => primitive is { AgentClass: "stonith", IsRemoved: false });
+
     public IEnumerable<HealthFinding> Find()
     {
         if (!_cluster.Means.IsEnabled)
@@ -81,15 +91,8 @@ internal sealed class FencingRules
     private IEnumerable<HealthFinding> MissingMeans()
     {
         var state = _cluster.State;
-        var hasDevice = state.Resources.SelectMany(ResourceStatus.Primitives)
-            .Any(primitive => primitive is { AgentClass: "stonith", IsRemoved: false });
-        var hasMeans = hasDevice || state.Options.Values!.Boolean("have-watchdog");
-        if (!hasMeans)
-        {
-            var summary = Message.Of(
-                "problem-no-fence-device", "Nothing starts, because fencing is on and has no device: add one.");
-            yield return Finding("no-fence-device", Critical, summary, CreateDevice);
-        }
+        var hasMeans = !LacksAllMeans(_cluster);
+        if (!hasMeans) yield return Finding("no-fence-device", Critical, NoDeviceSummary, CreateDevice);
 
         // These come first, because the reason of a watchdog says more than the general finding for the same node.
         var watchdogs = NodeWatchdog.Read(_cluster.Cib, state, _cluster.Time / 1000);

@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Operations.Health.Verdicts;
 using static Mainstay.Api.HealthSeverity;
 
 namespace Mainstay.Operations.Health.Rules;
@@ -26,6 +27,9 @@ public static class HealthRules
         var failover = new FailoverRules(cluster, isCurrent ? hosts : [], fencing.Nodes);
         var readiness = new ReadinessRules(cluster, survey);
         var partition = new PartitionRules(cluster, (isCurrent ? survey!.Outside : null) ?? []);
+        var databases = cluster.Databases.Select(facts => facts.View()).ToList();
+        var blockers = new ClusterBlockers(cluster, partition);
+        var verdicts = new ServiceVerdicts(cluster, new VerdictInputs(survey, fencing.Nodes, readiness, databases, blockers));
         List<HealthFinding> findings =
         [
             .. partition.Find(),
@@ -41,6 +45,7 @@ public static class HealthRules
             .. SharedStorageRules.Find(cluster, hosts),
             .. CopyRules.Find(cluster),
             .. new ServiceRules(cluster).Find(),
+            .. VerdictRules.Find(cluster, verdicts.Services),
             .. DatabaseRules.Find(cluster),
             .. RingRules.Find(cluster, hosts),
             .. PrerequisiteRules.Find(cluster, hosts),
@@ -55,11 +60,14 @@ public static class HealthRules
 
         var sorted = Sort(findings.Select(memory.Date).Select(cluster.Acceptances.Apply));
         var verdict = sorted is [{ Severity: not Notice } gravest, ..] ? gravest.Severity : Ok;
-        var databases = cluster.Databases.Select(facts => facts.View()).ToList();
+        var byResource = sorted.ToLookup(finding => finding.Resource, StringComparer.Ordinal);
         return new HealthReport(verdict, sorted, fencing.Nodes, cluster.Status is null ? null : survey?.Time)
         {
             Failover = failover.Expected,
-            Emergency = new EmergencyRule(cluster, partition, sorted).Find(),
+            Runs = verdicts.Runs,
+            Survives = verdicts.Survives,
+            Services = [.. verdicts.Services.Select(service => VerdictRules.Date(service, byResource, memory))],
+            Emergency = new EmergencyRule(partition, blockers, verdicts.Services, sorted).Find(),
             Readiness = [.. readiness.Views().Select(entry => DatabaseRules.Correct(entry, databases))],
             Databases = databases.Count > 0 ? databases : null,
             NotChecked = [.. readiness.NotChecked(), .. UnprovenPlugs(fencing.Nodes)],
@@ -77,10 +85,7 @@ public static class HealthRules
             Evidence = [reason],
             Command = "mainstay cluster start",
         };
-        return new HealthReport(Critical, [finding], Fencing: [], InspectedAt: null)
-        {
-            Emergency = EmergencyRule.OfStoppedNode(finding, WayOutKind.StartNode),
-        };
+        return OfUnseenCluster(finding, WayOutKind.StartNode);
     }
 
     /// <summary>The report of a host on which no cluster is set up.</summary>
@@ -95,10 +100,7 @@ public static class HealthRules
             Evidence = [reinstalled],
             Command = "mainstay cluster create NAME NODE...",
         };
-        return new HealthReport(Critical, [finding], Fencing: [], InspectedAt: null)
-        {
-            Emergency = EmergencyRule.OfStoppedNode(finding, WayOutKind.Command),
-        };
+        return OfUnseenCluster(finding, WayOutKind.Command);
     }
 
     /// <summary>The report of a remote or guest node that cannot reach the cluster.</summary>
@@ -116,10 +118,7 @@ public static class HealthRules
             Evidence = [reason],
             Command = isDaemonDown ? "systemctl start mainstay-remote" : "journalctl -u mainstay-remote",
         };
-        return new HealthReport(Critical, [finding], Fencing: [], InspectedAt: null)
-        {
-            Emergency = EmergencyRule.OfStoppedNode(finding, WayOutKind.Command),
-        };
+        return OfUnseenCluster(finding, WayOutKind.Command);
     }
 
     /// <summary>The report of a check that could not read the cluster.</summary>
@@ -130,8 +129,27 @@ public static class HealthRules
         {
             Command = "mainstay status",
         };
-        return new HealthReport(Unknown, [finding], Fencing: [], InspectedAt: null);
+        return OfUnseenCluster(finding, WayOutKind.Command);
     }
+
+    /// <summary>The report of a node that knows nothing of the services, for the reason that a finding gives.</summary>
+    internal static HealthReport OfUnseenCluster(HealthFinding finding, WayOutKind wayOut) =>
+        new(finding.Severity, [finding], Fencing: [], InspectedAt: null)
+        {
+            Runs = ServiceVerdicts.Unseen(finding.Summary),
+            Survives = ServiceVerdicts.Unseen(finding.Summary),
+            Emergency = finding.Severity == Critical ? EmergencyRule.OfStoppedNode(finding, wayOut) : null,
+        };
+
+    /// <summary>Why a node has no survey of the present situation.</summary>
+    internal static Message WhyNotInspected(ClusterFacts cluster, bool hasSurvey) => cluster switch
+    {
+        { Status: null } => Message.Of("health-no-live-cluster", "only a running cluster has hosts to inspect"),
+        { IsSeenFromRemoteNode: true } => NeedsMember,
+        { IsLimitedByAcls: true } => HiddenByAcls,
+        _ when hasSurvey => Message.Of("health-survey-outdated", "the cluster has changed since the last check"),
+        _ => Message.Of("health-survey-missing", "mainstay-node has made no recent check here, or this user cannot read it"),
+    };
 
     /// <summary>A command line with names of nodes and resources, which are quoted for a shell.</summary>
     internal static string Command(string words, params string[] names) => $"{words} {ShellScript.Words(names)}";
@@ -164,9 +182,15 @@ public static class HealthRules
             .. new ServiceRules(cluster).Find(),
             NotInspected(cluster, hasSurvey: false),
         ]);
+        var blockers = new ClusterBlockers(cluster, partition);
+        var inputs = new VerdictInputs(Survey: null, Fencing: [], new ReadinessRules(cluster, survey: null), Databases: [], blockers);
+        var verdicts = new ServiceVerdicts(cluster, inputs);
         return new HealthReport(sorted[0].Severity, sorted, Fencing: [], InspectedAt: null)
         {
-            Emergency = new EmergencyRule(cluster, partition, sorted).Find(),
+            Runs = verdicts.Runs,
+            Survives = verdicts.Survives,
+            Services = verdicts.Services,
+            Emergency = new EmergencyRule(partition, blockers, verdicts.Services, sorted).Find(),
         };
     }
 
@@ -178,15 +202,7 @@ public static class HealthRules
 
     private static HealthFinding NotInspected(ClusterFacts cluster, bool hasSurvey)
     {
-        var reason = cluster switch
-        {
-            { Status: null } => Message.Of("health-no-live-cluster", "only a running cluster has hosts to inspect"),
-            { IsSeenFromRemoteNode: true } => NeedsMember,
-            { IsLimitedByAcls: true } => HiddenByAcls,
-            _ when hasSurvey => Message.Of("health-survey-outdated", "the cluster has changed since the last check"),
-            _ => Message.Of(
-                "health-survey-missing", "mainstay-node has made no recent check here, or this user cannot read it"),
-        };
+        var reason = WhyNotInspected(cluster, hasSurvey);
         var summary = Message.Of(
             "health-not-inspected", $"It is unknown whether the hosts are ready for a failure: {reason:reason}.");
         return new HealthFinding("not-inspected", Unknown, HealthArea.Inspection, summary)

@@ -1,5 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Operations.Explain.Resilience;
+using Mainstay.Operations.Health.Verdicts;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 
@@ -10,7 +11,7 @@ internal static class LossRules
 {
     private const int EvidenceMax = 5;
 
-    public static List<HealthFinding> Find(ClusterFacts cluster, LiveFacts? live)
+    public static (List<HealthFinding> Findings, List<SimulatedLoss> Outcomes) Find(ClusterFacts cluster, LiveFacts? live)
     {
         try
         {
@@ -25,15 +26,15 @@ internal static class LossRules
                 Evidence = [Message.Verbatim(error.Message)],
                 Command = "mainstay check resilience",
             };
-            return [finding];
+            return ([finding], []);
         }
     }
 
-    private static List<HealthFinding> Simulate(ClusterFacts cluster, LiveFacts? live)
+    private static (List<HealthFinding>, List<SimulatedLoss>) Simulate(ClusterFacts cluster, LiveFacts? live)
     {
         var check = new ResilienceCheck(cluster.Cib, cluster.Planning, QuorumAssumption.Majority, live);
         var outcomes = new ScenarioRunner(check, [.. check.Nodes.Select(node => new[] { node })]).Run();
-        return [.. outcomes.Select(Judge).OfType<HealthFinding>()];
+        return ([.. outcomes.Select(Judge).OfType<HealthFinding>()], [.. outcomes.Select(SimulatedLoss.Of)]);
     }
 
     private static HealthFinding? Judge(ScenarioOutcome outcome)

@@ -15,6 +15,10 @@ internal static class NodeRules
         state.FindNode(resource) is { IsRemoteOrGuest: true, IsBundleNode: false, Online: false } node
         && node.Name == resource;
 
+    public static Message DescribeUnclean(ClusterNode node) => node.Online
+        ? Message.Of("health-node-up-unclean", $"{node:node} is up, but it must be fenced.")
+        : Message.Of("problem-node-unclean", $"{node:node} is lost: its resources wait until it is fenced.");
+
     private static HealthFinding? JudgeWithEvidence(ClusterState state, ClusterNode node)
     {
         var finding = Judge(state, node);
@@ -26,8 +30,7 @@ internal static class NodeRules
     private static HealthFinding? Judge(ClusterState state, ClusterNode node) => node switch
     {
         { Unclean: true, Online: true } => UpAndUnclean(state, node),
-        { Unclean: true } => Finding(node, "node-unclean", Critical, "mainstay explain", Message.Of(
-            "problem-node-unclean", $"{node:node} is lost: its resources wait until it is fenced.")),
+        { Unclean: true } => Finding(node, "node-unclean", Critical, "mainstay explain", DescribeUnclean(node)),
         { IsBundleNode: true } => null,
         { Pending: true } => Finding(node, "node-pending", Warning, "mainstay cluster start", Message.Of(
             "health-node-pending", $"{node:node} is on the ring, but its manager has not joined.")),
@@ -45,9 +48,8 @@ internal static class NodeRules
 
     private static HealthFinding UpAndUnclean(ClusterState state, ClusterNode node)
     {
-        var summary = Message.Of("health-node-up-unclean", $"{node:node} is up, but it must be fenced.");
         var failures = state.FailedOperations.Where(failure => failure.Node == node && !failure.IsMaskableProbe);
-        return Finding(node, "node-unclean", Critical, "mainstay explain", summary) with
+        return Finding(node, "node-unclean", Critical, "mainstay explain", DescribeUnclean(node)) with
         {
             Evidence = [.. failures.Select(ServiceRules.Describe)],
         };

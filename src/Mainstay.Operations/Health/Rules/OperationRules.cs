@@ -32,6 +32,8 @@ internal static class OperationRules
         && Interval.TryParse(operation.Text("interval") ?? "0", out var interval) && interval > 0
         && CibBoolean.IsTrue(operation.Text("enabled") ?? "true"));
 
+    public static bool IsForPromotedRole(XElement monitor) => monitor.Text("role") is "Promoted" or "Master";
+
     private static IEnumerable<HealthFinding> Unmonitored(ClusterFacts cluster, Dictionary<string, ClusterResource> enabled)
     {
         foreach (var definition in EffectiveResource.Primitives(cluster.Cib.Section("resources")))
@@ -39,7 +41,7 @@ internal static class OperationRules
             if (definition.IsRemoteConnection || !enabled.TryGetValue(definition.Id, out var primitive)) continue;
             var monitors = MonitorsOf(definition).ToList();
             var lacksPromoted = ResourceFamily.TopOf(primitive).IsPromotable
-                && !monitors.Exists(monitor => monitor.Text("role") is "Promoted" or "Master");
+                && !monitors.Exists(IsForPromotedRole);
             if (monitors.Count > 0 && !lacksPromoted) continue;
             var summary = monitors.Count == 0
                 ? Message.Of("health-unmonitored", $"{definition.Id:resource} has no monitor, so it is unknown whether it still runs.")

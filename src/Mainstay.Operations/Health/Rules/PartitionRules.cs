@@ -22,6 +22,9 @@ internal sealed class PartitionRules(ClusterFacts cluster, IReadOnlyList<Outside
     private readonly List<OutsideMember> _outside =
         [.. surveyed.Where(member => cluster.MissingFromRing.Contains(member.Node, StringComparer.Ordinal))];
 
+    public static Message NoQuorumSummary { get; } =
+        Message.Of("problem-no-quorum", "This partition has no quorum: start more nodes, or fix their links.");
+
     /// <summary>Whether another partition is known to have quorum, so that it may run the services.</summary>
     public bool HasQuorumElsewhere => IsOutvoted || _outside.Exists(member => member.HasQuorum);
 
@@ -139,14 +142,13 @@ internal sealed class PartitionRules(ClusterFacts cluster, IReadOnlyList<Outside
 
     private HealthFinding NoQuorum()
     {
-        var summary = Message.Of("problem-no-quorum", "This partition has no quorum: start more nodes, or fix their links.");
         List<Message> evidence = [.. RingRules.Describe(cluster.Ring.Votes)];
         if (CommandToGoOnAlone() is { } command)
         {
             evidence.Add(Message.Of("health-quorum-alone", $"If the missing nodes are off and will stay off, run '{command:command}'."));
         }
 
-        return new HealthFinding("no-quorum", Critical, HealthArea.Cluster, summary)
+        return new HealthFinding("no-quorum", Critical, HealthArea.Cluster, NoQuorumSummary)
         {
             Evidence = evidence,
             Command = WaysToQuorum()[0].Command,

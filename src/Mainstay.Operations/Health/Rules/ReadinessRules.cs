@@ -27,6 +27,17 @@ internal sealed class ReadinessRules(ClusterFacts cluster, HealthSurvey? survey)
         .. (survey?.Hosts ?? []).SelectMany(host => MissingOn(host).Select(needed => ((string?)needed.Resource, host.Node))),
     ];
 
+    private ILookup<(string? Resource, string Node), ReadinessIssueKind> IssueKinds =>
+        field ??= _readiness.Issues.ToLookup(issue => (issue.Resource, issue.Node), issue => issue.Kind);
+
+    // A real failure outweighs all checks. The exit codes 2 to 6 say that the service cannot run there as it is set up.
+    private HashSet<(string Resource, string Node)> Failed => field ??=
+    [
+        .. cluster.State.FailedOperations
+            .Where(failure => failure is { Task: "start" } or { ExitStatus: >= 2 and <= 6, IsMaskableProbe: false })
+            .Select(failure => (ResourceStatus.BaseId(failure.ResourceId), failure.Node.Name)),
+    ];
+
     public static HealthFinding FindingOf(ReadinessIssue issue)
     {
         var (code, severity, summary) = issue.Resource is { } resource ? OfService(issue, resource) : OfNode(issue);
@@ -47,18 +58,22 @@ internal sealed class ReadinessRules(ClusterFacts cluster, HealthSurvey? survey)
         .Select(issue => NeedsOnlyReload(issue) ? issue with { Command = RingMismatch.Reload } : issue)
         .Select(FindingOf);
 
+    /// <summary>Whether a node could run a primitive.</summary>
+    public ReadinessState StateOf(string resource, string node)
+    {
+        var kinds = IssueKinds[(resource, node)].ToList();
+        var isBroken = WithoutAgent.Contains((resource, node))
+            || (!IsRunning(resource, node) && Failed.Contains((resource, node)))
+            || kinds.Exists(kind => kind is ReadinessIssueKind.Defect or ReadinessIssueKind.Unfit);
+        if (isBroken) return ReadinessState.NotReady;
+        var isKnown = survey?.Situation == cluster.Situation && _readiness.WasChecked(node) && !kinds.Contains(ReadinessIssueKind.Unknown);
+        return isKnown ? ReadinessState.Ready : ReadinessState.Unknown;
+    }
+
     /// <summary>One entry for each service and node.</summary>
     public List<ReadinessView> Views()
     {
-        var isCurrent = survey?.Situation == cluster.Situation;
-        var issues = _readiness.Issues.ToLookup(issue => (issue.Resource, issue.Node), issue => issue.Kind);
         var lastRuns = (survey?.LastRuns ?? []).ToLookup(run => (run.Resource, run.Node), run => (long?)run.Time);
-
-        // A real failure outweighs all checks. The exit codes 2 to 6 say that the service cannot run there as it is set up.
-        var failed = cluster.State.FailedOperations
-            .Where(failure => failure is { Task: "start" } or { ExitStatus: >= 2 and <= 6, IsMaskableProbe: false })
-            .Select(failure => (ResourceStatus.BaseId(failure.ResourceId), failure.Node.Name))
-            .ToHashSet();
         var views = _readiness.Services.SelectMany(node => node.Value.Where(_instances.Contains), (node, id) => ViewOf(id, node.Key))
             .OrderBy(view => view.Resource, StringComparer.Ordinal)
             .ThenBy(view => view.Node, StringComparer.Ordinal)
@@ -67,22 +82,11 @@ internal sealed class ReadinessRules(ClusterFacts cluster, HealthSurvey? survey)
             ? views
             : views.FindAll(view => view.IsRunning || view.LastRanAt is not null || view.State == ReadinessState.NotReady);
 
-        ReadinessView ViewOf(string resource, string node)
+        ReadinessView ViewOf(string resource, string node) => new(resource, node, StateOf(resource, node))
         {
-            var kinds = issues[(resource, node)].ToList();
-            var isRunning = _instances[resource].Any(instance =>
-                !instance.IsFailed && instance.ActiveNodes.Any(host => host.Name == node && host.Online));
-            var isBroken = WithoutAgent.Contains((resource, node))
-                || (!isRunning && failed.Contains((resource, node)))
-                || kinds.Exists(kind => kind is ReadinessIssueKind.Defect or ReadinessIssueKind.Unfit);
-            var isKnown = isCurrent && _readiness.WasChecked(node) && !kinds.Contains(ReadinessIssueKind.Unknown);
-            var unlessBroken = isKnown ? ReadinessState.Ready : ReadinessState.Unknown;
-            return new ReadinessView(resource, node, isBroken ? ReadinessState.NotReady : unlessBroken)
-            {
-                IsRunning = isRunning,
-                LastRanAt = lastRuns[(resource, node)].Max(),
-            };
-        }
+            IsRunning = IsRunning(resource, node),
+            LastRanAt = lastRuns[(resource, node)].Max(),
+        };
     }
 
     /// <summary>What the verdict does not cover.</summary>
@@ -134,6 +138,9 @@ internal sealed class ReadinessRules(ClusterFacts cluster, HealthSurvey? survey)
         _ => ("readiness-unknown", issue.Kind == ReadinessIssueKind.NotAsked ? Notice : Unknown, Message.Of(
             "health-node-readiness-unknown", $"The readiness of {issue.Node:node} is unknown: {issue.Reason:reason}")),
     };
+
+    private bool IsRunning(string resource, string node) => _instances[resource].Any(instance =>
+        !instance.IsFailed && instance.ActiveNodes.Any(host => host.Name == node && host.Online));
 
     // A reload would split the ring if the members had different files.
     private bool NeedsOnlyReload(ReadinessIssue issue) => issue.Reason.Code == BootProbe.StaleKey

@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Api;
+using Mainstay.Operations.Health.Verdicts;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 using RestartMark = Mainstay.Cib.RestartMark;
@@ -16,9 +17,6 @@ internal sealed class ServiceRules(ClusterFacts cluster)
 
     private ILookup<string, XElement> Histories => field ??= (cluster.Cib.Status?.Descendants("lrm_resource") ?? [])
         .ToLookup(history => ResourceStatus.BaseId(history.Id()), StringComparer.Ordinal);
-
-    /// <summary>The outermost resources that wait for a ticket, which normally is at another site.</summary>
-    private HashSet<(ClusterResource Service, bool OnlyToPromote)> WithoutTicket => field ??= FindWithoutTicket();
 
     public IEnumerable<HealthFinding> Find() =>
     [
@@ -48,6 +46,32 @@ internal sealed class ServiceRules(ClusterFacts cluster)
         $"{OperationName.Of(failure.Task):operation} of {ResourceStatus.BaseId(failure.ResourceId):resource} has "
         + $"failed on {failure.Node:node}: {ReasonOf(failure):reason}");
 
+    /// <summary>Whether an instance has started on a node that is online, and has not failed.</summary>
+    public static bool Runs(ClusterResource primitive) =>
+        primitive is { IsFailed: false, PendingTask: not "start" } && primitive.ActiveNodes.Any(node => node.Online);
+
+    /// <summary>Whether a finding says that its resource is down.</summary>
+    public static bool IsOutage(HealthFinding finding) =>
+        finding.Code is "service-down" or "service-unpromoted" or CopyRules.Code or DatabaseRules.Waits or DatabaseRules.Blocked;
+
+    public static Message DescribeBlocked(string resource) => Message.Of(
+        "problem-resource-blocked", $"{resource:resource} is blocked: make sure that it has stopped, then clean it up.");
+
+    /// <summary>Whether a setting of the resource makes it unmanaged, and not a maintenance, a failure or a possible copy.</summary>
+    public static bool IsUnmanagedByChoice(ClusterState state, ClusterResource primitive) =>
+        primitive is { IsManaged: false, IsBlocked: false }
+        && !state.Options.MaintenanceMode
+        && !primitive.ActiveNodes.Any(node => node.Maintenance)
+        && !state.AwaitedCopies.Any(copy => copy.Resource == primitive);
+
+    /// <summary>The command that ends <see cref="IsUnmanagedByChoice"/>.</summary>
+    public static ChangeStep StepToManage(ClusterResource primitive)
+    {
+        var service = ResourceFamily.TopOf(primitive);
+        if (!primitive.IsInMaintenance) return ChangeStep.Of("resource manage", service.Id);
+        return ChangeStep.Of("resource meta", service.IsInMaintenance ? service.Id : ResourceFamily.ConfiguredId(primitive), "maintenance=");
+    }
+
     private static Message ReasonOf(FailedOperation failure)
     {
         if (failure.ExitReason is { Length: > 0 } exitReason) return Message.Verbatim(exitReason);
@@ -76,9 +100,6 @@ internal sealed class ServiceRules(ClusterFacts cluster)
             Command = HealthRules.Command(command, resource),
         };
 
-    private static bool Runs(ClusterResource primitive) =>
-        !primitive.IsFailed && primitive.ActiveNodes.Any(node => node.Online);
-
     /// <summary>The cluster ends the second copy of a managed resource by itself, and a live migration is listed on both nodes.</summary>
     private static bool RunsTwice(ClusterResource primitive) =>
         primitive is { IsManaged: false, IsBlocked: false, IsFailed: false, IsRemoved: false, IsImplicit: false, AgentClass: not "stonith" }
@@ -92,19 +113,33 @@ internal sealed class ServiceRules(ClusterFacts cluster)
             $"{primitive.Id:resource} runs on {nodes:nodes} at once, and is not managed. Stop the copy with the older data by hand."));
     }
 
-    private static bool IsWanted(ClusterResource primitive) =>
-        primitive is { IsRemoved: false, IsImplicit: false, AgentClass: not "stonith" }
-        && !ResourceStatus.IsDisabled(primitive);
-
     /// <summary>This may be on purpose, but a deletion that was killed leaves the same state.</summary>
     private static bool IsSwitchedOff(ClusterResource primitive) =>
         primitive is { IsRemoved: false, IsImplicit: false, AgentClass: not "stonith" } && ResourceStatus.IsDisabled(primitive);
 
-    private static bool LacksPrimary(ClusterResource service, List<ClusterResource> primitives) =>
-        service.IsPromotable
-        && (service.Meta["promoted-max"] ?? service.Meta["master-max"]) != "0"
-        && primitives.Exists(primitive => primitive.IsManaged && !ResourceStatus.IsHeldBack(primitive))
-        && !primitives.Exists(primitive => Runs(primitive) && primitive.CurrentRole == Role.Promoted);
+    /// <summary>
+    /// Whether an instance that does not run here counts as down. The cluster may not have looked for an unmanaged one yet, and a
+    /// node that has left in order during a maintenance has left its services running.
+    /// </summary>
+    private bool IsMissed(ClusterResource primitive) => primitive switch
+    {
+        { IsManaged: true } or { IsFailed: true } => true,
+        { ActiveNodes.Count: 0 } => !cluster.IsBusy && !cluster.State.AwaitedCopies.Any(copy => copy.Resource == primitive),
+        _ => primitive.ActiveNodes.Any(node => node.Online || node.Unclean || node.ExpectedUp),
+    };
+
+    private bool IsAnyMissed(List<ClusterResource> instances)
+    {
+        var active = instances.FindAll(instance => instance.ActiveNodes.Count > 0);
+        return (active.Count > 0 ? active : instances).Exists(IsMissed);
+    }
+
+    private bool LacksPrimary(ClusterResource service, List<ClusterResource> primitives)
+    {
+        var promoted = primitives.FindAll(primitive => primitive.CurrentRole == Role.Promoted);
+        if (!JudgedService.NeedsPrimary(service, primitives) || promoted.Exists(Runs)) return false;
+        return (promoted.Count > 0 ? promoted : primitives).Exists(IsMissed);
+    }
 
     private HealthFinding OfDisabled(ClusterResource service, List<ClusterResource> disabled)
     {
@@ -128,20 +163,18 @@ internal sealed class ServiceRules(ClusterFacts cluster)
         var all = ResourceStatus.Primitives(service).ToList();
         foreach (var id in all.Where(primitive => primitive.IsBlocked).Select(ResourceFamily.ConfiguredId))
         {
-            yield return Finding(id, "resource-blocked", Critical, "mainstay resource cleanup", Message.Of(
-                "problem-resource-blocked", $"{id:resource} is blocked: make sure that it has stopped, then clean it up."));
+            yield return Finding(id, "resource-blocked", Critical, "mainstay resource cleanup", DescribeBlocked(id));
         }
 
         if (all.Find(RunsTwice) is { } twice) yield return OfSecondCopy(service, twice);
-        var wanted = all.FindAll(IsWanted);
+        var wanted = all.FindAll(JudgedService.IsWanted);
         if (all.Exists(IsSwitchedOff)) yield return OfDisabled(service, all.FindAll(IsSwitchedOff));
         if (OfUnmanaged(service, wanted) is { } unmanaged) yield return unmanaged;
         if (cluster.State.Options.Values!.Boolean("stop-all-resources")) yield break;
 
-        // The cluster does not know the state of what it does not manage.
         var down = wanted.Where(primitive => !NodeRules.IsLostConnection(cluster.State, primitive.Id))
             .GroupBy(ResourceStatus.Name, StringComparer.Ordinal)
-            .Where(instances => !instances.Any(Runs) && instances.Any(instance => instance.IsManaged))
+            .Where(instances => !instances.Any(Runs) && IsAnyMissed([.. instances]))
             .SelectMany(instances => instances)
             .ToList();
         if (down.Count > 0)
@@ -174,43 +207,34 @@ internal sealed class ServiceRules(ClusterFacts cluster)
 
     private HealthFinding? OfUnmanaged(ClusterResource service, List<ClusterResource> wanted)
     {
-        // Maintenance of the cluster or of a node is a finding of its own.
-        if (cluster.State.Options.MaintenanceMode) return null;
-
-        // So is a possible copy, for which the scheduler leaves a resource alone.
-        var awaited = cluster.State.AwaitedCopies.Select(copy => copy.Resource).ToHashSet();
-        var primitive = wanted.Find(primitive =>
-            primitive is { IsManaged: false, IsBlocked: false }
-            && !awaited.Contains(primitive)
-            && !primitive.ActiveNodes.Any(node => node.Maintenance));
+        var primitive = wanted.Find(primitive => IsUnmanagedByChoice(cluster.State, primitive));
         if (primitive is null) return null;
 
-        // So is an unfinished 'unprotect'. The end of its maintenance would stop the service.
+        // An unfinished 'unprotect' is a finding of its own. The end of its maintenance would stop the service.
         var release = $"{service.Id}-{Cib.ProtectedUnits.ReleaseSuffix}";
         if (Constraints.Any(constraint => constraint.Id() == release)) return null;
 
         var summary = Message.Of(
             "health-resource-unmanaged", $"The cluster does not manage {service.Id:resource}, so it is not recovered.");
-        var finding = Finding(service.Id, "resource-unmanaged", Warning, "mainstay resource manage", summary);
-        if (!primitive.IsInMaintenance) return finding;
-        var owner = service.IsInMaintenance ? service.Id : ResourceFamily.ConfiguredId(primitive);
-        return finding with { Command = HealthRules.Command("mainstay resource meta", owner) + " maintenance=" };
+        return new HealthFinding("resource-unmanaged", Warning, HealthArea.Service, summary)
+        {
+            Resource = service.Id,
+            Command = Ways.CommandOf(StepToManage(primitive)),
+        };
     }
 
     private HealthFinding Outage(ClusterResource service, string code, List<ClusterResource> affected, Message summary)
     {
-        var isUnpromoted = code == "service-unpromoted";
-        if (WithoutTicket.Contains((service, false)) || WithoutTicket.Contains((service, isUnpromoted)))
+        if (cluster.Tickets.Delay(service, isUnpromoted: code == "service-unpromoted"))
         {
-            return Finding(service.Id, "ticket-elsewhere", Notice, "mainstay explain", Message.Of(
-                "health-ticket-elsewhere", $"{service.Id:resource} waits for a ticket that this site does not have."));
+            return Finding(service.Id, "ticket-elsewhere", Notice, "mainstay explain", TicketWaits.Describe(service.Id));
         }
 
         var ids = affected.Select(ResourceFamily.ConfiguredId).Distinct(StringComparer.Ordinal).ToList();
         var failures = ids.SelectMany(id => _failures[id]).Select(Describe).ToList();
 
         // Every start and every move has a moment without the service, which must not wake anybody.
-        var mayBeStarting = failures.Count == 0 && cluster.Status is { Transition.IsRunning: true };
+        var mayBeStarting = failures.Count == 0 && cluster.IsBusy;
         return Finding(service.Id, code, mayBeStarting ? Warning : Critical, "mainstay explain", summary) with
         {
             Evidence = failures,
@@ -237,24 +261,5 @@ internal sealed class ServiceRules(ClusterFacts cluster)
 
         var last = times.DefaultIfEmpty().Max();
         return operations.Count > 0 && last > 0 ? last : null;
-    }
-
-    private HashSet<(ClusterResource Service, bool OnlyToPromote)> FindWithoutTicket()
-    {
-        var waiting = new HashSet<(ClusterResource Service, bool OnlyToPromote)>();
-        foreach (var constraint in Constraints.Where(constraint => constraint.Name == "rsc_ticket"))
-        {
-            var ticket = cluster.State.Tickets.GetValueOrDefault(constraint.Text("ticket") ?? "");
-            if (ticket is { IsGranted: true, IsStandby: false }) continue;
-            var members = constraint.Descendants("resource_ref")
-                .Select(member => (Id: member.Id(), Role: member.Parent!.Text("role")));
-            foreach (var (id, role) in members.Append((constraint.Text("rsc") ?? "", constraint.Text("rsc-role"))))
-            {
-                var services = ResourceStatus.Find(cluster.State, id).Select(ResourceFamily.TopOf);
-                waiting.UnionWith(services.Select(service => (service, role is "Promoted" or "Master")));
-            }
-        }
-
-        return waiting;
     }
 }

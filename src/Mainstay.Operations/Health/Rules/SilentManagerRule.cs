@@ -66,9 +66,6 @@ internal static class SilentManagerRule
             Evidence = [advice],
             Command = command,
         };
-        return new HealthReport(HealthSeverity.Critical, [finding], Fencing: [], InspectedAt: null)
-        {
-            Emergency = EmergencyRule.OfStoppedNode(finding, WayOutKind.Command),
-        };
+        return HealthRules.OfUnseenCluster(finding, WayOutKind.Command);
     }
 }

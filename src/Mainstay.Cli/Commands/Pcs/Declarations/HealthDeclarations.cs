@@ -14,16 +14,31 @@ internal static class HealthDeclarations
         Effect = CommandEffect.Reads,
         IsGroup = true,
         Description = """
-            Checks the services, votes, links and fencing, inspects the host of each member, and simulates the loss of
-            each node. Each finding has its evidence, the time since which it holds, and a command to run. What cannot
-            be checked is reported as unknown. Each node also checks whether it could start the services that it may get.
-            `--full` adds the key of each finding, and shows the readiness of all resources in a large cluster.
+            Says for each service whether it runs, and whether it would survive the loss of its node. For this, the command
+            checks the votes, links and fencing, inspects the host of each member, and simulates the loss of each node.
+            Each finding has its evidence, the time since which it holds, and a command to run. What cannot be checked is
+            reported as unknown. `--full` adds the key of each finding, the readiness and the fencing of all nodes, and the
+            parts of the failover time.
 
             The exit status is that of a monitoring plug-in: 0 ok, 1 warning, 2 critical, 3 unknown. Run the command
             as root, because other users cannot inspect the hosts.
             """,
         Options = [TextOrJson],
         Examples = [new("health"), new("health --output-format json")],
+    };
+
+    private static PcsCommand Facts => new("health facts", "[SERVICE] [--output-format text|json]", HealthCommands.Facts)
+    {
+        Summary = "Show the facts behind the answers for a service",
+        Permission = CommandPermission.Read,
+        Effect = CommandEffect.Reads,
+        Description = """
+            Lists the facts from which `health` concludes that a service runs, and that it would survive the loss of its
+            node. Each fact has its source and its age. An answer is yes only if all its facts hold. It is unknown if a
+            fact is missing, too old or not being watched. Without SERVICE, the command shows all services.
+            """,
+        Options = [TextOrJson],
+        Examples = [new("health facts")],
     };
 
     private static PcsCommand CheckDevices => new(
@@ -104,5 +119,5 @@ internal static class HealthDeclarations
     };
 
     /// <summary>The commands, in the order of the manual.</summary>
-    public static PcsCommand[] All() => [Default, CheckDevices, Accept, Unaccept, Refresh, Inspect, Probe];
+    public static PcsCommand[] All() => [Default, Facts, CheckDevices, Accept, Unaccept, Refresh, Inspect, Probe];
 }

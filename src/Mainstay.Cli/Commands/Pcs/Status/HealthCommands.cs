@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Mainstay.Agents;
 using Mainstay.Api;
 using Mainstay.Cli.Text.Status;
@@ -13,9 +14,26 @@ namespace Mainstay.Cli.Commands.Pcs.Status;
 internal static class HealthCommands
 {
     /// <summary><c>health</c>.</summary>
-    public static int Check(PcsSession session, IReadOnlyList<string> args) => Print(session, () => session.IsLive
-        ? ClusterHealth.Check(session.Context)
-        : ClusterHealth.OfFile(session.Context, session.Options.CibFile));
+    public static int Check(PcsSession session, IReadOnlyList<string> args) => Print(session, () => Judge(session));
+
+    /// <summary><c>health facts [SERVICE]</c>.</summary>
+    public static int Facts(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args.Count > 1) throw new UsageFailure();
+        var wantsJson = session.WantsJson;
+        var report = Judge(session);
+        if (report.Runs?.Facts is [{ Kind: FactKind.View } unseen]) throw new CommandFailure(new Report(ReportSeverity.Error, unseen.Summary));
+        var services = report.Services.Where(service => args is not [var name] || service.Name == name || service.Resources.Contains(name)).ToList();
+        if (services.Count == 0 && args is [var unknown])
+        {
+            throw CommandFailure.Of(
+                "service-not-found", $"there is no service '{unknown:id}': 'mainstay health' lists them", ReportCategory.NotFound);
+        }
+
+        if (wantsJson) return session.Print([Json.Print(Json.Array(services.Select(service => JsonNode.Parse(ContractJson.Write(service)))))]);
+        if (services.Count == 0) return session.Print(["The cluster has no services."]);
+        return session.Print(services.SelectMany(service => VerdictText.Facts(service).Prepend("")).Skip(1));
+    }
 
     /// <summary><c>health check-devices</c>.</summary>
     public static int CheckDevices(PcsSession session, IReadOnlyList<string> args)
@@ -60,6 +78,9 @@ internal static class HealthCommands
         var answer = new HostProbe(session.Context, request).RunAsync().GetAwaiter().GetResult();
         return session.Print([HealthJson.Write(answer)]);
     }
+
+    private static HealthReport Judge(PcsSession session) =>
+        session.IsLive ? ClusterHealth.Check(session.Context) : ClusterHealth.OfFile(session.Context, session.Options.CibFile);
 
     private static int Print(PcsSession session, Func<HealthReport> check)
     {

@@ -23,7 +23,10 @@ internal sealed class ServiceCheck(ProbeTools tools, ServiceQuestion question)
     /// <summary>Whether the service would create a file in a folder in which everybody can.</summary>
     public bool HasOutputInPublicFolder { get; set; }
 
-    public ServiceAnswer Answer() => new([.. _observations.Values], [.. Ports.Distinct()]);
+    /// <inheritdoc cref="ServiceAnswer.ShowsCrash"/>
+    public bool? ShowsCrash { get; set; }
+
+    public ServiceAnswer Answer() => new([.. _observations.Values], [.. Ports.Distinct()]) { ShowsCrash = ShowsCrash };
 
     /// <summary>Whether a file or a unit is met for the first time. They can include each other in a circle.</summary>
     public bool IsNew(string name) => _visited.Add(name);

@@ -26,6 +26,7 @@ internal sealed class UnitProbe(ServiceCheck probe, string unit)
     public void CheckService()
     {
         CheckStart(Need.Required);
+        if (Files.Count > 0) probe.ShowsCrash = Path.GetExtension(unit) != ".target" && !Definition.OutlivesItsProcesses;
         if (Definition.IsOn("RefuseManualStart"))
         {
             Note(unit, Need.Required, Message.Of("ready-unit-refuses", $"{unit:unit} has RefuseManualStart=yes"));

@@ -1,0 +1,137 @@
+using Mainstay.Api;
+using Mainstay.Operations.Resources;
+using Mainstay.Scheduler;
+using static Mainstay.Api.FactState;
+
+namespace Mainstay.Operations.Health.Verdicts;
+
+/// <summary>Gathers the facts that decide whether a service runs.</summary>
+internal sealed class RunFacts(ClusterFacts cluster, HealthSurvey? survey, IReadOnlyList<DatabaseView> databases)
+{
+    private readonly WatchFacts _watch = new(cluster, survey);
+    private readonly List<string> _missingFromRing = cluster.MissingFromRing;
+
+    private readonly ILookup<string, AwaitedCopy> _copies = cluster.State.AwaitedCopies
+        .ToLookup(CopyWaits.ResourceOf, StringComparer.Ordinal);
+
+    /// <summary>Whether this node's knowledge counts at all.</summary>
+    public VerdictFact View { get; } = ViewOf(cluster);
+
+    public List<VerdictFact> Of(JudgedService service)
+    {
+        if (View.State != Holds) return [View];
+        return [View, .. OfPrimary(service), .. service.Parts.SelectMany(OfPart)];
+    }
+
+    /// <summary>Whether a node has stopped reporting. The ring knows that a moment before the CIB does.</summary>
+    public bool IsOutOfSight(ClusterNode node) => !node.Online || _missingFromRing.Contains(node.Name);
+
+    /// <summary>The possible copy for which a part waits.</summary>
+    public AwaitedCopy? AwaitedCopyOf(ServicePart part) =>
+        _copies[ResourceStatus.BaseId(part.Id)].FirstOrDefault(copy => !CopyWaits.RunsElsewhere(copy));
+
+    private static VerdictFact ViewOf(ClusterFacts cluster)
+    {
+        var (state, summary) = cluster switch
+        {
+            { Status: null } => (Holds, Message.Of("fact-view-recorded", "The answer is about a recorded state of the cluster.")),
+            { Status: { Replica: not "member" } status } => (Outdated, Message.Of(
+                "health-not-joined", $"{status.Node:node} has not joined the cluster, so its view may be outdated.")),
+            { IsLimitedByAcls: true } when cluster.Cib.Status?.Elements().Any() != true => (Missing, Message.Of(
+                "fact-view-hidden", "Access control lists hide the state of the services from this user.")),
+            { Status: var status } => (Holds, Message.Of(
+                "fact-view-current", $"{status.Node:node} is a member, and gets the results of all members as they occur.")),
+        };
+        return new VerdictFact(FactKind.View, state, FactSource.Manager, summary) { Node = cluster.Status?.Node, AgeMs = 0 };
+    }
+
+    private static VerdictFact Activity(ServicePart part, FactState state, Message summary, ClusterNode? node = null) =>
+        new(FactKind.Active, state, FactSource.Agent, summary) { Resource = part.Id, Node = node?.Name };
+
+    // The cluster calls an instance started while it recovers, copies or waits. Only the server knows whether it takes writes.
+    private IEnumerable<VerdictFact> OfPrimary(JudgedService service)
+    {
+        if (!service.IsDatabase || !service.Parts.Exists(part => part.NeedsPromotion)) yield break;
+        var database = databases.FirstOrDefault(database => database.Name == service.Name);
+        var isUnseen = !cluster.State.HasQuorum || service.Instances.Exists(instance =>
+            instance.CurrentRole == Role.Promoted && instance.ActiveNodes.Any(IsOutOfSight));
+        var (state, summary) = database switch
+        {
+            null => (Missing, Message.Of("fact-database-unasked", $"The servers of {service.Name:resource} cannot be asked here.")),
+            { Condition: DatabaseCondition.Protected or DatabaseCondition.Degraded } => (Holds, Message.Of(
+                "fact-database-serves", $"The primary of {service.Name:resource} on {database.Primary:node} accepts writes.")),
+            { Condition: DatabaseCondition.Unknown } => (Missing, database.Verdict),
+            { Primary: null } when isUnseen => (Missing, Message.Of(
+                "fact-primary-unseen", $"{service.Name:resource} has no primary on the nodes that can be reached.")),
+            _ => (Fails, database.Verdict),
+        };
+        yield return new VerdictFact(FactKind.Primary, state, FactSource.Database, summary)
+        {
+            Resource = service.Name,
+            Node = database?.Primary,
+            AgeMs = state == Holds ? _watch.AgeOfPrimary(service) : null,
+        };
+    }
+
+    /// <summary>The facts about the instance with the best evidence, since one working instance is enough.</summary>
+    private List<VerdictFact> OfPart(ServicePart part)
+    {
+        var places = part.Instances.Where(instance => !part.NeedsPromotion || instance.CurrentRole == Role.Promoted)
+            .SelectMany(instance => instance.ActiveNodes, (instance, node) => OfInstance(part, instance, node))
+            .ToList();
+        if (places.Find(facts => Conclusions.AnswerOf(facts) == VerdictAnswer.Yes) is { } sound) return sound;
+        if (AwaitedCopyOf(part) is { } copy) return [Activity(part, Missing, CopyWaits.Describe(copy), copy.Node)];
+        return places.Find(facts => Conclusions.AnswerOf(facts) == VerdictAnswer.Unknown)
+            ?? places.FirstOrDefault()
+            ?? [OfAbsence(part)];
+    }
+
+    private List<VerdictFact> OfInstance(ServicePart part, ClusterResource instance, ClusterNode node)
+    {
+        if (JudgedService.HostsOf(instance).FirstOrDefault(IsOutOfSight) is { } lost)
+        {
+            var unseen = Message.Of(
+                "health-service-on-lost-node", $"{part.Id:resource} was on the lost node {lost:node}, so it is unknown whether it runs.");
+            return [Activity(part, Missing, unseen, lost)];
+        }
+
+        var (state, summary) = instance switch
+        {
+            { PendingTask: "start" } => (Fails, Message.Of("fact-starting", $"{part.Id:resource} is starting on {node:node}.")),
+            { IsFailed: true } when HasFailedStop(instance, node) => (Missing, Message.Of(
+                "fact-stop-failed", $"The stop of {part.Id:resource} on {node:node} has failed, so it is unknown whether it runs.")),
+            { IsFailed: true } => (Fails, Message.Of("fact-failed", $"{part.Id:resource} has failed on {node:node}.")),
+            { PendingTask: "stop" or "demote" or "promote" or "migrate_to" or "migrate_from" } => (Missing, Message.Of(
+                "fact-changing", $"The cluster is changing the state of {part.Id:resource} on {node:node}.")),
+            _ when part.NeedsPromotion => (Holds, Message.Of("fact-promoted", $"{part.Id:resource} is promoted on {node:node}.")),
+            _ => (Holds, Message.Of("fact-started", $"{part.Id:resource} is started on {node:node}.")),
+        };
+        var activity = Activity(part, state, summary, node);
+        if (state != Holds) return [activity];
+        var watch = _watch.Of(part.Id, instance, node);
+        return [activity with { AgeMs = watch[0].AgeMs }, .. watch];
+    }
+
+    private bool HasFailedStop(ClusterResource instance, ClusterNode node) => cluster.State.FailedOperations.Any(failure =>
+        failure.Task == "stop" && failure.Node == node && ResourceStatus.BaseId(failure.ResourceId) == ResourceFamily.ConfiguredId(instance));
+
+    private VerdictFact OfAbsence(ServicePart part)
+    {
+        if (!cluster.State.HasQuorum)
+        {
+            return Activity(part, Missing, Message.Of(
+                "fact-absent-without-quorum", $"{part.Id:resource} is down in this partition, which has no quorum and cannot see the others."));
+        }
+
+        var isManaged = part.Instances.Any(instance => instance.IsManaged);
+        var (state, summary) = (isManaged, part.NeedsPromotion) switch
+        {
+            (false, _) when cluster.IsBusy => (Missing, Message.Of(
+                "fact-being-probed", $"The cluster does not manage {part.Id:resource}, and may not have looked for it yet.")),
+            (_, true) => (Fails, Message.Of("health-service-unpromoted", $"{part.Id:resource} has no promoted instance.")),
+            (false, _) => (Fails, Message.Of("fact-last-seen-stopped", $"{part.Id:resource} was stopped when the cluster last looked.")),
+            _ => (Fails, Message.Of("fact-stopped", $"{part.Id:resource} is stopped.")),
+        };
+        return Activity(part, state, summary);
+    }
+}
