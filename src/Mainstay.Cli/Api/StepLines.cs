@@ -23,7 +23,9 @@ internal static class StepLines
         var name = step.Name.Split(' ');
 
         // Typed without its password, a command asks for it. That keeps it off the screen and out of the history.
-        var options = step.Options.Where(option => option.Key != "p").SelectMany(OptionWords);
+        var options = step.Options.Where(option => option.Key != "p")
+            .Select(option => masksSecrets ? KeyValuePair.Create(option.Key, EmbeddedSecrets.Hide(option.Value)) : option)
+            .SelectMany(OptionWords);
         IEnumerable<string> words = declaration switch
         {
             OwnCommand => ["mainstay", step.Name, .. operands],
