@@ -4,6 +4,7 @@ using Mainstay.Cli.Text.Hosts;
 using Mainstay.Operations.Changes;
 using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Logins;
+using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Pcs.Cluster;
 
@@ -11,7 +12,7 @@ namespace Mainstay.Cli.Commands.Pcs.Cluster;
 internal static class ClusterNodes
 {
     /// <summary><c>cluster node add NODE [addr=A]... [watchdog=P] [device=P]...</c>.</summary>
-    public static RequestHandler Add => RequestHandler.Of<AddNodeStep>(ReadAddition, RehearseAddition, RunAddition);
+    public static RequestHandler Add => RequestHandler.Of<AddNodeStep>(ReadNewNode, RehearseAddition, RunAddition);
 
     /// <summary><c>cluster node replace OLD NEW [addr=A]...</c>.</summary>
     public static RequestHandler Replace => RequestHandler.Of<AddNodeStep>(ReadReplacement, RehearseAddition, RunAddition);
@@ -82,6 +83,22 @@ internal static class ClusterNodes
         var node = ReadNode(session, args);
         var start = session.Options.Has("start") ? ClusterServices.ReadStart(session, [node.Name]) : null;
         return new AddNodeStep(node, Replaced: null, StartsAtBoot: session.Options.Has("enable"), start);
+    }
+
+    // A preview that first introduces the host only reads this step, and needs the warning too.
+    private static AddNodeStep ReadNewNode(PcsSession session, IReadOnlyList<string> args)
+    {
+        var addition = ReadAddition(session, args);
+        if (session.IsPcs || session.Store.Load().Document is not { } cib) return addition;
+        var node = addition.Node.Name;
+        var means = new FencingMeans(cib, session.Context.Now.ToUnixTimeSeconds());
+        var isCovered = means.AllowsWatchdogs || means.Devices.Any(device => device.IsMeans && device.Covers(node) != false);
+        if (isCovered || !means.IsEnabled) return addition;
+        session.Emit(Report.Warning(
+            "new-node-not-fenced",
+            $"no fence device covers {node:node}, so its services could not be recovered after its loss: run "
+            + $"'mainstay fencing setup' when it has joined"));
+        return addition;
     }
 
     private static AddNodeStep ReadReplacement(PcsSession session, IReadOnlyList<string> args)
