@@ -25,6 +25,8 @@ EXCUSES = {
         "A running cluster refuses any schema but the one that it has.",
     "POST /host-checks, POST /reports":
         "They only read.",
+    "POST /tasks/*/answer":
+        "The nemesis types the guided commands. The host script wizard-forms.long answers them in a browser.",
     "mainstay health accept, mainstay health unaccept":
         "They would hide the findings that the nemesis judges. The host script health.txt runs them.",
     "mainstay database create, mainstay database switchover, mainstay database rebuild":

@@ -86,6 +86,8 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         },
         Own<IReadOnlyList<TaskView>>("tasks", "/tasks", "The caller's recent tasks on this node"),
         Own<TaskView>("task", "/tasks/{name}", "One task", "wait"),
+        new("answer", "POST", "/tasks/{name}/answer", Read, typeof(TaskView), "Answers the question of an interactive task")
+            { IsChange = true, Body = typeof(TaskAnswer), Query = ["wait"] },
         new("keep", "POST", "/tasks/{name}/keep", Read, typeof(TaskView), "Confirms a change that waits for confirmation")
             { IsChange = true },
         new("takeBack", "POST", "/tasks/{name}/take-back", Read, typeof(TaskView),

@@ -129,6 +129,9 @@ public static class ApiCodes
     /// <summary>A <c>PUT</c> or <c>DELETE</c> has failed after it had changed the configuration as asked.</summary>
     public const string Stored = "stored";
 
+    /// <summary>The task does not wait for an answer to this question.</summary>
+    public const string NotAsked = "not-asked";
+
     /// <summary>A later change stands in the way of an undo.</summary>
     public const string UndoConflict = "undo-conflict";
 
@@ -142,7 +145,7 @@ public static class ApiCodes
         VersionConflict, UndoConflict, PreconditionFailed, VersionMissing, TooMany, Internal, ClusterDown, Unreachable,
         UndoImpossible, SignInReasons.ProviderFailed, "command-unknown", "usage", "option-missing", "option-unknown",
         "value-invalid", "rule-invalid", "agent-missing", "configuration-invalid", "not-on-trial", "host-failed",
-        "command-failed", "actions-failed", "outcome-unknown", "take-back-failed",
+        "command-failed", "actions-failed", "outcome-unknown", "take-back-failed", NotAsked,
     ];
 
     /// <summary>The HTTP status of a refusal.</summary>
@@ -153,7 +156,7 @@ public static class ApiCodes
         ScopeMissing or AclDenied or CrossSite => 403,
         NotFound => 404,
         MethodNotAllowed => 405,
-        AlreadyExists or VersionConflict or UndoConflict => 409,
+        AlreadyExists or VersionConflict or UndoConflict or NotAsked => 409,
         PreconditionFailed => 412,
         VersionMissing => 428,
         TooMany => 429,

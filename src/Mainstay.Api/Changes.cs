@@ -78,6 +78,11 @@ public sealed record ChangeRequest
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WaitAfterKeep { get; init; }
 
+    /// <summary>The caller answers the questions of guided commands. It is sent only if set.</summary>
+    [Description("For a task only: the caller answers the questions of guided commands, and approves their plans.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Interactive { get; init; }
+
     /// <summary>Asks for <see cref="ChangePreview.Safety"/>. It is sent only if set.</summary>
     [Description("For a preview only: compares the safety before and after the change, and marks needless moves.")]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
@@ -166,9 +171,13 @@ public sealed record TaskView
     [Description("The name of the task on the node that runs it.")]
     public string Id { get; set; } = "";
 
-    /// <summary><c>running</c>, <c>on-trial</c>, <c>succeeded</c>, <c>failed</c> or <c>taken-back</c>.</summary>
-    [Description("'running', 'on-trial', 'succeeded', 'failed' or 'taken-back'.")]
+    /// <summary>One of <see cref="TaskStates"/>.</summary>
+    [Description("'running', 'on-trial', 'succeeded', 'failed' or 'taken-back'. An interactive task can also be 'asking'.")]
     public string State { get; set; } = TaskStates.Running;
+
+    /// <summary>What the task waits for in the state <c>asking</c>.</summary>
+    [Description("What the task waits for in the state 'asking'.")]
+    public TaskQuestion? Question { get; set; }
 
     /// <summary>Whether the state is <c>failed</c> only because a query has answered no.</summary>
     [Description("Whether the state is 'failed' only because a query has answered no.")]
@@ -209,6 +218,9 @@ public static class TaskStates
     /// <summary>Its commands run.</summary>
     public const string Running = "running";
 
+    /// <summary>A command waits for the answer to a question.</summary>
+    public const string Asking = "asking";
+
     /// <summary>It is applied, and waits to be kept.</summary>
     public const string OnTrial = "on-trial";
 
@@ -220,4 +232,7 @@ public static class TaskStates
 
     /// <summary>The configuration is as before.</summary>
     public const string TakenBack = "taken-back";
+
+    /// <summary>Whether a task in a state has not ended.</summary>
+    public static bool IsOpen(string state) => state is Running or Asking or OnTrial;
 }

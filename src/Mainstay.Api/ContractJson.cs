@@ -34,6 +34,7 @@ namespace Mainstay.Api;
 [JsonSerializable(typeof(SessionView))]
 [JsonSerializable(typeof(SharedChange))]
 [JsonSerializable(typeof(SignInRequest))]
+[JsonSerializable(typeof(TaskAnswer))]
 [JsonSerializable(typeof(TokenRequest))]
 [JsonSerializable(typeof(WhyView))]
 [JsonSerializable(typeof(WorkOrder))]

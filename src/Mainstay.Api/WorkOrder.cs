@@ -23,6 +23,9 @@ public sealed record WorkOrder(
     /// <summary>The word before a task that has only the reports and the output since the last line.</summary>
     public const string Progress = "progress";
 
+    /// <summary>The word before a <see cref="TaskQuestion"/>. The next line of input is its <see cref="TaskAnswer"/>.</summary>
+    public const string Question = "question";
+
     /// <summary>The operation that returns the text of <c>/metrics</c>.</summary>
     public const string Metrics = "metrics";
 

@@ -44,7 +44,8 @@ public sealed class RouteWalkTests : IAsyncLifetime
             GET /api/v1/resources/{name}/activity, GET /api/v1/history/placements, GET /api/v1/routines,
             GET /api/v1/incidents/acknowledgements, GET /api/v1/hosts, GET /api/v1/databases,
             GET /api/v1/commands, GET /api/v1/clusters, POST /api/v1/previews, !POST /api/v1/tasks, GET /api/v1/tasks,
-            GET /api/v1/tasks/{name}, !POST /api/v1/tasks/{name}/keep, !POST /api/v1/tasks/{name}/take-back
+            GET /api/v1/tasks/{name}, !POST /api/v1/tasks/{name}/keep, !POST /api/v1/tasks/{name}/take-back,
+            !POST /api/v1/tasks/{name}/answer
             """),
         (Readers, ForEachCollection("GET PATH, GET PATH/{name}")),
         ("member limited admin hacluster", ForEachCollection("!PUT PATH/{name}, !DELETE PATH/{name}")),

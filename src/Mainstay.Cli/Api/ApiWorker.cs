@@ -4,6 +4,7 @@ using Mainstay.Cli.Commands.Pcs.Metrics;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Trust;
 using Mainstay.Operations.Api;
+using Mainstay.Operations.Guided;
 using Mainstay.Operations.History;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Sessions;
@@ -91,10 +92,29 @@ internal sealed class ApiWorker(TextWriter output) : IAnswerSink
             DefaultUser = HostPermissions.Superuser,
         };
         var authored = context.With(name => name == StopNote.CallerVariable ? order.Caller : context.Environment(name), author);
+        if (order is { Operation: "start", Change.Interactive: true })
+        {
+            authored = authored.With(authored.Environment, new TaskDialogue(question => Ask(question, context.In)));
+        }
+
         var commands = new ChangeCommands(toolbox, order.WantsProgress ? SendProgress : null);
         var session = new ApiSession(authored, commands, order.User, order.Scopes);
         _mask = new AnswerMask(session, order);
         new OrderHandler(session, order, context, this).Serve();
+    }
+
+    // If the node agent is gone, the command ends as after a cancellation.
+    private string? Ask(TaskQuestion question, TextReader input)
+    {
+        try
+        {
+            WriteLine(WorkOrder.Question, question);
+            return input.ReadLine() is { } line ? ContractJson.Read<TaskAnswer>(line).Value : null;
+        }
+        catch (IOException)
+        {
+            return null;
+        }
     }
 
     private void SendProgress(TaskView news)

@@ -21,6 +21,7 @@ internal sealed class AgentOperations(
         ["signOut"] = (agent, request) => agent.SignOutAsync(request),
         ["tasks"] = (agent, request) => Task.FromResult(agent.ListTasks(request)),
         ["task"] = (agent, request) => agent.FollowTaskAsync(request),
+        ["answer"] = (agent, request) => agent.AnswerQuestionAsync(request),
         ["keep"] = (agent, request) => agent.EndTrialAsync(request, keeps: true),
         ["takeBack"] = (agent, request) => agent.EndTrialAsync(request, keeps: false),
         ["tokens"] = (agent, _) => Task.FromResult(ApiAnswer.Of(agent._credentials.Tokens)),
@@ -80,6 +81,19 @@ internal sealed class AgentOperations(
 
     private async Task<ApiAnswer> FollowTaskAsync(ApiRequest request) =>
         ApiAnswer.Of(await tasks.WaitAsync(request.Caller, request.Name, request.WaitTime(), request.Aborted));
+
+    private async Task<ApiAnswer> AnswerQuestionAsync(ApiRequest request)
+    {
+        var timeout = request.WaitTime();
+        var answer = await request.ReadAsync<TaskAnswer>();
+        var question = tasks.Answer(request.Caller, request.Name, answer);
+        var task = await tasks.WaitAsync(request.Caller, request.Name, timeout, request.Aborted);
+
+        // Any typed text may be a secret, so the log has only decisions.
+        var subject = question.Kind == QuestionKind.Plan ? "plan" : question.Text.Code;
+        var shown = answer.Value is null ? "cancelled" : question.IsDecision() ? answer.Value : "answered";
+        return ApiAnswer.Of(task) with { AuditDetail = $"({subject}: {shown})" };
+    }
 
     private async Task<ApiAnswer> EndTrialAsync(ApiRequest request, bool keeps)
     {

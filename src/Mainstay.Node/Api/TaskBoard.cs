@@ -10,6 +10,8 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
 {
     private const int OpenMax = 32;
     private const int KeptMax = 200;
+    private const int AnswerLengthMax = 4096;
+    private const int AnswerMinutesMax = 15;
     private readonly List<Entry> _entries = [];
     private readonly Lock _gate = new();
     private int _open;
@@ -52,6 +54,46 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
         view = await WaitAsync(entry, TaskStates.Running, TimeSpan.FromMinutes(4), cancellation);
         if (view.State != TaskStates.Failed) return view;
         throw new ApiException([.. view.Reports.SkipWhile(report => report.Code != ApiCodes.Kept)]);
+    }
+
+    /// <summary>Passes an answer to the command that waits for it.</summary>
+    /// <returns>The question that it answers.</returns>
+    public TaskQuestion Answer(Caller caller, string id, TaskAnswer answer)
+    {
+        var entry = Find(caller, id);
+        lock (_gate)
+        {
+            // The number keeps a repeated "yes" from answering the next question too.
+            if (entry.View.Question is not { } question || question.Number != answer.Question)
+            {
+                throw new ApiException(ApiCodes.NotAsked, Message.Of(
+                    "task-not-asking", $"the task does not wait for an answer to question {answer.Question:number}: read it again"));
+            }
+
+            CheckAnswer(question, answer.Value);
+            PassOn(entry, answer);
+            return question;
+        }
+    }
+
+    private static void CheckAnswer(TaskQuestion question, string? value)
+    {
+        if (question.IsDecision() && value is not (null or TaskAnswer.Yes or TaskAnswer.No))
+        {
+            throw new ApiException(ApiCodes.InvalidRequest, Message.Of("answer-not-decision", "answer this question with 'yes' or 'no'"));
+        }
+
+        // A fence agent reads one parameter from each line, so a line break would add a parameter.
+        if (value is null || (value.Length <= AnswerLengthMax && !value.Any(char.IsControl))) return;
+        throw new ApiException(ApiCodes.InvalidRequest, Message.Of(
+            "answer-not-line", $"an answer must be one line of at most {AnswerLengthMax:limit} characters, without control characters"));
+    }
+
+    private static void PassOn(Entry entry, TaskAnswer answer)
+    {
+        entry.Patience?.Dispose();
+        entry.Worker.Send(ContractJson.Write(answer));
+        entry.Show(entry.View with { State = TaskStates.Running, Question = null });
     }
 
     private static ApiException NotOnTrial(TaskView view) =>
@@ -98,7 +140,7 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
             }
 
             using var worker = workers.Start(order with { WantsProgress = true });
-            while (entry?.View.State is null or TaskStates.Running or TaskStates.OnTrial)
+            while (entry is null || TaskStates.IsOpen(entry.View.State))
             {
                 var (word, json) = await worker.ReadAsync(CancellationToken.None) ?? throw Worker.Ended();
                 entry ??= new Entry(caller, worker) { OnlyReads = word == WorkOrder.Reading };
@@ -106,6 +148,12 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
                 {
                     var news = ContractJson.Read<TaskView>(json);
                     lock (_gate) entry.Progress.Add(news);
+                    continue;
+                }
+
+                if (word == WorkOrder.Question)
+                {
+                    Ask(entry, ContractJson.Read<TaskQuestion>(json));
                     continue;
                 }
 
@@ -127,11 +175,30 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
 
             // The progress is the only record of how far a dead worker got.
             var last = ViewOf(entry);
-            Note(entry, last with { State = TaskStates.Failed, Reports = [.. last.Reports, .. reports] });
+            Note(entry, last with { State = TaskStates.Failed, Question = null, Reports = [.. last.Reports, .. reports] });
         }
         finally
         {
             Interlocked.Decrement(ref _open);
+        }
+    }
+
+    private void Ask(Entry entry, TaskQuestion question)
+    {
+        lock (_gate)
+        {
+            entry.Show(entry.View with { State = TaskStates.Asking, Question = question });
+            var limit = TimeSpan.FromMinutes(AnswerMinutesMax);
+            entry.Patience = clock.CreateTimer(_ => GiveUp(entry, question), state: null, limit, Timeout.InfiniteTimeSpan);
+        }
+    }
+
+    // A forgotten question would keep its process and its slot for ever, and its plan would grow stale.
+    private void GiveUp(Entry entry, TaskQuestion question)
+    {
+        lock (_gate)
+        {
+            if (entry.View.Question?.Number == question.Number) PassOn(entry, new TaskAnswer(question.Number, Value: null));
         }
     }
 
@@ -143,13 +210,11 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
             if (entry.View.Id.Length == 0) _entries.Add(entry);
             if (_entries.Count > KeptMax)
             {
-                _entries.Remove(_entries.First(one => one.View.State is not (TaskStates.Running or TaskStates.OnTrial)));
+                _entries.Remove(_entries.First(one => !TaskStates.IsOpen(one.View.State)));
             }
 
             entry.Progress = new TaskProgress();
-            var changed = entry.Changed;
-            (entry.View, entry.Changed) = (view, new(TaskCreationOptions.RunContinuationsAsynchronously));
-            changed.SetResult();
+            entry.Show(view);
         }
     }
 
@@ -161,11 +226,23 @@ internal sealed class TaskBoard(HostPaths paths, WorkerPool workers, Auditor aud
 
         public bool OnlyReads { get; init; }
 
-        public TaskView View { get; set; } = new();
+        public TaskView View { get; private set; } = new();
 
         public TaskProgress Progress { get; set; } = new();
 
-        public TaskCompletionSource Changed { get; set; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        public TaskCompletionSource Changed { get; private set; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        /// <summary>Cancels the open question when its time is over.</summary>
+        public ITimer? Patience { get; set; }
+
+        /// <summary>Sets the state, and wakes those who wait for a change.</summary>
+        public void Show(TaskView view)
+        {
+            var changed = Changed;
+            View = view;
+            Changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            changed.SetResult();
+        }
 
         // Only a caller with the rights to start the task may read it. A token with the same name may have fewer scopes
         // than the user.

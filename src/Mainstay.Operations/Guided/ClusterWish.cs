@@ -11,6 +11,9 @@ public sealed record ClusterWish(SetupPlan Plan, SetupChoices Choices)
     /// <summary>Whether the invitations of other hosts are fetched through ssh.</summary>
     public bool UsesSsh { get; init; } = true;
 
+    /// <summary>Whether the command asks for the password of hacluster before it asks for invitations.</summary>
+    public bool AsksForPassword { get; init; }
+
     /// <summary>The shell command that replaces <c>ssh</c>, or null.</summary>
     public string? RemoteShell { get; init; }
 }

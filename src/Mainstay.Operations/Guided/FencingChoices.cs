@@ -1,3 +1,4 @@
+using Mainstay.Api;
 using Mainstay.Hosts.Setup;
 using Mainstay.Operations.Fencing;
 using Mainstay.Platform.Watchdog;
@@ -6,9 +7,6 @@ namespace Mainstay.Operations.Guided;
 
 /// <summary>What one host has said about its machine and its watchdog.</summary>
 internal sealed record SurveyedHost(string Name, MachineSurvey Machine, WatchdogReport Watchdog);
-
-/// <summary>A way of fencing, and what the hosts say about it.</summary>
-internal sealed record FencingChoice(string Method, bool IsUsable, Message Reason);
 
 /// <summary>Works out which ways of fencing the hosts can use.</summary>
 /// <param name="hosts">The members.</param>
@@ -38,9 +36,9 @@ internal sealed class FencingChoices(IReadOnlyList<SurveyedHost> hosts, bool isT
     }
 
     /// <summary>All ways, with the better ones first.</summary>
-    public List<FencingChoice> All() => [OfBoards(), .. OfPlatform(), OfWatchdogs(), OfDisks()];
+    public List<QuestionChoice> All() => [OfBoards(), .. OfPlatform(), OfWatchdogs(), OfDisks()];
 
-    public FencingChoice OfWatchdogs()
+    public QuestionChoice OfWatchdogs()
     {
         if (WatchdogProblem is { } problem) return new(Watchdog, IsUsable: false, problem);
         return isTwoNode
@@ -65,7 +63,7 @@ internal sealed class FencingChoices(IReadOnlyList<SurveyedHost> hosts, bool isT
 
     private static Message Names(IEnumerable<SurveyedHost> some) => Message.Join(ListStyle.And, some.Select(host => host.Name));
 
-    private FencingChoice OfBoards()
+    private QuestionChoice OfBoards()
     {
         var without = hosts.Where(host => !host.Machine.HasBmc).ToList();
         return without.Count == 0
@@ -73,9 +71,9 @@ internal sealed class FencingChoices(IReadOnlyList<SurveyedHost> hosts, bool isT
             : new(Ipmi, IsUsable: false, Message.Of("fencing-bmc-none", $"No management board (BMC) was found in {Names(without):hosts}."));
     }
 
-    private List<FencingChoice> OfPlatform()
+    private List<QuestionChoice> OfPlatform()
     {
-        var choices = new List<FencingChoice>();
+        var choices = new List<QuestionChoice>();
         foreach (var alike in hosts.GroupBy(host => host.Machine.Kind))
         {
             foreach (var (agent, platform) in AgentsFor(alike.Key))
@@ -92,7 +90,7 @@ internal sealed class FencingChoices(IReadOnlyList<SurveyedHost> hosts, bool isT
         return [new("hypervisor", IsUsable: false, none)];
     }
 
-    private FencingChoice OfDisks()
+    private QuestionChoice OfDisks()
     {
         if (SharedDisks.Count == 0) return new(Sbd, IsUsable: false, Message.Of("fencing-disk-none", "No shared disk was found."));
         var disks = Message.Join(ListStyle.And, SharedDisks);

@@ -96,9 +96,15 @@ public sealed class GuidedCreation(HostSession session, ClusterWish wish, ISetup
         if (strangers.Count > 0)
         {
             var hosts = Message.Join(ListStyle.And, strangers);
-            yield return wish.UsesSsh
-                ? Message.Of("create-plan-ssh", $"Introduce this host to {hosts:hosts} through ssh. Only then can they be checked.")
-                : Message.Of("create-plan-invite", $"Introduce this host to {hosts:hosts} by invitations. Only then can they be checked.");
+            yield return wish switch
+            {
+                { AsksForPassword: true } => Message.Of(
+                    "create-plan-password", $"Introduce this host to {hosts:hosts} by a password. Only then can they be checked."),
+                { UsesSsh: true } => Message.Of(
+                    "create-plan-ssh", $"Introduce this host to {hosts:hosts} through ssh. Only then can they be checked."),
+                _ => Message.Of(
+                    "create-plan-invite", $"Introduce this host to {hosts:hosts} by invitations. Only then can they be checked."),
+            };
         }
 
         if (!hasRun)

@@ -99,25 +99,21 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
         var used = _cluster.Means.Devices.Where(device => device.IsMeans).Select(device => device.Agent);
         if (used.Distinct(StringComparer.Ordinal).ToList() is [var present]) return present;
         var all = choices.All();
-        session.Emit(Report.Info("fencing-choices", "What these hosts can use:"));
-        foreach (var choice in all)
-        {
-            var method = choice.Method.PadRight(all.Max(other => other.Method.Length));
-            session.Emit(choice.IsUsable
-                ? Report.Info("fencing-choice-usable", $"  {method:method}  yes  {choice.Reason:reason}")
-                : Report.Info("fencing-choice-unusable", $"  {method:method}  no   {choice.Reason:reason}"));
-        }
-
-        session.Emit(Report.Info(
-            "fencing-other-agents", "A host cannot see a power switch. For such a device, name its agent from 'mainstay stonith list'."));
 
         // Without a person or parameters, only watchdogs can be set up.
         var needsNothing = !dialogue.CanAsk && wish is { Parameters.Count: 0, Map.Count: 0 };
-        var best = all.Find(choice => choice.IsUsable && (!needsNothing || choice.Method == FencingChoices.Watchdog))?.Method;
-        var question = best is null
-            ? Message.Of("fencing-ask-method", "Method or fence agent")
-            : Message.Of("fencing-ask-method-or", $"Method or fence agent [{best:method}]");
-        return dialogue.Ask(question) ?? best ?? throw CommandFailure.Of(
+        var best = all.Find(choice => choice.IsUsable && (!needsNothing || choice.Value == FencingChoices.Watchdog))?.Value;
+        var question = new TaskQuestion(QuestionKind.Choice, Message.Of("fencing-ask-method", "Method or fence agent"))
+        {
+            Choices = all,
+            Others = InstalledAgents.Open(_context).Types(AgentStandard.Stonith, provider: ""),
+            Proposal = best,
+            Heading = Message.Of("fencing-choices", "What these hosts can use:"),
+            Hint = Message.Of(
+                "fencing-other-agents",
+                "A host cannot see a power switch. For such a device, name its agent from 'mainstay stonith list'."),
+        };
+        return dialogue.Choose(question) ?? best ?? throw CommandFailure.Of(
             "fencing-method-missing", "name a method or a fence agent, as in 'mainstay fencing setup ipmi'; --help has examples");
     }
 

@@ -4,7 +4,7 @@ using Mainstay.Operations.Logins;
 
 namespace Mainstay.Operations.Guided;
 
-/// <summary>Gets the invitation of another host through the administrator's ssh, or has the administrator paste it.</summary>
+/// <summary>Gets a token for another host: by a password, or by an invitation that ssh fetches or the administrator pastes.</summary>
 internal sealed class HostIntroduction(HostSession session, ClusterWish wish, ISetupDialogue dialogue)
 {
     private const string InviteScript = "PATH=$PATH:/usr/sbin; [ $(id -u) = 0 ] || set -- sudo -n; exec \"$@\" mainstay host invite";
@@ -13,14 +13,14 @@ internal sealed class HostIntroduction(HostSession session, ClusterWish wish, IS
     public bool IsIntroduced(string host) => Peers.Try(host, name => session.Peers.Call(name, "check_auth")).Failure is null;
 
     /// <summary>Introduces one host after the other, because ssh may ask questions.</summary>
-    public void Introduce(IEnumerable<string> hosts)
+    public void Introduce(List<string> hosts)
     {
         var logins = new HostLogins(session)
         {
             OnAuthorized = host => session.Emit(Report.Info("create-authorized", $"{host.Name:host}: Authorized")),
         };
         var missing = new List<string>();
-        foreach (var host in hosts)
+        foreach (var host in wish.AsksForPassword ? LogIn(logins, hosts) : hosts)
         {
             if ((FetchInvitation(host) ?? AskForInvitation(host)) is { } invited) logins.Join(invited, invited.Token!);
             else missing.Add(host);
@@ -41,6 +41,41 @@ internal sealed class HostIntroduction(HostSession session, ClusterWish wish, IS
         if (!values.Contains("invitation") || !values.Contains("fingerprint")) return null;
         var invited = HostLogins.HostAt(host, values["addr"].LastOrDefault(address));
         return invited with { Token = values["invitation"].Last(), Fingerprint = values["fingerprint"].Last() };
+    }
+
+    /// <summary>Asks for passwords until all hosts have accepted one or the answer is empty. Returns the other hosts.</summary>
+    private List<string> LogIn(HostLogins logins, List<string> hosts)
+    {
+        UseOwnAddress();
+        while (hosts.Count > 0 && dialogue.Ask(AskForPassword(hosts), isSecret: true) is { } password)
+        {
+            try
+            {
+                var places = hosts.ConvertAll(host => HostLogins.HostAt(host, AddressOf(host)));
+                logins.LogIn(places, () => new HostCredentials(HostPermissions.Superuser, password));
+                return [];
+            }
+            catch (CommandFailure failure)
+            {
+                foreach (var report in failure.Reports) session.Emit(Report.Warning("create-login-failed", $"{report.Message:reason}"));
+
+                // The hosts may have different passwords.
+                hosts = hosts.FindAll(host => !IsIntroduced(host));
+            }
+        }
+
+        return hosts;
+    }
+
+    private static Message AskForPassword(List<string> hosts) => Message.Of(
+        "create-ask-password", $"Password of hacluster on {Message.Join(ListStyle.And, hosts):hosts}, or nothing to use invitations");
+
+    // Whoever gives addresses may have names that the other hosts cannot resolve.
+    private void UseOwnAddress()
+    {
+        var name = wish.Plan.Nodes.Select(node => node.Name).First(session.Peers.IsLocal);
+        var own = session.Peers.StartAgent(name);
+        if (own.Address == name) session.Peers.Known.Change([own with { Address = AddressOf(name) }]);
     }
 
     private string AddressOf(string host) => wish.Plan.Nodes.Find(node => node.Name == host).Addresses?[0] ?? host;

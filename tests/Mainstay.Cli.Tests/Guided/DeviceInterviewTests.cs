@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
+using Mainstay.Api;
 using Mainstay.Hosts.Setup;
 using Mainstay.Operations.Guided;
 using Mainstay.Scheduler;
@@ -21,6 +22,10 @@ public sealed class DeviceInterviewTests : ISetupDialogue
     bool ISetupDialogue.CanAsk => false;
 
     string? ISetupDialogue.Ask(Message question, bool isSecret) => null;
+
+    string? ISetupDialogue.Choose(TaskQuestion question) => null;
+
+    bool ISetupDialogue.Agrees(Message question) => false;
 
     bool ISetupDialogue.Approve(IReadOnlyList<Message> plan, Message verdict) => throw new NotSupportedException();
 

@@ -54,6 +54,9 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
 
     public CancellationToken Cancellation { get; set; }
 
+    /// <summary>Further stand-ins for the commands.</summary>
+    public List<object> StandIns { get; } = [];
+
     public IEnumerable<string> Standby => s_nodes.Where(node => Attribute(node, "standby") == "on");
 
     public IEnumerable<XElement> Constraints => Store.Read().Descendants("rsc_location");
@@ -72,7 +75,7 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
         var context = new ToolContext(
             "mainstay", text, text, TextReader.Null, Lookup, TerminalFacts.Plain, () => Cancellation)
         {
-            StandIns = [this, Store, new PlayedHosts(this, new RoutineDriver(node, process, ""))],
+            StandIns = [this, Store, new PlayedHosts(this, new RoutineDriver(node, process, "")), .. StandIns],
             Clock = this,
         };
         Processes.Add(process);

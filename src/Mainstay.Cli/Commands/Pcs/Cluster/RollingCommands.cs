@@ -1,3 +1,4 @@
+using Mainstay.Cli.Commands.Pcs.Guided;
 using Mainstay.Cli.Text.Hosts;
 using Mainstay.Operations.Changes;
 using Mainstay.Operations.Records;
@@ -10,14 +11,14 @@ internal static class RollingCommands
 {
     /// <summary><c>cluster rolling restart [NODE...]</c>.</summary>
     public static int Restart(PcsSession session, IReadOnlyList<string> args) =>
-        Begin(session, new RoutineRequest(RoutineKind.Restart, args));
+        BeginApproved(session, new RoutineRequest(RoutineKind.Restart, args));
 
     /// <summary><c>cluster rolling reboot [NODE...]</c>.</summary>
     public static int Reboot(PcsSession session, IReadOnlyList<string> args) =>
-        Begin(session, new RoutineRequest(RoutineKind.Reboot, args));
+        BeginApproved(session, new RoutineRequest(RoutineKind.Reboot, args));
 
     /// <summary><c>cluster rolling run COMMAND [NODE...]</c>.</summary>
-    public static int Run(PcsSession session, IReadOnlyList<string> args) => Begin(session, ReadRun(session, args));
+    public static int Run(PcsSession session, IReadOnlyList<string> args) => BeginApproved(session, ReadRun(session, args));
 
     /// <summary>The preview of <see cref="Restart"/>.</summary>
     public static StepRequest PlanRestart(PcsSession session, IReadOnlyList<string> args) =>
@@ -71,8 +72,7 @@ internal static class RollingCommands
     public static StepRequest Plan(PcsSession session, RoutineRequest request)
     {
         var routine = Control(session).Rehearse(WithOptions(session, request));
-        var nodes = Message.Join(ListStyle.Commas, routine.Nodes);
-        session.Emit(Report.Info("preview-routine-nodes", $"The work takes these steps on one node at a time ({nodes:nodes}):"));
+        session.Emit(new Report(ReportSeverity.Info, DescribeOrder(routine)));
         foreach (var (index, step) in RoutinePlan.Steps(routine).Index())
         {
             session.Emit(Report.Info("preview-routine-step", $"  {index + 1:number}. {RoutinePlan.Describe(step):step}"));
@@ -80,6 +80,22 @@ internal static class RollingCommands
 
         return new BeginRoutineStep(routine);
     }
+
+    // Released scripts expect no question on a terminal, so only an interactive task is asked.
+    private static int BeginApproved(PcsSession session, RoutineRequest request)
+    {
+        if (Dialogues.OfTask(session) is not { } dialogue) return Begin(session, request);
+        var routine = Control(session).Rehearse(WithOptions(session, request));
+        var steps = Message.Join(ListStyle.Commas, RoutinePlan.Steps(routine).Select(RoutinePlan.Describe));
+        List<Message> plan = [Message.Of("rolling-plan-steps", $"{DescribeOrder(routine):order} {steps:steps}.")];
+        if (request.Command is { } command) plan.Add(Message.Of("rolling-plan-command", $"Run as root on each node: {command:command}"));
+        var verdict = Message.Of("rolling-verdict", "caution. Each service on these nodes moves, which interrupts it briefly.");
+        return dialogue.Approve(plan, verdict) ? Begin(session, request) : 0;
+    }
+
+    private static Message DescribeOrder(RoutineRecord routine) => Message.Of(
+        "preview-routine-nodes",
+        $"The work takes these steps on one node at a time ({Message.Join(ListStyle.Commas, routine.Nodes):nodes}):");
 
     private static RoutineRequest ReadRun(PcsSession session, IReadOnlyList<string> args)
     {

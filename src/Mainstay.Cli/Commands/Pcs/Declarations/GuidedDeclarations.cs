@@ -10,7 +10,7 @@ internal static class GuidedDeclarations
     public static PcsCommand CreateCluster => new("cluster create", "NAME (NODE [addr=ADDRESS]...)...", GuidedCommands.CreateCluster)
     {
         Summary = "Turn hosts that have the package into a running cluster",
-        Permission = CommandPermission.LocalOnly,
+        Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ChangesHosts,
         Description = """
             Run it on one of the nodes. It introduces the hosts to each other through your ssh, which checks their host
@@ -22,7 +22,9 @@ internal static class GuidedDeclarations
         Options =
         [
             Valued("arbiter", "HOST", "Let this further host decide which half of the nodes goes on. It needs the package too."),
-            Valued("remote-shell", "COMMAND", "Use this instead of ssh, as in 'ssh -l admin'. That user needs sudo without a password."),
+            Valued("remote-shell", "COMMAND", "Use this instead of ssh, as in 'ssh -l admin'. That user needs sudo without a password.")
+                with { Access = OptionAccess.LocalOnly },
+            Flag("ask-password", "Do not try ssh, and ask for the password of hacluster. The node agents of the hosts must run."),
             Flag("no-ssh", "Do not try ssh, and ask for invitations."),
             Flag("without-watchdog", "Do not switch self-fencing on, even if the hosts have watchdogs."),
             Flag("force", "Go on in spite of failed checks. This stops and replaces any cluster that the hosts belong to."),
@@ -35,7 +37,7 @@ internal static class GuidedDeclarations
         "fencing setup", "[watchdog | ipmi | sbd | AGENT] [NAME=VALUE...]", GuidedCommands.SetUpFencing)
     {
         Summary = "Find, test and configure a way to cut off a failed node",
-        Permission = CommandPermission.LocalOnly,
+        Permission = CommandPermission.Hosts,
         Effect = CommandEffect.ChangesHosts,
         Description = """
             Without a method, the command says what the hosts can use, and asks. NAME=VALUE gives a parameter of the fence
@@ -47,7 +49,8 @@ internal static class GuidedDeclarations
         Options =
         [
             Valued("map", "NODE=VALUE,...", "The plug of each node, or the address of its management board."),
-            Valued("password-file", "FILE", "Read the password from the first line of this file. A dash means standard input."),
+            Valued("password-file", "FILE", "Read the password from the first line of this file. A dash means standard input.")
+                with { Access = OptionAccess.LocalOnly },
             Valued("nodes", "NODE,...", "Set the device up only for these nodes."),
             Flag("drill", "Then reset each other node whose fencing is not proven yet. --yes alone resets nothing."),
             .. Approval,

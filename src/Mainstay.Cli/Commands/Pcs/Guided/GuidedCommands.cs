@@ -17,15 +17,17 @@ internal static class GuidedCommands
         RequireRealCluster(session);
         var options = session.Options;
         options.CheckExclusive("no-ssh", "remote-shell");
+        options.CheckExclusive("ask-password", "remote-shell");
         var plan = SetupSyntax.Parse(session, args);
         plan.UsesQuarantine = true;
         var wish = new ClusterWish(plan, new SetupChoices { WithoutWatchdog = options.Has("without-watchdog") })
         {
             Arbiter = options["arbiter"],
-            UsesSsh = !options.Has("no-ssh"),
+            UsesSsh = !options.Has("no-ssh") && !options.Has("ask-password"),
+            AsksForPassword = options.Has("ask-password"),
             RemoteShell = options["remote-shell"],
         };
-        new GuidedCreation(session.Hosts, wish, new TerminalDialogue(session)).Run();
+        new GuidedCreation(session.Hosts, wish, Dialogues.Of(session)).Run();
         return 0;
     }
 
@@ -34,7 +36,7 @@ internal static class GuidedCommands
     {
         RequireRealCluster(session);
         var wish = ReadFencing(session, args);
-        var dialogue = new TerminalDialogue(session);
+        var dialogue = Dialogues.Of(session);
         GuidedFencing fencing;
 
         // The hosts must no longer be claimed when the drill begins.
@@ -65,7 +67,7 @@ internal static class GuidedCommands
             From = options["from"],
             Nodes = ListOf(options["nodes"]),
         };
-        new ServiceProtection(session.Hosts, wish, new TerminalDialogue(session)).Run();
+        new ServiceProtection(session.Hosts, wish, Dialogues.Of(session)).Run();
         return 0;
     }
 
@@ -74,7 +76,7 @@ internal static class GuidedCommands
     {
         if (args is not [var name]) throw new UsageFailure();
         RequireRealCluster(session);
-        new ServiceRelease(session.Hosts, new TerminalDialogue(session)).Run(name);
+        new ServiceRelease(session.Hosts, Dialogues.Of(session)).Run(name);
         return 0;
     }
 

@@ -1,3 +1,4 @@
+using Mainstay.Api;
 using Mainstay.Cli.Text.Hosts;
 using Mainstay.Operations.Guided;
 
@@ -22,7 +23,23 @@ internal sealed class TerminalDialogue(PcsSession session) : ISetupDialogue
         return string.IsNullOrEmpty(answer) ? null : answer;
     }
 
-    /// <summary>Whether the answer to a question is yes.</summary>
+    public string? Choose(TaskQuestion question)
+    {
+        if (question.Heading is { } heading) session.Emit(new Report(ReportSeverity.Info, heading));
+        foreach (var choice in question.Choices)
+        {
+            var method = choice.Value.PadRight(question.Choices.Max(other => other.Value.Length));
+            session.Emit(choice.IsUsable
+                ? Report.Info("fencing-choice-usable", $"  {method:method}  yes  {choice.Reason:reason}")
+                : Report.Info("fencing-choice-unusable", $"  {method:method}  no   {choice.Reason:reason}"));
+        }
+
+        if (question.Hint is { } hint) session.Emit(new Report(ReportSeverity.Info, hint));
+        return Ask(question.Proposal is { } proposal
+            ? Message.Of("guided-ask-or", $"{question.Text:question} [{proposal:proposal}]")
+            : question.Text);
+    }
+
     public bool Agrees(Message question) =>
         Ask(Message.Of("guided-yes-or-no", $"{question:question} [y/N]"))?.ToLowerInvariant() is "y" or "yes";
 
