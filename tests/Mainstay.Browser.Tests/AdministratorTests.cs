@@ -77,16 +77,49 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_fencing_wizard_tests_the_device_before_it_is_made()
+    public async Task The_fencing_wizard_asks_the_questions_of_its_command_and_outlives_its_page()
+    {
+        var folder = (await demo.Api().GetAsync<ConfigurationView>("/configuration")).Objects.First(one => one.Id == "fence").Parameters["directory"];
+        await demo.RunAsync("property set", "stonith-enabled=false");
+        await demo.RunAsync("stonith delete", "fence");
+        var page = await demo.SignInAsync();
+        await page.VisitAsync("wizards");
+        await page.PressAsync("Begin: Set up fencing");
+        await page.PressAsync("Continue");
+        await page.Field("Method or fence agent *").FillAsync("fence_mainstay_process");
+        await page.CheckBothWidthsAsync("fencing-choice");
+        await page.PressAsync("Continue");
+        await AnswerAsync("(directory)", folder);
+        foreach (var node in new[] { "node1", "node2", "node3" }) await AnswerAsync("Plug of " + node, node);
+        await Expect(page.Locator("[data-asks=plan]")).ToContainTextAsync("Switch fencing on");
+        await Expect(page.Modal()).ToContainTextAsync("The login works");
+        await page.CheckBothWidthsAsync("fencing-plan");
+        Assert.DoesNotContain((await demo.Api().GetAsync<ClusterView>("/state")).Resources, resource => resource.Kind == "fence-device");
+
+        await page.ReloadAsync();
+        await page.UntilLiveAsync();
+        await page.PressAsync("Carry the plan out");
+        await Expect(page.Locator("[data-asks=yes-no]")).ToContainTextAsync("Prove it now?");
+        await page.CheckBothWidthsAsync("fencing-banner");
+        await page.PressAsync("No");
+        await demo.UntilAsync(state => state.Resources.Any(resource => resource is { Kind: "fence-device", State: "started" }));
+
+        async Task AnswerAsync(string question, string answer)
+        {
+            await Expect(page.GetByLabel(question)).ToBeFocusedAsync();
+            await page.Keyboard.TypeAsync(answer + "\n");
+        }
+    }
+
+    [Fact]
+    public async Task The_form_of_a_device_tests_it_before_it_is_made()
     {
         var folder = (await demo.Api().GetAsync<ConfigurationView>("/configuration")).Objects.First(one => one.Id == "fence").Parameters["directory"];
         var page = await demo.SignInAsync();
-        await page.VisitAsync("wizards");
-        await page.PressAsync("Begin: Fence device");
+        await page.VisitAsync("fencing");
+        await page.PressAsync("Add a device by hand");
         await page.Field("Name *").FillAsync("second");
-        await page.Field("Kind").SelectOptionAsync("other");
         await page.Field("Agent *").FillAsync("stonith:fence_mainstay_process");
-        await page.PressAsync("Continue");
         await page.Field("directory *").FillAsync(folder + "/nowhere");
         await page.PressAsync("Preview");
         await Expect(page.Modal().GetByRole(AriaRole.Alert).First).ToContainTextAsync("device 'second' reports that node1 is off, but it runs");
@@ -97,7 +130,6 @@ public sealed class AdministratorTests(Demo demo) : IAsyncLifetime
         var download = await page.RunAndWaitForDownloadAsync(() => page.GetByRole(AriaRole.Link, new() { Name = "Download" }).ClickAsync());
         Assert.StartsWith("primitive second stonith:fence_mainstay_process", await File.ReadAllTextAsync((await download.PathAsync())!));
         await page.ApplyAsync();
-        await page.VisitAsync("fencing");
         await page.PressAsync("Test: second");
         await Expect(page.Locator("[data-task=succeeded]")).ToContainTextAsync("node3: power is on");
     }

@@ -5,7 +5,7 @@ namespace Mainstay.Browser.Tests;
 
 /// <summary>
 /// What the demo's nodes cannot do. <c>lab/fixtures/vm-wizards.sh</c>, <c>vm-situations.sh</c> and the host scripts
-/// <c>remote-forms.long</c> and <c>database-forms.long</c> prepare the hosts, and run these tests.
+/// <c>wizard-forms.long</c>, <c>remote-forms.long</c> and <c>database-forms.long</c> prepare the hosts, and run these tests.
 /// </summary>
 public sealed class RealHostTests : IAsyncLifetime
 {
@@ -40,9 +40,49 @@ public sealed class RealHostTests : IAsyncLifetime
     }
 
     [Fact(Explicit = true)]
+    public async Task The_guided_commands_lead_from_bare_hosts_to_an_updated_cluster()
+    {
+        await CreateClusterAsync();
+        await _page.PressAsync("Next: Set up fencing");
+        await SetUpFencingAsync();
+
+        await _page.PressAsync("Next: Protect a service");
+        await _page.Field("Units of systemd *").FillAsync("nginx");
+        await _page.Field("Address of the service").FillAsync("10.77.0.100");
+        await _page.CheckBothWidthsAsync("guided-protect");
+        await ApprovePlanAsync("Disable nginx.service at boot on n1 and n2", "guided-protect-plan");
+        await AwaitSuccessAsync();
+        await _page.CloseDialogAsync();
+
+        await _page.VisitAsync("nodes");
+        await _page.PressAsync("Add a node");
+        await _page.Field("Name *").FillAsync("n3");
+        await _page.Field("Password of hacluster there").FillAsync("secret");
+        await _page.PressAsync("Preview");
+        await Expect(_page.Modal()).ToContainTextAsync("no fence device covers n3");
+        await _page.ApplyButton().ClickAsync();
+        await AwaitSuccessAsync();
+        await Expect(_page.Modal()).ToContainTextAsync("no fence device covers n3");
+        await _page.PressAsync("Next: Set up fencing");
+        await ApprovePlanAsync("n3:n3", "guided-fencing-new-node");
+        await _page.PressAsync("No");
+        await AwaitSuccessAsync();
+        await _page.CloseDialogAsync();
+
+        await _page.VisitAsync("wizards");
+        await _page.CheckBothWidthsAsync("guided-cards");
+        await _page.PressAsync("Begin: Update the hosts");
+        await _page.Field("Shell command *").FillAsync("echo done >/run/updated");
+        await _page.Field("Nodes").SelectOptionAsync("n2");
+        await ApprovePlanAsync("Run as root on each node: echo done >/run/updated", "guided-update-plan");
+        await AwaitSuccessAsync();
+    }
+
+    [Fact(Explicit = true)]
     public async Task The_wizards_start_MariaDB_on_DRBD_and_a_mirrored_disk()
     {
         await _page.VisitAsync("wizards");
+        await _page.Locator("[data-advanced] > summary").ClickAsync();
         await _page.PressAsync("Begin: MariaDB");
         await _page.PressAsync("Continue");
         await _page.Field("DRBD resource").FillAsync("db");
@@ -72,7 +112,7 @@ public sealed class RealHostTests : IAsyncLifetime
     {
         await _page.VisitAsync("routines");
         await _page.PressAsync("Begin: Rolling restart");
-        await _page.PressAsync("Preview");
+        await _page.PressAsync("Continue");
         await _page.ApplyButton().ClickAsync();
         await _page.CloseDialogAsync();
         await Expect(_page.Locator("[data-routine=running]")).ToBeVisibleAsync();
@@ -166,6 +206,53 @@ public sealed class RealHostTests : IAsyncLifetime
         await _page.CheckBothWidthsAsync("real-hosts-link-and-arbiter");
     }
 
+    private async Task CreateClusterAsync()
+    {
+        await _page.VisitAsync("wizards");
+        await _page.PressAsync("Begin: Set up a cluster");
+        await _page.Field("Name of the cluster *").FillAsync("shop");
+        await _page.PressAsync("Add: Nodes");
+        await _page.Entry("Nodes 2").GetByLabel("Name *").FillAsync("n2");
+        await _page.CheckBothWidthsAsync("guided-create");
+        await ApprovePlanAsync("migration-threshold=3", "guided-create-plan");
+
+        var password = _page.Modal().GetByLabel("Password of hacluster on n2");
+        await password.FillAsync("wrong");
+        await password.PressAsync("Enter");
+        await Expect(_page.Modal()).ToContainTextAsync("password is incorrect");
+        await Expect(password).ToBeFocusedAsync();
+        await _page.CheckBothWidthsAsync("guided-create-password");
+        await password.FillAsync("secret");
+        await password.PressAsync("Enter");
+        await AwaitSuccessAsync();
+        await Expect(_page.Modal()).ToContainTextAsync("The cluster shop runs on n1 and n2.");
+        await Expect(_page.Modal()).Not.ToContainTextAsync(new Regex("fingerprint|incorrect"));
+        await _page.CheckBothWidthsAsync("guided-create-done");
+    }
+
+    private async Task SetUpFencingAsync()
+    {
+        await _page.PressAsync("Continue");
+        await _page.Field("Method or fence agent *").FillAsync("fence_locked");
+        await _page.CheckBothWidthsAsync("guided-fencing-choice");
+        await _page.PressAsync("Continue");
+        await _page.Modal().Locator("[type=password]").FillAsync("switch-secret");
+        await ApprovePlanAsync("Keep the password as a secret", "guided-fencing-plan");
+        await Expect(_page.Modal()).ToContainTextAsync("Prove it now?");
+        await _page.CheckBothWidthsAsync("guided-fencing-drill");
+        await _page.PressAsync("No");
+        await AwaitSuccessAsync();
+    }
+
+    private async Task ApprovePlanAsync(string line, string picture)
+    {
+        await _page.PressAsync("Continue");
+        await Expect(_page.Locator("[data-asks=plan], [data-task=failed]")).ToBeVisibleAsync();
+        Assert.Contains(line, await _page.Modal().InnerTextAsync());
+        await _page.CheckBothWidthsAsync(picture);
+        await _page.ApplyButton().ClickAsync();
+    }
+
     private async Task FillDiskAsync(string device, string mountPoint)
     {
         await _page.Field("Device *").FillAsync(device);
@@ -183,9 +270,14 @@ public sealed class RealHostTests : IAsyncLifetime
     private async Task ApplyAsync()
     {
         await _page.ApplyButton().ClickAsync();
+        await AwaitSuccessAsync();
+        await _page.CloseDialogAsync();
+    }
+
+    private async Task AwaitSuccessAsync()
+    {
         var task = _page.Modal().Locator("[data-task=succeeded], [data-task=failed]");
         await Expect(task).ToBeVisibleAsync();
         Assert.True(await task.GetAttributeAsync("data-task") == "succeeded", await _page.Modal().InnerTextAsync());
-        await _page.CloseDialogAsync();
     }
 }

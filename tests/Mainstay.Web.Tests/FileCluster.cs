@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.IO.Pipelines;
 using System.Net;
 using System.Text;
@@ -52,6 +53,12 @@ internal sealed class FileCluster : HttpMessageHandler
     /// <summary>Answers for operations that a file cannot give, as JSON.</summary>
     public Dictionary<string, string> Answers { get; } = [];
 
+    /// <summary>The operations that never answer.</summary>
+    public HashSet<string> Silent { get; } = [];
+
+    /// <summary>The bodies of the requests until now, each with the name of its operation.</summary>
+    public ConcurrentQueue<(string Operation, string Body)> Sent { get; } = [];
+
     public string Text => Do("crm", "configure", "save", "-");
 
     private string CibPath => Path.Combine(_folder.FullName, "cib.xml");
@@ -74,9 +81,11 @@ internal sealed class FileCluster : HttpMessageHandler
         var (segments, query) = (request.RequestUri!.AbsolutePath.Split('/')[3..], HttpUtility.ParseQueryString(request.RequestUri.Query));
         var operation = ApiOperation.All.First(one => one.Method == request.Method.Method && one.Matches(segments));
         if (operation.Name == "events") return new HttpResponseMessage { Content = new StreamContent(_events.Reader.AsStream()) };
+        if (Silent.Contains(operation.Name)) return await new TaskCompletionSource<HttpResponseMessage>().Task;
         var arguments = operation.Query.Where(name => query[name] is not null).ToDictionary(name => name, name => query[name]!);
         foreach (var (name, segment) in operation.PathParameters()) arguments[name] = Uri.UnescapeDataString(segments[segment]);
         var body = request.Content is null ? null : await request.Content.ReadAsStringAsync(cancellationToken);
+        if (body is not null) Sent.Enqueue((operation.Name, body));
         var change = operation.Body == typeof(ChangeRequest) ? ContractJson.Read<ChangeRequest>(body!) : null;
         var order = new WorkOrder(operation.Name, arguments, "hacluster", ApiScopes.Of(Role), change) { Body = body };
         var answer = operation.Name switch

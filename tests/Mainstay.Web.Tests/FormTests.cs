@@ -14,14 +14,12 @@ public sealed class FormTests : IDisposable
     public void Dispose() => _cluster.Dispose();
 
     [Theory]
-    [InlineData("web", "address=192.0.2.10/24|server=nginx", "www-address www-server")]
-    [InlineData("web", "address=192.0.2.10|configfile=/etc/x.conf", "www-address www-server")]
     [InlineData("filesystem", Disk, "data")]
     [InlineData("nfs", Disk + "|address=192.0.2.10/24|clientspec=192.0.2.0/24", "nfs-disk nfs-server nfs-tracker nfs-export nfs-address")]
     [InlineData("database", "address=192.0.2.10/24", "db-server db-address")]
     [InlineData("mariadb", Disk + "|address=192.0.2.10/24|datadir=/srv/my data/mysql", "mariadb-files mariadb-address mariadb-server")]
-    [InlineData("fencing", "id=bmc|node=n1|parameter:ip=192.0.2.1|parameter:password=a b", "bmc")]
-    [InlineData("fencing", "id=pdu|kind=fence_apc_snmp|targets=n1:3 n2|parameter:ip=192.0.2.1", "pdu")]
+    [InlineData("fencing", "id=bmc|device=fence_ipmilan|node=n1|parameter:ip=192.0.2.1|parameter:password=a b", "bmc")]
+    [InlineData("fencing", "id=pdu|device=stonith:fence_apc_snmp|targets=n1:3 n2|parameter:ip=192.0.2.1", "pdu")]
     [Suite(Suite.Host)]
     public async Task A_wizard_and_its_file_make_the_same(string wizard, string answers, string started)
     {
@@ -29,7 +27,7 @@ public sealed class FormTests : IDisposable
         var state = await _cluster.Client.GetAsync<ClusterView>("/state");
         var services = new ServiceForms(s_words, state);
         ChangeForm[] forms =
-            [services.WebServer(), services.FileSystem(), services.Nfs(), services.Database(), services.MariaDb(), new FencingForms(s_words, state).Device()];
+            [services.FileSystem(), services.Nfs(), services.Database(), services.MariaDb(), new FencingForms(s_words, state).DeviceByHand()];
         var preview = await ApplyAsync(forms.First(form => form.FileName == wizard + ".crm"), answers);
         Assert.Equal(started.Split(' '), preview.Moves.Where(move => move.Action == "start").Select(move => move.Subject).Distinct());
 
@@ -40,7 +38,6 @@ public sealed class FormTests : IDisposable
     }
 
     [Theory]
-    [InlineData("web", "address=10.77.0.100/24|server=nginx")]
     [InlineData("filesystem", "device=none|directory=/srv/my data|fstype=tmpfs")]
     [InlineData("database", "address=10.77.0.101/24|programs=/usr/lib/postgresql/15/bin")]
     [Suite(Suite.Host)]
@@ -48,7 +45,7 @@ public sealed class FormTests : IDisposable
     {
         SkipWithoutAgents();
         var services = new ServiceForms(s_words, await _cluster.Client.GetAsync<ClusterView>("/state"));
-        var preview = await ApplyAsync(new[] { services.WebServer(), services.FileSystem(), services.Database() }.First(form => form.FileName == wizard + ".crm"), answers);
+        var preview = await ApplyAsync(new[] { services.FileSystem(), services.Database() }.First(form => form.FileName == wizard + ".crm"), answers);
         var file = Path.Combine(Repository.Root, "tests", "Mainstay.Lab.Tests", "Hosts", "Scripts", $"wizard-{wizard}.crm");
         Assert.Equal(await File.ReadAllTextAsync(file), preview.File);
     }
@@ -82,24 +79,10 @@ public sealed class FormTests : IDisposable
     [InlineData("fence_redfish")]
     public async Task A_management_board_fences_only_the_node_that_is_chosen_for_it(string kind)
     {
-        var form = new FencingForms(s_words, await _cluster.Client.GetAsync<ClusterView>("/state")).Device();
-        Assert.True(form.Fields(Filled(form, "kind=" + kind)).Single(field => field.Name == "node").IsRequired);
+        var form = new FencingForms(s_words, await _cluster.Client.GetAsync<ClusterView>("/state")).DeviceByHand();
+        Assert.True(form.Fields(Filled(form, "device=stonith:" + kind)).Single(field => field.Name == "node").IsRequired);
         Assert.Equal("", Filled(form, "")["node"]);
-        Assert.Equal(["bmc", kind, "pcmk_host_list=n2"], form.Change(Filled(form, $"id=bmc|kind={kind}|node=n2")).Steps![0].Arguments);
-    }
-
-    [Fact]
-    [Suite(Suite.Host)]
-    public async Task The_parameters_that_a_kind_of_device_asks_for_are_its_agents()
-    {
-        SkipWithoutAgents();
-        var form = new FencingForms(s_words, new ClusterView()).Device();
-        foreach (var kind in form.Fields(form.Initial).First(field => field.Name == "kind").Choices!.SkipLast(1))
-        {
-            var values = Filled(form, "kind=" + kind);
-            var known = (await _cluster.Client.GetAsync<AgentView>("/agents/" + form.Agent!(values))).Parameters.Select(one => FormValues.Parameter + one.Name);
-            Assert.Empty(form.Fields(values).Select(field => field.Name).Except(["id", "kind", "node", "targets", .. known]));
-        }
+        Assert.Equal(["bmc", kind, "pcmk_host_list=n2"], form.Change(Filled(form, $"id=bmc|device={kind}|node=n2")).Steps![0].Arguments);
     }
 
     [Fact]
@@ -308,12 +291,19 @@ public sealed class FormTests : IDisposable
     {
         var state = await StateAsync();
         var forms = new HostForms(s_words, state);
+        var guided = new GuidedForms(s_words, state);
         var routines = new RoutineForms(s_words, state);
         var fencing = new FencingForms(s_words, state);
         (ChangeForm Form, string Answers, string Commands)[] cases =
         [
-            (forms.Setup(), "id=c|nodes.0.name=n1|nodes.0.addresses=10.0.0.1 10.1.0.1|nodes.1.name=n2|password=p w",
-                "pcs host auth n1 addr=10.0.0.1 n2 -u hacluster\npcs cluster setup c n1 addr=10.0.0.1 addr=10.1.0.1 n2 --start --wait --enable\n"),
+            (guided.CreateCluster(), "id=c|nodes.0.name=n1|nodes.0.addresses=10.0.0.1 10.1.0.1|nodes.1.name=n2|arbiter=q|watchdogs=false",
+                "pcs cluster create c n1 addr=10.0.0.1 addr=10.1.0.1 n2 --arbiter=q --ask-password --without-watchdog\n"),
+            (guided.SetUpFencing(), "", "pcs fencing setup\n"),
+            (guided.SetUpFencing(), "method=ipmi|nodes=n1 n2|parameters.0.name=lanplus|parameters.0.value=0|map.0.name=n1|map.0.value=a",
+                "pcs fencing setup ipmi lanplus=0 --nodes=n1,n2 --map=n1=a\n"),
+            (guided.Protect(), "units=php nginx|address=192.0.2.10|from=n2|nodes=n1, n2",
+                "pcs protect php nginx --address=192.0.2.10 --from=n2 --nodes=n1,n2\n"),
+            (guided.UpdateHosts(), "command=apt-get -y upgrade|reboot=true", "pcs cluster rolling run 'apt-get -y upgrade' --reboot\n"),
             (forms.AddNode(), "id=n3|addresses=10.0.0.3", "pcs cluster node add n3 addr=10.0.0.3 --start --wait --enable\n"),
             (forms.AddRemoteNode(), "id=edge", "pcs cluster node add-remote edge --wait\n"),
             (forms.AddRemoteNode(), "id=edge|addresses=10.0.0.7|password=p w",
@@ -327,7 +317,7 @@ public sealed class FormTests : IDisposable
             (forms.Link(1), "link_priority=5", "pcs cluster link update 1 options link_priority=5\n"),
             (fencing.EnableSbd(), "disks.0.name=/dev/a|SBD_WATCHDOG_TIMEOUT=5", "pcs stonith sbd enable device=/dev/a SBD_WATCHDOG_TIMEOUT=5\n"),
             (fencing.InitializeSbd(), "disks.0.name=/dev/a", "pcs stonith sbd device setup device=/dev/a --yes\n"),
-            (routines.Rolling(), "failback=true", "pcs cluster rolling restart --return\n"),
+            (guided.RestartNodes(), "return=true", "pcs cluster rolling restart --return\n"),
             (routines.FencingDrill(), "node=n2", "pcs drill n2 --yes\n"),
             (routines.FailoverDrill(), "service=g|probe=192.0.2.1:80", "pcs drill failover g probe=192.0.2.1:80 --yes\n"),
             (forms.Confirm("n1"), "", "pcs stonith confirm n1 --yes\n"),
@@ -338,12 +328,25 @@ public sealed class FormTests : IDisposable
     [Fact]
     public async Task A_cluster_from_the_browser_moves_a_service_that_keeps_failing()
     {
-        var form = new HostForms(s_words, await StateAsync()).Setup();
+        var form = new GuidedForms(s_words, await StateAsync()).CreateCluster();
 
         var preview = await _cluster.Client.PreviewAsync(form.Change(Filled(form, "id=c|nodes.0.name=n1|nodes.1.name=n2")));
 
-        Assert.Contains(" c n1 n2", preview.Pcs);
-        KnownFault.Expect("browser-setup-lacks-defaults", () => Assert.Matches("cluster create|migration-threshold", preview.Pcs));
+        // This command sets migration-threshold and the other defaults, and 'cluster setup' does not.
+        Assert.StartsWith("pcs cluster create c n1 n2", preview.Pcs);
+    }
+
+    [Theory]
+    [InlineData("n1 n2", true)]
+    [InlineData("n1 n2 n3", false)]
+    public async Task The_preview_of_a_new_node_says_if_no_device_covers_it(string covered, bool warns)
+    {
+        _cluster.Do("resource", "update", "power", "pcmk_host_list=" + covered);
+        var form = new HostForms(s_words, await StateAsync()).AddNode();
+
+        var preview = await _cluster.Client.PreviewAsync(form.Change(Filled(form, "id=n3|password=secret")));
+
+        Assert.Equal(warns, preview.Reports.Any(report => report is { Severity: "warning", Detail.Code: "new-node-not-fenced" }));
     }
 
     /// <summary>Answers are separated by bars. <c>list.2.field</c> is a field in the third row of a list.</summary>

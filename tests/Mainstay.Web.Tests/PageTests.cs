@@ -142,16 +142,6 @@ public sealed class PageTests : RenderingTests
         Assert.Empty(banner.FindAll("[data-banner]"));
     }
 
-    [Theory]
-    [InlineData("watchdog", "Add a service next")]
-    [InlineData(null, "Add a fence device")]
-    public async Task The_set_up_ends_with_the_next_step(string? means, string next)
-    {
-        var fencing = new NodeFencingView("n1", CanBeFenced: null, means is null ? [] : [means], ProvenAt: null);
-        await BeginAsync(state => state with { Health = state.Health! with { Fencing = [fencing] } });
-        Assert.Matches("(?s)runs on n1 and n2.*" + next, Render<SetupSummary>().Markup);
-    }
-
     [Fact]
     public async Task A_wrong_timeout_is_marked_at_its_field_and_a_right_one_is_a_plain_command()
     {

@@ -92,14 +92,39 @@ public sealed class SafetyVerdictTests : RenderingTests
         Assert.Equal(answer, new PlanVerdict(preview, Visitor.Words) { Present = new([clone]) }.OfChange().Answer);
     }
 
-    [Fact]
-    public async Task A_rolling_restart_shows_its_order_with_the_services()
+    [Theory]
+    [InlineData(true, null, "shop", "It is unknown how old the copy on n2 is")]
+    [InlineData(false, 30, "n2", "The copy on n2 is at least 30 s old.")]
+    public async Task An_act_that_loses_data_is_red_and_needs_a_typed_name(bool promotes, int? lag, string name, string age)
     {
-        await BeginAsync(state => state with { Node = "n1" });
-        var dialog = Dialog(new RoutineForms(Visitor.Words, Visitor.Feed.State).Rolling());
-        await dialog.Find("form").SubmitAsync();
-        var lines = dialog.FindAll("[data-outline] li").Select(line => line.TextContent);
-        Assert.Equal(["g will leave n2.", "n1 runs no service now."], lines);
+        await BeginAsync();
+        var copy = new DatabaseCopyView("n2", CopyActivity.Waiting, IsCandidate: false) { LagSeconds = lag };
+        var database = new DatabaseView("shop", "MySQL", "synchronous", DatabaseCondition.Waiting, Message.Verbatim("It waits."), [copy]);
+        var forms = new DatabaseForms(Visitor.Words, Visitor.Feed.State);
+
+        var dialog = Dialog(promotes ? forms.Promote(database, "n2") : forms.Rebuild(database, "n2"));
+
+        Assert.True(ApplyButton(dialog).HasAttribute("disabled"));
+        Assert.Single(dialog.FindAll("[data-verdict=error]"));
+        Assert.Contains(age, dialog.Find("[data-outline]").TextContent);
+        await Input(dialog, $"Type {name} to confirm").InputAsync("n1");
+        Assert.True(ApplyButton(dialog).HasAttribute("disabled"));
+        await Input(dialog, $"Type {name} to confirm").InputAsync(name);
+        Assert.False(ApplyButton(dialog).HasAttribute("disabled"));
+    }
+
+    [Theory]
+    [InlineData(true, 1)]
+    [InlineData(false, 0)]
+    public async Task A_blocked_action_is_listed_only_if_the_change_was_predicted(bool isPredicted, int rows)
+    {
+        await BeginAsync();
+        var stop = new PlannedMove("stop", "a", "n2", null, IsBlocked: true, []);
+        var preview = new ChangePreview("0.1", isPredicted, false, [stop], [], "", "", "", "", null);
+
+        var plan = Render<Parts.Plan>(parameters => parameters.Add(part => part.Preview, preview));
+
+        Assert.Equal(rows, plan.FindAll("[data-plan]").Count);
     }
 
     [Theory]
@@ -115,6 +140,6 @@ public sealed class SafetyVerdictTests : RenderingTests
         var steps =
             form.Change(form.Initial).Steps!.Select(step => string.Join(' ', step.Arguments!.Prepend(step.Command)));
         Assert.Equal(commands, string.Join(", ", steps));
-        Assert.Equal(["n2"], form.VouchedNodes);
+        Assert.Equal(["n2"], form.NamesToType!(form.Initial));
     }
 }

@@ -8,9 +8,6 @@ public sealed record FormSection(string Title)
 
     /// <summary>What is wrong with the answers in this section, given the resources that exist.</summary>
     public Func<FormValues, IReadOnlyList<ResourceDefinition>, IEnumerable<string>>? Objections { get; init; }
-
-    /// <summary>For a wizard: commands that check the answers before the next step.</summary>
-    public Func<FormValues, ChangeRequest>? Check { get; init; }
 }
 
 /// <summary>What a change does that the scheduler cannot plan.</summary>
@@ -31,6 +28,15 @@ public sealed record ChangeForm(string Title, Func<FormValues, IEnumerable<FormF
     /// <summary>Whether the sections are steps, and not tabs.</summary>
     public bool IsWizard { get; init; }
 
+    /// <summary>Whether the command asks its own questions and shows its own plan, in place of the preview.</summary>
+    public bool IsGuided { get; init; }
+
+    /// <summary>The scope that its commands need, if the form is shown to users who may lack it.</summary>
+    public string? Scope { get; init; }
+
+    /// <summary>What a user without the <see cref="Scope"/> can do instead.</summary>
+    public ChangeForm? Fallback { get; init; }
+
     /// <summary>Whether the change only edits the configuration, so that it can be applied together with others.</summary>
     public bool CanCollect { get; init; }
 
@@ -45,8 +51,8 @@ public sealed record ChangeForm(string Title, Func<FormValues, IEnumerable<FormF
     /// <summary>Whether the act destroys something, or ends a protection. Its button is red.</summary>
     public bool IsDangerous { get; init; }
 
-    /// <summary>The nodes for which the user gives their word, and whose names they have to type.</summary>
-    public IReadOnlyList<string> VouchedNodes { get; init; } = [];
+    /// <summary>For an act that loses data or can corrupt it: the names that the user has to type. The dialog is red.</summary>
+    public Func<FormValues, IEnumerable<string>>? NamesToType { get; init; }
 
     /// <summary>Describes the change if its preview has no plan.</summary>
     public Func<FormValues, ChangeOutline>? Outline { get; init; }
@@ -57,8 +63,8 @@ public sealed record ChangeForm(string Title, Func<FormValues, IEnumerable<FormF
     /// <summary>Adds to a text what others have changed since the form was opened.</summary>
     public Func<ChangeRequest, Task<ChangeRequest>>? MergeText { get; init; }
 
-    /// <summary>Whether the change creates the cluster, so that its dialog ends with the next step.</summary>
-    public bool CreatesCluster { get; init; }
+    /// <summary>The form that the dialog offers after its success, for the state that the cluster has then.</summary>
+    public Func<FormValues, ClusterView, ChangeForm?>? Next { get; init; }
 
     /// <summary>The stored definitions that the form was filled from.</summary>
     public FormBasis Basis { get; init; } = new();

@@ -23,12 +23,7 @@ public sealed class DatabaseForms(Words words, ClusterView state) : FormKit(word
                 new FormField("address", T("Address of the primary"), IsRequired: true),
                 new("read-address", T("Address for readers"))),
         ],
-        values =>
-        {
-            var given = s_options.Where(option => values.Optional(option) is not null);
-            var step = ChangeStep.Of("database create", values.Word("id")).With("yes");
-            return ChangeForm.Steps(given.Aggregate(step, (sofar, option) => sofar.With(option, values.Word(option))));
-        })
+        values => ChangeForm.Steps(WithOptions(ChangeStep.Of("database create", values.Word("id")).With("yes"), values, s_options)))
     {
         Introduction = T(
             "A running PostgreSQL, MariaDB or MySQL server gets standbys and an address. It then fails over and heals by itself."),
@@ -49,15 +44,20 @@ public sealed class DatabaseForms(Words words, ClusterView state) : FormKit(word
         ChangeForm.Dangerous(T("Rebuild"), ChangeStep.Of("database rebuild", database.Name, node).With("yes")) with
         {
             Act = T("Replace the data"),
-            Warning = T("The node cannot take over until its new copy has caught up."),
-            Outline = _ => new(T("{1} will get a new copy of {0}. Its old data will be moved aside.", database.Name, node)),
+            Warning = T("Commits that only {0} has will be missing in its new copy. It cannot take over until it has caught up.", node),
+            NamesToType = _ => [node],
+            Outline = _ => new(
+                T("{1} will get a new copy of {0}. Its old data will be moved aside.", database.Name, node), DescribeCopy(database, node)),
         };
 
     public ChangeForm Promote(DatabaseView database, string node) => ChangeForm.Dangerous(
         T("Promote and accept the loss"), ChangeStep.Of("database promote", database.Name, node).With("accept-data-loss").With("yes")) with
     {
         Warning = T("Do this only if no complete copy will return."),
-        Outline = _ => new(T("{1} will become the primary of {0}. The commits that it lacks will be lost.", database.Name, node)),
+        NamesToType = _ => [database.Name],
+        Outline = _ => new(
+            T("{1} will become the primary of {0}. The commits that it lacks will be lost.", database.Name, node),
+            [Words.Of(database.Verdict), .. DescribeCopy(database, node)]),
     };
 
     public ChangeForm Release(DatabaseView database) =>
@@ -66,4 +66,17 @@ public sealed class DatabaseForms(Words words, ClusterView state) : FormKit(word
             Warning = T("The addresses will be removed, and the database will no longer fail over."),
             Outline = _ => new(T("The primary of {0} will restart as a plain server, and its standbys will stop.", database.Name)),
         };
+
+    // Only a running primary measures the lag of a standby.
+    private List<string> DescribeCopy(DatabaseView database, string node)
+    {
+        var copy = database.Copies.FirstOrDefault(one => one.Node == node);
+        var age = copy?.LagSeconds switch
+        {
+            null => T("It is unknown how old the copy on {0} is, because it does not replicate now.", node),
+            0 => T("The copy on {0} is less than 3 s old.", node),
+            var seconds => T("The copy on {0} is at least {1} old.", node, Words.Duration(seconds.Value * 1000L)),
+        };
+        return copy?.Problem is { } problem ? [age, $"{node}: {Words.Of(problem)}"] : [age];
+    }
 }

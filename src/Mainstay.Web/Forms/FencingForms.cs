@@ -1,64 +1,41 @@
 namespace Mainstay.Web.Forms;
 
-/// <summary>Fence devices by their kind, levels, and sbd.</summary>
+/// <summary>Fence devices, levels, and sbd.</summary>
 public sealed class FencingForms(Words words, ClusterView state) : FormKit(words, state)
 {
-    private const string Other = "other";
-
-    private (string Agent, string Label, string[] Parameters)[] Kinds =>
-    [
-        ("fence_ipmilan", T("Management board (IPMI)"), ["ip", "username", "password", "lanplus"]),
-        ("fence_redfish", T("Management board (Redfish)"), ["ip", "username", "password", "ssl_insecure"]),
-        ("fence_apc_snmp", T("Power switch (APC)"), ["ip", "community"]),
-        ("fence_virsh", T("Virtual machines of libvirt"), ["ip", "username", "identity_file"]),
-        ("fence_vmware_rest", T("Virtual machines of VMware"), ["ip", "username", "password", "ssl_insecure"]),
-        ("fence_aws", T("Instances at AWS"), ["region", "access_key", "secret_key"]),
-        ("fence_sbd", T("Shared disk (sbd)"), ["devices"]),
-        (Other, T("Another agent"), []),
-    ];
-
     private FormField Disks =>
         FormField.List("disks", T("Disks"), _ => [new("name", T("Disk"), IsRequired: true) { Placeholder = "/dev/disk/by-id/…" }]);
 
+    /// <summary>The best way to add a device now. <c>fencing setup</c> needs all members online, and covers no other nodes.</summary>
     public ChangeForm Device()
     {
-        string Agent(FormValues values) => values["kind"] == Other ? values.Word("device") : "stonith:" + values["kind"];
+        var lacksOnlyRemote = State.Health?.Fencing.Where(node => node.Means.Count == 0).ToList() is [_, ..] uncovered
+            && !uncovered.Exists(node => Members.Exists(member => member.Name == node.Node));
+        var canGuide = Members.TrueForAll(node => node.State == "online") && !lacksOnlyRemote;
+        return canGuide ? new GuidedForms(Words, State).SetUpFencing() : DeviceByHand();
+    }
 
-        // Another agent is chosen from those that are installed, and it can be one that is built in.
-        static IEnumerable<HostNeed> Needs(FormValues values) => values["kind"] == Other ? [] : [new(HostNeedKind.Program, values["kind"])];
+    /// <summary><c>stonith create</c>, for what <c>fencing setup</c> does not cover.</summary>
+    public ChangeForm DeviceByHand()
+    {
         var agent = new FormField("device", T("Agent"), IsRequired: true, Kind: FieldKind.Agent);
         var owner = Node() with { Help = T("A management board controls only its own machine: create one device for each node.") };
         var targets = new FormField(
             "targets", T("Nodes that it fences"), true, T("node1 node2, or with their plugs or names at the device: node1:3 node2:4"));
         return new ChangeForm(
-            T("Fence device"),
-            values =>
-            [
-                Name(),
-                new("kind", T("Kind"))
-                {
-                    Choices = Kinds.Select(kind => kind.Agent),
-                    Named = name => Kinds.First(kind => kind.Agent == name).Label,
-                },
-                .. values["kind"] == Other ? [agent] : Array.Empty<FormField>(),
-                IsBoard(values) ? owner : targets,
-                .. In(1, Kinds.First(kind => kind.Agent == values["kind"]).Parameters.Select(Parameter)),
-            ],
+            T("Add a device by hand"),
+            values => [Name(), agent, IsBoard(values) ? owner : targets],
             values => ChangeForm.Steps(
-                ChangeStep.Of(
-                    "stonith create",
-                    [values.Word("id"), Agent(values).Split(':')[^1], Coverage(Targets(values)), .. values.GivenParameters]),
+                ChangeStep.Of("stonith create", [values.Word("id"), TypeOf(values), Coverage(Targets(values)), .. values.GivenParameters]),
                 ChangeStep.Of("property set", "stonith-enabled=true")))
         {
-            Introduction = T("The preview logs in to the device and asks for the power state of each node. It does not switch any node."),
-            Sections = [new(T("Device")) { Needs = Needs }, new(T("Login"))],
-            IsWizard = true,
+            Introduction = T("The preview asks the device for the power of each node. This form puts a password into the configuration."),
+            Scope = ApiScopes.Configure,
             Act = T("Add a device"),
-            Agent = Agent,
-            AgentSection = 1,
+            Agent = values => values.Word("device"),
             Test = values => ChangeStep.Of("stonith test", [values.Word("id"), .. Targets(values).Select(one => one.Split(':')[0])]),
             FileName = "fencing.crm",
-        }.With(("kind", Kinds[0].Agent), ("targets", string.Join(' ', NodeNames)));
+        }.With(("targets", string.Join(' ', NodeNames)));
     }
 
     /// <summary>A fencing level. It has no id if it is new.</summary>
@@ -118,6 +95,7 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
         Sections = [new("") { Needs = DiskNeeds }],
         Warning = T("This overwrites the beginning of each disk. Any data on these disks is lost."),
         IsDangerous = true,
+        NamesToType = values => values.Names("disks"),
     };
 
     public ChangeForm TestWatchdog() => new(
@@ -130,6 +108,7 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
         Outline = values => new(T("The watchdog will reset {0}.", values["node"]), ServicesLeaving(values["node"])),
         Act = T("Reset the host"),
         IsDangerous = true,
+        NamesToType = values => [values["node"]],
     };
 
     public ChangeForm TrustWatchdog() => new(
@@ -138,6 +117,7 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
         Warning = T("If the watchdog does not reset its host, services run twice, and data can be corrupted."),
         Outline = values => new(T("The cluster will rely on the watchdog of {0} without a test.", values["node"])),
         IsDangerous = true,
+        NamesToType = values => [values["node"]],
     };
 
     private static IEnumerable<string> DiskPairs(FormValues values) => values.Names("disks").Select(disk => "device=" + disk);
@@ -179,12 +159,11 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
 
     // A board answers "on" whichever node is asked for, so no test shows that it was given another's: fencing that one would then switch
     // off the wrong machine, and succeed.
-    private static bool IsBoard(FormValues values) => values["kind"] is "fence_ipmilan" or "fence_redfish";
+    private static bool IsBoard(FormValues values) => TypeOf(values) is "fence_ipmilan" or "fence_redfish";
+
+    private static string TypeOf(FormValues values) => values.Word("device").Split(':')[^1];
 
     private static string[] Targets(FormValues values) => values.Words(IsBoard(values) ? "node" : "targets");
-
-    private static FormField Parameter(string name) =>
-        new(FormValues.Parameter + name, name, Kind: name is "password" or "secret_key" or "community" ? FieldKind.Secret : FieldKind.Text);
 
     private static string Coverage(string[] targets) => Array.Exists(targets, target => target.Contains(':', StringComparison.Ordinal))
         ? "pcmk_host_map=" + string.Join(

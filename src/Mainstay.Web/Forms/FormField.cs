@@ -30,6 +30,9 @@ public sealed record FormField(string Name, string Label, bool IsRequired = fals
     /// <summary>A longer help, which is folded away.</summary>
     public string? Description { get; init; }
 
+    /// <summary>Whether few users need it, so that it is folded away.</summary>
+    public bool IsAdvanced { get; init; }
+
     /// <summary>The position of its tab or step in <see cref="ChangeForm.Sections"/>.</summary>
     public int Section { get; init; }
 

@@ -22,6 +22,15 @@ public abstract class FormKit(Words words, ClusterView state)
     protected static IEnumerable<FormField> In(int section, params IEnumerable<FormField> fields) =>
         fields.Select(field => field with { Section = section });
 
+    /// <summary>Folds fields away.</summary>
+    protected static IEnumerable<FormField> Advanced(params IEnumerable<FormField> fields) =>
+        fields.Select(field => field with { IsAdvanced = true });
+
+    /// <summary>Gives a step each of the fields that is filled, as the option of the same name.</summary>
+    protected static ChangeStep WithOptions(ChangeStep step, FormValues values, params string[] names) => names
+        .Where(name => values.Optional(name) is not null)
+        .Aggregate(step, (sofar, name) => sofar.With(name, values.Word(name)));
+
     /// <summary>The edit of an object that the form creates, if it has no id yet, or else changes.</summary>
     protected static ObjectEdit Put<T>(DefinitionKind kind, string? presentId, FormValues values, T definition)
         where T : ObjectDefinition

@@ -1,6 +1,6 @@
 namespace Mainstay.Web.Forms;
 
-/// <summary>A first cluster, its members, its links and its quorum device.</summary>
+/// <summary>The members of a cluster, its links and its quorum device.</summary>
 public sealed class HostForms(Words words, ClusterView state) : FormKit(words, state)
 {
     private FormField Password => new(
@@ -14,38 +14,6 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
     private FormField RemoteAddress => new(
         "addresses", T("Address"), Help: T("Leave it empty if the nodes can resolve the name."));
 
-    public ChangeForm Setup()
-    {
-        static List<string[]> Nodes(FormValues values) => values.Rows("nodes").ConvertAll(row => NodeOf(row, "name"));
-        var hosts = new FormSection(T("Hosts"))
-        {
-            Check = values => ChangeForm.Steps(
-                [.. Trust(values, Nodes(values)), ChangeStep.Of("doctor", Nodes(values).SelectMany(Addressed))]),
-        };
-        var nodes = FormField.List("nodes", T("Nodes"), _ => [Name("name"), Addresses]) with
-        {
-            Help = T("The next step authorizes these hosts with each other, and checks them. It does not set up anything."),
-        };
-        var name = Name() with { Help = T("If all hosts have a reliable watchdog, the set-up switches fencing by watchdog on.") };
-        return new ChangeForm(T("Set up a cluster"), _ => [nodes, Password, .. In(1, name)], values =>
-        {
-            var setup = ChangeStep.Of("cluster setup", [values.Word("id"), .. Nodes(values).SelectMany(Addressed)]);
-            return ChangeForm.Steps([.. Trust(values, Nodes(values)), setup.With("start").With("wait").With("enable")]);
-        })
-        {
-            Initial = new FormValues().WithNames("nodes", [State.Node]),
-            Sections = [hosts, new(T("Cluster"))],
-            IsWizard = true,
-            Introduction = T("Every host needs the package and a running node agent. Add a fence device next: nothing starts without one."),
-            FileName = "cluster.crm",
-            Act = T("Set up a cluster"),
-            CreatesCluster = true,
-            Outline = values => new(
-                T("These hosts will form the cluster {0}, and start it.", values.Word("id")),
-                Nodes(values).ConvertAll(DescribeLinks)),
-        };
-    }
-
     public ChangeForm AddNode() => new(T("Add a node"), _ => [Name(), Addresses, Password], values =>
     {
         var node = NodeOf(values, "id");
@@ -56,6 +24,9 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
         Outline = values => new(
             T("{0} will join the cluster, and services may move to it.", values.Word("id")),
             DescribeLinks(NodeOf(values, "id"))),
+        Next = (values, now) => now.Health?.Fencing.Any(node => node.Node == values.Word("id") && node.Means.Count == 0) == true
+            ? new GuidedForms(Words, now).SetUpFencing()
+            : null,
     };
 
     public ChangeForm RemoveNode(MemberView node)
@@ -208,7 +179,7 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
             Warning = T("If the node still runs, its resources will run twice, and data can be corrupted."),
             Act = T("Declare {0} off", node),
             IsDangerous = true,
-            VouchedNodes = [node],
+            NamesToType = _ => [node],
         };
 
     /// <summary>Gives quorum to the nodes that are on the ring with this one.</summary>
@@ -231,7 +202,7 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
         return ChangeForm.Dangerous(T("Continue with {0} alone", Words.Names(present)), [step]) with
         {
             Warning = T("If a missing node still runs, services can run twice, and data can be corrupted."),
-            VouchedNodes = missing,
+            NamesToType = _ => missing,
             Outline = _ => new(
                 T("{0} will get quorum without {1}.", Words.Names(present), absent),
                 T("Check the power of {0} first. A node that does not answer may still run.", absent),
@@ -242,9 +213,12 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
         };
     }
 
-    private string DescribeLinks(string[] node) => node.Length > 2
-        ? T("{0} has the links {1}.", node[0], Words.Names(node[1..], shownMax: 8))
-        : T("{0} has one link at {1}, and no spare link.", node[0], node[^1]);
+    private string DescribeLinks(string[] node) => node.Length switch
+    {
+        1 => T("{0} has no spare link.", node[0]),
+        2 => T("{0} has one link at {1}, and no spare link.", node[0], node[1]),
+        _ => T("{0} has the links {1}.", node[0], Words.Names(node[1..], shownMax: 8)),
+    };
 
     // An empty value removes a name.
     private static IEnumerable<string> Differences(IReadOnlyDictionary<string, string> before, Dictionary<string, string> after) =>

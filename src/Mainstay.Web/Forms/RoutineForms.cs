@@ -1,33 +1,9 @@
 namespace Mainstay.Web.Forms;
 
-/// <summary>Rolling work, drills and undoing a change.</summary>
+/// <summary>Drills, and undoing a change.</summary>
 public sealed class RoutineForms(Words words, ClusterView state) : FormKit(words, state)
 {
-    private FormField Nodes(string ofNone) =>
-        new("node", T("Nodes")) { Choices = NodeNames.Prepend(""), Named = node => node.Length == 0 ? ofNone : node };
-
     private FormField Failback => YesOrNo("failback", T("Move the services back afterwards")) with { Choices = ["false", "true"] };
-
-    public ChangeForm Rolling() => new ChangeForm(
-        T("Rolling restart"),
-        _ =>
-        [
-            new("verb", T("On each node"))
-            {
-                Choices = ["restart", "reboot"],
-                Named = verb => verb == "restart" ? T("restart the cluster's daemons") : T("reboot the host"),
-            },
-            Nodes(T("all, one after the other")),
-            Failback,
-        ],
-        values => ChangeForm.Steps(WithFailback(ChangeStep.Of("cluster rolling " + values["verb"], values.Words("node")), values)))
-    {
-        Introduction = T("Each node hands its services over, restarts and returns. The work stops at the first surprise."),
-        Warning = T("Each service moves at least once, which interrupts it briefly."),
-        Act = T("Restart the nodes"),
-        Outline = values => new(
-            T("The nodes will restart in this order."), [.. InTurn(values["node"]).Select(ServicesLeaving)]),
-    }.With(("verb", "restart"), ("failback", "false"));
 
     public ChangeForm FencingDrill() => new ChangeForm(
         T("Fencing drill"),
@@ -69,10 +45,6 @@ public sealed class RoutineForms(Words words, ClusterView state) : FormKit(words
     }
 
     public ChangeForm Undo(string revision) => new($"{T("Undo")}: {revision}", _ => [], _ => new ChangeRequest { Undo = revision });
-
-    // The node that drives the work comes last.
-    private IEnumerable<string> InTurn(string chosen) =>
-        chosen.Length > 0 ? [chosen] : Members.Select(node => node.Name).OrderBy(name => name == State.Node);
 
     // Somebody may be working on a node in standby.
     private string? NodeWithOldestProof() => Members.Where(node => node is { State: "online", IsStandby: false })

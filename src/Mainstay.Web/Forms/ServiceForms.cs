@@ -32,21 +32,6 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
         ? []
         : [Node("first") with { Label = T("First node of the mirror") }, Node("second") with { Label = T("Second node of the mirror") }];
 
-    // The agent of nginx advises deeper monitors too, which fail unless the server is set up for them.
-    public ChangeForm WebServer() => new ChangeForm(
-        T("Web server with an address"),
-        _ => [Name(), Choice("server", T("Server"), "apache", "nginx"), new("configfile", T("Configuration file")), .. In(1, Address)],
-        values => Group(
-            values,
-            Ip(values),
-            Create(values, "server", values["server"], [.. values.Pairs("configfile"), "op", "monitor", "interval=10s", "timeout=30s"])))
-    {
-        Introduction = T("An address that moves with the web server. The server must be installed on all nodes, and not start at boot."),
-        Sections = [new(T("Server")) { Needs = WebServerNeeds }, AddressStep],
-        IsWizard = true,
-        FileName = "web.crm",
-    }.With(("id", "www"), ("server", "apache"));
-
     public ChangeForm FileSystem() => new ChangeForm(
         T("File system"),
         _ => [Name(), .. Disk],
@@ -165,12 +150,6 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
 
     private static IEnumerable<HostNeed> Paths(params string?[] paths) =>
         paths.OfType<string>().Select(path => new HostNeed(HostNeedKind.Path, path));
-
-    private static IEnumerable<HostNeed> WebServerNeeds(FormValues values)
-    {
-        var software = values["server"] == "nginx" ? Software("nginx", "nginx") : Software("apache2 httpd httpd2", "apache2", "httpd");
-        return software.Concat(Paths(values.Optional("configfile")));
-    }
 
     private static IEnumerable<HostNeed> PostgresNeeds(FormValues values) =>
         Paths(values.Word("programs").TrimEnd('/') + "/pg_ctl", values.Word("pgdata")).Append(new(HostNeedKind.NotAtBoot, "postgresql"));

@@ -55,9 +55,9 @@ public sealed class Words(string language)
     {
         if (report.Detail is not { } detail) return report.Message;
 
-        if (detail.Code == "host-fingerprint" && detail.ValueOf("host") is { } host)
+        if (detail.Code == "create-two-nodes")
         {
-            return T("{0} has the certificate {1}.", host, detail.ValueOf("fingerprint"));
+            return T("Two nodes need a fence device, and both must be up for a start. You can add an arbiter under Network and quorum.");
         }
 
         // The message would add the command line's option that overrides it, for which a page has its own control.

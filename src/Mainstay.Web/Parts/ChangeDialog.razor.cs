@@ -5,7 +5,7 @@ using Radzen;
 
 namespace Mainstay.Web.Parts;
 
-/// <summary>The way of every change: the form, the preview, and the progress of the task.</summary>
+/// <summary>The way of every change: the form, the preview or the questions of a guided command, and the progress.</summary>
 public sealed partial class ChangeDialog
 {
     private const int TrialSeconds = 120;
@@ -27,8 +27,8 @@ public sealed partial class ChangeDialog
     private int _section;
     private long _seen;
     private string _theirs = "";
-    private string _checkOutput = "";
     private string? _version;
+    private string? _abandoned;
     private bool _isBusy;
     private bool _isForced;
     private bool _isOnTrial;
@@ -40,7 +40,7 @@ public sealed partial class ChangeDialog
     private FormBasis _basis = null!;
     private List<FieldConflict> _conflicts = [];
     private List<ApiReport> _placed = [];
-    private string _vouched = "";
+    private string _typed = "";
     private bool _addsStickiness;
 
     [Parameter]
@@ -70,15 +70,17 @@ public sealed partial class ChangeDialog
         HasQuorum = State.HasQuorum,
         Outline = Form.Outline?.Invoke(_values),
         HasOtherWarnings = Form.IsDangerous || Form.Warning is not null || Doubts.Count > 0 || ShowsDifferenceFirst,
+        EndangersData = NamesToType.Count > 0,
     };
 
     private bool IsDangerous => Form.IsDangerous
+        || NamesToType.Count > 0
         || _preview!.Safety is { Risks.Count: > 0 } or { Deletions.Count: > 0 }
         || Judge.OfChange().Tone == "error";
 
-    private bool IsVouched => _vouched.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries)
-        .ToHashSet(StringComparer.OrdinalIgnoreCase)
-        .SetEquals(Form.VouchedNodes);
+    private List<string> NamesToType => [.. Form.NamesToType?.Invoke(_values) ?? []];
+
+    private bool AreNamesTyped => WordsOf(_typed).SetEquals(WordsOf(string.Join(' ', NamesToType)));
 
     private string ActText => Form.Act ?? (Form.IsWizard ? T("Create {0}", _values.Word("id")) : Form.Title);
 
@@ -97,7 +99,7 @@ public sealed partial class ChangeDialog
     {
         get
         {
-            if (HasNextStep) return T("Continue");
+            if (HasNextStep || Form.IsGuided) return T("Continue");
             if (_conflicts.Count > 0) return T("Preview with my values");
             return Problem?.Code == ApiCodes.VersionConflict ? T("Preview on the new version") : T("Preview");
         }
@@ -113,6 +115,7 @@ public sealed partial class ChangeDialog
         _seen = Form.BasedOn ?? State.Time;
         _version = Version is "" ? null : Version;
         Visitor.Feed.Happened += OnHappened;
+        if (Form.Scope is { } scope && !May(scope)) return;
         if (Form.RunsAtOnce) await AskAsync(() => StartAsync(Form.Change(_values)));
         else if (!HasFields) await SubmitAsync();
     }
@@ -124,6 +127,9 @@ public sealed partial class ChangeDialog
         await _top.FocusAsync();
     }
 
+    private static HashSet<string> WordsOf(string text) =>
+        text.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries).ToHashSet(StringComparer.OrdinalIgnoreCase);
+
     private void OnHappened(object? sender, ClusterEventArgs arguments)
     {
         var happened = arguments.Event;
@@ -133,6 +139,12 @@ public sealed partial class ChangeDialog
 
     private Task SubmitAsync() => AskAsync(async () =>
     {
+        if (Form.IsGuided)
+        {
+            await StartAsync(Form.Change(_values) with { Interactive = true, Force = _isForced });
+            return;
+        }
+
         _overruled.UnionWith(_conflicts);
         await _agents.UpdateAsync();
         var isSound = await CheckAsync(Form.IsWizard ? [Form.Sections[_section]] : Form.Sections);
@@ -159,14 +171,6 @@ public sealed partial class ChangeDialog
     private async Task<bool> CheckAsync(IReadOnlyList<FormSection> sections)
     {
         _checks = [];
-        _checkOutput = "";
-        if (sections is [{ Check: { } commands }])
-        {
-            var task = await Api.RunAsync(commands(_values));
-            _checkOutput = string.Join('\n', task.Reports.Select(Words.Of).Prepend(task.Output)).Trim();
-            return task.State == TaskStates.Succeeded;
-        }
-
         List<HostNeed> needs = [.. sections.SelectMany(section => section.Needs?.Invoke(_values) ?? [])];
         if (needs.Count == 0) return true;
         try
@@ -281,7 +285,7 @@ public sealed partial class ChangeDialog
 
     private Task ApplyAsync() => AskAsync(async () =>
     {
-        if (!IsVouched || _preview is not { } agreed) return;
+        if (!AreNamesTyped || _preview is not { } agreed) return;
         if (Form.Recheck is { } recheck) await recheck();
         int? seconds = _isOnTrial && agreed.CanTakeBack ? TrialSeconds : null;
 
@@ -319,6 +323,8 @@ public sealed partial class ChangeDialog
 
     private void Follow(TaskView task)
     {
+        // The last reading of a panel can arrive after the user has gone back to the form.
+        if (task.Id == _abandoned) return;
         _task = task;
         var isStored = task.Version is not null && !_isOnTrial;
         if (isStored || task.State == TaskStates.Succeeded) Form.Written?.Invoke();
@@ -366,8 +372,21 @@ public sealed partial class ChangeDialog
         _preview = null;
     }
 
+    private void Abandon()
+    {
+        _abandoned = _task?.Id;
+        _task = null;
+    }
+
+    private Task SwitchToAsync(ChangeForm other)
+    {
+        Dialogs.Close();
+        return Visitor.OfferAsync(other);
+    }
+
     private void Back()
     {
+        _typed = "";
         if (HasFields) _preview = null;
         else Dialogs.Close();
     }

@@ -38,6 +38,9 @@ public sealed class PlanVerdict(ChangePreview preview, Words words)
     /// <summary>Whether the form or a check of the hosts has a warning, which the preview does not know.</summary>
     public bool HasOtherWarnings { get; init; }
 
+    /// <summary>Whether the form says that the change loses data, or can corrupt it.</summary>
+    public bool EndangersData { get; init; }
+
     /// <summary>Whether a report is about a service that would be lost, which the verdict has named.</summary>
     public static bool IsLoss(ApiReport report) => report.Code is "would-not-run" or "would-degrade";
 
@@ -84,6 +87,7 @@ public sealed class PlanVerdict(ChangePreview preview, Words words)
         if (!preview.IsPredicted)
         {
             var result = Outline?.Result ?? words.T("The effect of this change on the resources cannot be predicted.");
+            if (EndangersData) return new Verdict("error", result);
             return new Verdict(HasOtherWarnings ? "warning" : "info", result);
         }
 

@@ -1,0 +1,173 @@
+namespace Mainstay.Web.Forms;
+
+/// <summary>
+/// The wizards that run a guided command. A form has only the command's arguments. The command itself checks the hosts, asks for
+/// the rest and shows its plan, as it does on a terminal.
+/// </summary>
+public sealed class GuidedForms(Words words, ClusterView state) : FormKit(words, state)
+{
+    /// <summary><c>cluster create</c>.</summary>
+    public ChangeForm CreateCluster()
+    {
+        FormField[] Fields(FormValues values) =>
+        [
+            Name() with { Label = T("Name of the cluster") },
+            FormField.List("nodes", T("Nodes"), _ => [Name("name"), new("addresses", T("Addresses, one for each link"))]),
+            new("arbiter", T("Arbiter"), Help: T("With an even number of nodes, this further host decides which half goes on.")),
+            .. Advanced(Flag("watchdogs", T("Fence by watchdogs if all hosts have a reliable one"))),
+        ];
+        static ChangeStep Step(FormValues values)
+        {
+            var nodes = values.Rows("nodes")
+                .SelectMany(node => node.Words("addresses").Select(address => "addr=" + address).Prepend(node.Word("name")));
+            var step = WithOptions(ChangeStep.Of("cluster create", [values.Word("id"), .. nodes]), values, "arbiter").With("ask-password");
+            return values.Flag("watchdogs") == false ? step.With("without-watchdog") : step;
+        }
+
+        return Wizard(T("Set up a cluster"), Fields, Step) with
+        {
+            Initial = new FormValues().WithNames("nodes", [State.Node]).With(("watchdogs", "true")),
+            Introduction = T("Every host needs the package and a running node agent. The cluster gets safe defaults, and starts at boot."),
+            Next = (_, now) => NextOnFirstDay(now),
+        };
+    }
+
+    /// <summary><c>fencing setup</c>.</summary>
+    public ChangeForm SetUpFencing()
+    {
+        var value = new FormField("value", T("Value"), IsRequired: true);
+        FormField[] PairOf(FormValues row) =>
+            [Name("name"), row.Word("name") == "password" ? value with { Kind = FieldKind.Secret } : value];
+        var fields = Advanced(
+            new("method", T("Method or fence agent"), Help: T("Leave it empty to see what the hosts can use.")),
+            new("nodes", T("Nodes"), Help: T("Leave it empty for all nodes.")),
+            FormField.List("parameters", T("Parameters of the agent"), PairOf) with { Help = T("The wizard asks for the usual ones.") },
+            FormField.List("map", T("Plugs or addresses of boards"), _ => [Node("name"), value]));
+        static ChangeStep Step(FormValues values)
+        {
+            IEnumerable<string> Pairs(string list) => values.Map(list).Select(pair => $"{pair.Key}={pair.Value}");
+            var step = ChangeStep.Of("fencing setup", [.. values.Words("method"), .. Pairs("parameters")]);
+            return WithList(WithList(step, "nodes", values.Words("nodes")), "map", Pairs("map"));
+        }
+
+        return Wizard(T("Set up fencing"), _ => fields, Step) with
+        {
+            Introduction = T("Finds a way to cut off a failed node, and tests it without switching anything. A password stays a secret."),
+            Fallback = new FencingForms(Words, State).DeviceByHand(),
+            Next = (_, now) => NextOnFirstDay(now),
+        };
+    }
+
+    /// <summary><c>protect</c>.</summary>
+    public ChangeForm Protect()
+    {
+        FormField[] fields =
+        [
+            new("units", T("Units of systemd"), IsRequired: true, T("Such as nginx. Several units start in the given order.")),
+            new("address", T("Address of the service"), Help: T("A free IP address that moves with the service, such as 192.0.2.10.")),
+            new("check", T("URL to check"), Help: T("The cluster restarts the service if this URL does not answer for 20 s.")),
+            .. Advanced(
+                new("filesystem", T("Shared disk or NFS export")) { Placeholder = "/dev/disk/by-id/…" },
+                new("directory", T("Mount point")),
+                new("fstype", T("File system type"), Help: T("Leave it empty for a disk.")),
+                new("name", T("Name"), Help: T("The default is the name of the first unit.")),
+                new("from", T("Node that keeps the service (--from)")) { Choices = Members.Select(node => node.Name) },
+                new("nodes", T("Nodes"), Help: T("Leave it empty for all nodes."))),
+        ];
+        static ChangeStep Step(FormValues values)
+        {
+            var step = ChangeStep.Of("protect", values.Words("units"));
+            step = WithOptions(step, values, "address", "check", "filesystem", "directory", "fstype", "name", "from");
+            return WithList(step, "nodes", values.Words("nodes"));
+        }
+
+        return Wizard(T("Protect a service"), _ => fields, Step) with
+        {
+            Introduction = T("Keeps a service of systemd, such as a web server, running on one node. Install it on all nodes first."),
+            Act = T("Protect the service"),
+            Next = (_, now) => new RoutineForms(Words, now).FailoverDrill(),
+        };
+    }
+
+    /// <summary><c>cluster rolling run</c>.</summary>
+    public ChangeForm UpdateHosts()
+    {
+        FormField[] fields =
+        [
+            new("command", T("Shell command"), IsRequired: true)
+            {
+                Help = T("It runs as root while the node's daemons are stopped, and has no input."),
+                Placeholder = "apt-get update && apt-get -y upgrade",
+            },
+            Flag("reboot", T("Reboot each host afterwards")),
+            .. RollingFields,
+        ];
+        static ChangeStep Step(FormValues values) => WithFlags(
+            ChangeStep.Of("cluster rolling run", [values.Word("command"), .. values.Words("node")]), values, "reboot", "return");
+        var form = Wizard(T("Update the hosts"), _ => fields, Step) with
+        {
+            Introduction = T("Runs a command on one node after the other, after its services have left. A failure stops the work."),
+            Outline = ServicesInTurn,
+            IsDangerous = true,
+        };
+        return form.With(("reboot", "false"), ("return", "false"));
+    }
+
+    /// <summary><c>cluster rolling restart</c> and <c>reboot</c>.</summary>
+    public ChangeForm RestartNodes()
+    {
+        var verb = new FormField("verb", T("On each node"))
+        {
+            Choices = ["restart", "reboot"],
+            Named = choice => choice == "restart" ? T("restart the cluster's daemons") : T("reboot the host"),
+        };
+        static ChangeStep Step(FormValues values) =>
+            WithFlags(ChangeStep.Of("cluster rolling " + values["verb"], values.Words("node")), values, "return");
+        var form = Wizard(T("Rolling restart"), _ => [verb, .. RollingFields], Step) with
+        {
+            Introduction = T("Each node hands its services over, restarts and returns. The work stops at the first surprise."),
+            Act = T("Restart the nodes"),
+            Outline = ServicesInTurn,
+        };
+        return form.With(("verb", "restart"), ("return", "false"));
+    }
+
+    private FormField[] RollingFields =>
+    [
+        new("node", T("Nodes"))
+        {
+            Choices = Members.Select(node => node.Name).Prepend(""),
+            Named = node => node.Length == 0 ? T("all, one after the other") : node,
+        },
+        Flag("return", T("Move the services back afterwards")),
+    ];
+
+    private static ChangeForm Wizard(string title, Func<FormValues, IEnumerable<FormField>> fields, Func<FormValues, ChangeStep> step) =>
+        new(title, fields, values => ChangeForm.Steps(step(values))) { IsGuided = true, Scope = ApiScopes.Hosts };
+
+    private static ChangeStep WithList(ChangeStep step, string option, IEnumerable<string> items) =>
+        string.Join(',', items) is { Length: > 0 } list ? step.With(option, list) : step;
+
+    private static ChangeStep WithFlags(ChangeStep step, FormValues values, params string[] names) =>
+        names.Where(name => values.Flag(name) == true).Aggregate(step, (sofar, name) => sofar.With(name));
+
+    private FormField Flag(string name, string label) => YesOrNo(name, label) with { Choices = ["false", "true"] };
+
+    private ChangeOutline ServicesInTurn(FormValues values)
+    {
+        // The node that drives the work comes last.
+        var nodes = values.Optional("node") is { } chosen
+            ? [chosen]
+            : Members.Select(node => node.Name).OrderBy(name => name == State.Node).ToList();
+        return new ChangeOutline(T("The services move in this order."), nodes.ConvertAll(ServicesLeaving));
+    }
+
+    private ChangeForm? NextOnFirstDay(ClusterView now)
+    {
+        if (now.Condition != "running") return null;
+        var forms = new GuidedForms(Words, now);
+        var canFence = now.Health?.Fencing is { Count: > 0 } nodes && nodes.All(node => node.Means.Count > 0);
+        if (!canFence) return forms.SetUpFencing();
+        return now.Resources.All(resource => resource.Kind == "fence-device") ? forms.Protect() : null;
+    }
+}

@@ -1,0 +1,171 @@
+using Bunit;
+using Mainstay.Web.Forms;
+using Mainstay.Web.Frame;
+using Mainstay.Web.Pages;
+using Mainstay.Web.Parts;
+
+namespace Mainstay.Web.Tests;
+
+/// <summary>The dialog of a guided command. A file has no hosts, so the tests supply the states of the task.</summary>
+public sealed class GuidedDialogTests : RenderingTests
+{
+    private static readonly TaskQuestion s_plan =
+        new(QuestionKind.Plan, Message.Verbatim("unknown.")) { Number = 9, Plan = [Message.Verbatim(FileCluster.Markup)] };
+
+    public GuidedDialogTests() => Cluster.Silent.Add("task");
+
+    private GuidedForms Forms => new(Visitor.Words, Visitor.Feed.State);
+
+    private List<TaskAnswer> Answers =>
+        [.. Cluster.Sent.Where(request => request.Operation == "answer").Select(request => ContractJson.Read<TaskAnswer>(request.Body))];
+
+    [Fact]
+    public async Task A_wizard_passes_each_kind_of_answer_to_its_command()
+    {
+        await BeginAsync();
+        var reason = Message.Verbatim("The hosts say so.");
+        var choice = Asked(QuestionKind.Choice, 1, "Method") with
+        {
+            Choices = [new("ipmi", true, reason), new("watchdog", true, reason), new("sbd", IsUsable: false, reason)],
+            Proposal = "ipmi",
+        };
+        var dialog = await StartAsync(Forms.SetUpFencing(), choice);
+        Assert.True(ContractJson.Read<ChangeRequest>(Assert.Single(Cluster.Sent).Body).Interactive);
+        Assert.Equal("ipmi", Input(dialog, "Method *").GetAttribute("value"));
+        Assert.Single(dialog.FindAll("[type=radio][disabled]"));
+
+        await dialog.FindAll("[type=radio]")[1].ChangeAsync(true);
+        await SubmitAsync(dialog, Asking(Asked(QuestionKind.Secret, 2, "Password")));
+        Assert.Equal("password", Input(dialog, "Password").GetAttribute("type"));
+        await Input(dialog, "Password").InputAsync("hunter22");
+        await SubmitAsync(dialog, Asking(s_plan));
+        Assert.Equal(FileCluster.Markup, dialog.Find("[data-steps] li").TextContent);
+        await SubmitAsync(dialog, Asking(Asked(QuestionKind.YesNo, 10, "Prove it now?")));
+        Play(new TaskView { State = TaskStates.Succeeded });
+        await Button(dialog, "No").ClickAsync();
+
+        Assert.Equal([new(1, "watchdog"), new(2, "hunter22"), new(9, "yes"), new TaskAnswer(10, "no")], Answers);
+        Assert.Single(dialog.FindAll("[data-task=succeeded]"));
+    }
+
+    [Theory]
+    [InlineData(QuestionKind.Text, "typed")]
+    [InlineData(QuestionKind.Secret, "")]
+    public async Task A_second_attempt_remembers_the_answers_except_secrets(QuestionKind kind, string remembered)
+    {
+        await BeginAsync();
+        var dialog = await StartAsync(Forms.SetUpFencing(), Asked(kind, 1, "Login"));
+        await Input(dialog, "Login").InputAsync("typed");
+        await SubmitAsync(dialog, Asking(s_plan));
+
+        Play(new TaskView());
+        await Button(dialog, "Back to the form").ClickAsync();
+        await SubmitAsync(dialog, Asking(Asked(kind, 1, "Login")));
+
+        Assert.Equal(new TaskAnswer(9, Value: null), Answers[^1]);
+        Assert.Equal(remembered, Input(dialog, "Login").GetAttribute("value") ?? "");
+    }
+
+    [Fact]
+    public async Task The_plan_of_a_rolling_restart_shows_its_order_with_the_services()
+    {
+        await BeginAsync(state => state with { Node = "n1" });
+
+        var dialog = await StartAsync(Forms.RestartNodes(), s_plan);
+
+        Assert.Equal(["g will leave n2.", "n1 runs no service now."], dialog.FindAll("[data-outline] li").Select(line => line.TextContent));
+        Assert.Empty(Answers);
+    }
+
+    [Fact]
+    public async Task A_question_can_be_answered_after_its_dialog_is_gone()
+    {
+        await BeginAsync();
+        var task = Play(Asking(s_plan));
+        Cluster.Answers["tasks"] = $"[{ContractJson.Write(task)}]";
+        var banners = Render<Banners>();
+
+        Assert.Equal("Carry the plan out", ApplyButton(banners).TextContent.Trim());
+        await banners.Find("[data-asks=plan]").SubmitAsync();
+
+        Assert.Equal([new TaskAnswer(9, TaskAnswer.Yes)], Answers);
+    }
+
+    [Theory]
+    [InlineData("watchdog", "Next: Protect a service")]
+    [InlineData(null, "Next: Set up fencing")]
+    public async Task The_set_up_ends_with_the_next_step_and_without_the_lines_for_a_terminal(string? means, string next)
+    {
+        var fencing = new NodeFencingView("n1", CanBeFenced: null, means is null ? [] : [means], ProvenAt: null);
+        await BeginAsync(state => state with { Resources = [], Health = state.Health! with { Fencing = [fencing] } });
+        string[] codes = ["host-fingerprint", "change-step-done", "create-done", "create-web", "guided-next-step"];
+        var reports = codes.Select(code => ApiReport.Of("info", "remark", new Message(code, code, [])));
+        var dialog = await StartAsync(Forms.CreateCluster(), s_plan);
+
+        await SubmitAsync(dialog, new TaskView { State = TaskStates.Succeeded, Reports = [.. reports] });
+
+        Assert.Equal("create-done", Assert.Single(dialog.FindAll(".transcript li")).TextContent);
+        Assert.Equal(next, dialog.FindAll("button")[^1].TextContent.Trim());
+    }
+
+    [Fact]
+    public async Task A_role_without_the_scope_is_told_so()
+    {
+        Cluster.Role = "operator";
+        await BeginAsync();
+
+        var dialog = Dialog(Forms.UpdateHosts());
+        var page = Render<WizardsPage>();
+
+        Assert.Contains("needs the scope hosts", dialog.Find("[data-forbidden]").TextContent);
+        Assert.Empty(dialog.FindAll("form"));
+        Assert.Empty(page.FindAll("button"));
+        Assert.Equal(page.FindAll(".panel").Count, page.FindAll("[data-forbidden]").Count);
+    }
+
+    [Fact]
+    public async Task The_older_database_wizards_are_advanced()
+    {
+        await BeginAsync();
+
+        var page = Render<WizardsPage>();
+
+        Assert.Matches("(?s)Replicated database.*data-advanced.*Database with primary and standby.*MariaDB", page.Markup);
+    }
+
+    [Theory]
+    [InlineData("online", true)]
+    [InlineData("unclean", false)]
+    public async Task A_device_is_added_by_hand_while_a_node_is_away(string condition, bool isGuided)
+    {
+        await BeginAsync(state => state with { Nodes = [state.Nodes[0], state.Nodes[1] with { State = condition }] });
+
+        Assert.Equal(isGuided, new FencingForms(Visitor.Words, Visitor.Feed.State).Device().IsGuided);
+    }
+
+    private static TaskQuestion Asked(QuestionKind kind, int number, string text) => new(kind, Message.Verbatim(text)) { Number = number };
+
+    private static TaskView Asking(TaskQuestion question) => new() { State = TaskStates.Asking, Question = question };
+
+    /// <summary>Sets what the next answer or start brings. A reading in between never ends, so that it cannot come first.</summary>
+    private TaskView Play(TaskView task)
+    {
+        var attempt = Cluster.Sent.Count(request => request.Operation == "start");
+        Cluster.Answers["answer"] = ContractJson.Write(task with { Id = $"{attempt}" });
+        Cluster.Answers["start"] = ContractJson.Write(task with { Id = $"{attempt + 1}" });
+        return task with { Id = $"{attempt}" };
+    }
+
+    private async Task<IRenderedComponent<ChangeDialog>> StartAsync(ChangeForm form, TaskQuestion first)
+    {
+        var dialog = Dialog(form);
+        await SubmitAsync(dialog, Asking(first));
+        return dialog;
+    }
+
+    private Task SubmitAsync(IRenderedComponent<ChangeDialog> dialog, TaskView result)
+    {
+        Play(result);
+        return dialog.Find("form").SubmitAsync();
+    }
+}
