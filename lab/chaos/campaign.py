@@ -1,4 +1,5 @@
 """The rounds on one cluster, their verdicts, and what is kept of them."""
+import itertools
 import shutil
 import time
 from collections.abc import Iterable, Iterator
@@ -90,6 +91,9 @@ class Campaign:
             violations += self._judge_whole_cluster()
         violations += self._judge_resets(current.situation)
         violations += self._judge_timelines(current.situation)
+        violations += self._cluster.examiner.judge(self._counts)
+        for remark in current.remarks:
+            self._comment(remark)
         for refusal in current.refusals:
             self._comment(f"refused: {' '.join(refusal.split())[:300]}")
         self._sum_up(FAILED if violations else "ok", time.time() - begin)
@@ -110,7 +114,8 @@ class Campaign:
         return losses + alarms
 
     def _new_false_alarms(self) -> Iterator[Violation]:
-        return (alarm for alarm in self._cluster.look_at_health() if alarm not in self._false_alarms)
+        alarms = itertools.chain(self._cluster.look_at_health(), self._cluster.look_at_verdicts())
+        return (alarm for alarm in alarms if alarm not in self._false_alarms)
 
     def _judge_resets(self, situation: Situation) -> Iterator[Violation]:
         events = self._world.lab.events()[self._lab_events_judged:]

@@ -8,8 +8,9 @@ from labkit import Result
 from labkit.logs import read_journal
 
 from .database_rules import unready_copies
+from .examiner import Examiner
 from .findings import Rule, Violation
-from .reports import EXCUSED_FINDINGS, Health, Status, false_alarms, false_comfort, false_status
+from .reports import EXCUSED_FINDINGS, Health, Status, false_alarms, false_comfort, false_status, has_detached_replica
 from .resets import Reset, parse_reset
 from .service_rules import missing_services
 from .shell import Shell
@@ -50,6 +51,7 @@ class Cluster:
         self.writer = writer
         self.transcript = world.folder / "commands.log"
         self.shell = Shell(world.lab, self.transcript)
+        self.examiner = Examiner(world)
         self.excused_findings: frozenset[str] = frozenset()     # Those of the last report on a whole cluster.
         self._chance = Random(seed)
 
@@ -141,6 +143,11 @@ class Cluster:
         for code in sorted(REMEDIES.keys() & health.findings.keys()):
             self.shell.try_run(asked, REMEDIES[code])
         yield from false_alarms(self.world, health)
+
+    def look_at_verdicts(self) -> Iterator[Violation]:
+        """A whole cluster must say yes to both questions. Redis may rightly lack a standby even then."""
+        may_survive_less = "redis" in self.world.services and has_detached_replica(self.world)
+        yield from self.examiner.look_in_calm(may_survive_less)
 
     def clean_up(self) -> None:
         """Forgets the failures of a round, so that they do not decide where services run in later rounds."""

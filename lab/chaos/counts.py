@@ -45,6 +45,23 @@ class Counts:
         groups = [*(family.value for family in Family), "interrupted"]
         return sum(sum(self.group(name).values()) for name in groups)
 
+    def verdict_rows(self) -> list[tuple[str, str]]:
+        rows = []
+        for phase, reports in self.group("reports").items():
+            judged = self.numbers[f"judged/verdicts {phase}"]
+            shares = ", ".join(f"{question} {self._unknown_share(f'{question} {phase}')}"
+                               for question in ("runs", "survives"))
+            rows.append((f"verdicts {phase}", f"{judged} judged in {reports} reports; unknown: {shares}"))
+        survivals = self.group("survivals")
+        tested = sum(number for name, number in survivals.items() if name.startswith("tested"))
+        details = ", ".join(f"{name} {number}" for name, number in survivals.items())
+        return [*rows, ("tested survivals", f"{tested} ({details})" if details else "0")]
+
+    def _unknown_share(self, name: str) -> str:
+        answers = self.group(name)
+        total = sum(answers.values())
+        return f"{100 * answers.get('unknown', 0) / max(total, 1):.1f} % of {total}"
+
     def report(self) -> str:
         seconds = self.group("seconds")
         minutes = ", ".join(f"{layout} {number / 60:.1f}" for layout, number in seconds.items())
@@ -59,6 +76,7 @@ class Counts:
             f"events: {self.events()}",
             f"acknowledged changes: {self.numbers['changes']}",
         ]
+        lines += [f"{name}: {result}" for name, result in self.verdict_rows()]
         for name in _REPORTED_GROUPS:
             group = self.group(name)
             kinds = ", ".join(f"{kind} {number}" for kind, number in group.items())

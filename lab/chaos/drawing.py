@@ -5,9 +5,13 @@ from random import Random
 
 from .acts import hosts_named
 from .event import Company, Event, Family
-from .script import Play, Rest, Sleep, Step
+from .kinds.admin_maintenance import Maintenance
+from .kinds.power import LoseHost, PowerOff, PowerOffRemote
+from .kinds.service_faults import DeleteAddress, EndService, KillService
+from .script import Play, Rest, Sleep, Step, Survival
 from .shell import Interruption
 from .situation import Situation
+from .verdicts import clients_of
 from .world import World
 
 WORK_SHARE = 0.5
@@ -27,6 +31,8 @@ class Menu:
     most_events: int = 3
     reload_share: float = 0.05
     idle_seconds: float = 0
+    hidden_share: float = 0
+    survival_share: float = 0
 
 
 class RoundDrawer:
@@ -43,6 +49,10 @@ class RoundDrawer:
     def steps(self) -> Iterator[Step]:
         if self._menu.idle_seconds > 0:
             yield Sleep(self._menu.idle_seconds)
+        if hidden := self._draw_hidden_outage():
+            yield from map(Play, hidden)
+            yield Rest()
+            return
         chance = Random(self._seed)
         count = chance.randint(1, self._menu.most_events)
         provokes = chance.random() < PROVOKED_SHARE
@@ -59,10 +69,38 @@ class RoundDrawer:
             yield from self._play(event, is_last=len(self._events) + 1 >= count)
             if event.company is Company.NONE:
                 break
-        if rests or any(event.family is not Family.FAULT for event in self._events):
+        if survival := self._draw_survival():
+            yield survival
+            yield Rest()
+        elif rests or any(event.family is not Family.FAULT for event in self._events):
             yield Rest()
         else:
             yield Sleep(chance.choice([0.5, 2, 4, 8]))
+
+    def _draw_hidden_outage(self) -> tuple[Event, Event] | None:
+        """Draws a maintenance, and a fault that ends its very service. By chance, they would seldom meet."""
+        chance = self._chance("hidden outage")
+        maintenances = [kind for kind in self._menu.kinds if issubclass(kind, Maintenance)]
+        if chance.random() >= self._menu.hidden_share or not maintenances or self._menu.most_events < 2:
+            return None
+        first = chance.choice(maintenances).draw(self._world, chance)
+        if first is None:
+            return None
+        subject = self._world.services[first.resource]
+        damages = [kind(subject.name, first.node) for kind in (KillService, EndService, DeleteAddress)
+                   if kind.fits(subject)]
+        losses = [kind(first.node) for kind in (PowerOff, PowerOffRemote) if first.node in kind.targets(self._world)]
+        faults = [fault for fault in (*damages, *losses) if type(fault) in self._menu.kinds]
+        return (first, chance.choice(faults)) if faults else None
+
+    def _draw_survival(self) -> Survival | None:
+        chance = self._chance("survival")
+        clients = clients_of(self._world)
+        if chance.random() >= self._menu.survival_share or PowerOff not in self._menu.kinds or not clients:
+            return None
+        loses_host = (LoseHost(host) for host in self._world.layout.workers)
+        fits = self._world.healthy_nodes and all(map(self._fits, loses_host))
+        return Survival(chance.choice(clients).name) if fits else None
 
     def _count_beside(self, event: Event, count: int) -> int:
         """A kind that must begin its round is rare, so it gets a fault more often. Only alone is its preview judged."""

@@ -12,7 +12,7 @@ Finding = TypeVar("Finding", bound=Hashable)
 # A harm counts under the first of these that lets it pass together with those before it. The widest come last,
 # so their counts show only what nothing else explains.
 _OF_SITUATIONS = (
-    Excuse.NAMED_LICENCE, Excuse.UNREACHABLE_HOST, Excuse.NO_MAJORITY, Excuse.STRANDED_REMOTE,
+    Excuse.NAMED_LICENCE, Excuse.UNREACHABLE_HOST, Excuse.UNWATCHED_PATH, Excuse.NO_MAJORITY, Excuse.STRANDED_REMOTE,
     Excuse.LEAVING_BESIDE_FAULT, Excuse.RECOVERY_BLOCKED, Excuse.IN_MAINTENANCE, Excuse.LEFT_IN_MAINTENANCE,
     Excuse.REMOTE_IN_MAINTENANCE, Excuse.EITHER_OF_TWO, Excuse.DATABASE_WAITS,
     Excuse.REPLICATION_DISTURBED, Excuse.DEMOTED_AT_MANAGER_RESTART, Excuse.HANG_MEETS_WATCHDOG, Excuse.FRAGILE_HOST,

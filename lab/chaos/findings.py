@@ -11,6 +11,7 @@ class Rule(Enum):
     NEEDLESS_INTERRUPTION = "needless-interruption"
     FALSE_WORD = "false-word"
     FALSE_PREVIEW = "false-preview"
+    FALSE_VERDICT = "false-verdict"
     GROWTH = "growth"
 
 

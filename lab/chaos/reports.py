@@ -97,7 +97,7 @@ class Health:
         return Health(report["verdict"], findings)
 
 
-def _has_detached_replica(world: World) -> bool:
+def has_detached_replica(world: World) -> bool:
     """Asks Redis itself. Its agent does not notice a replica that has missed the order to follow the primary."""
     question = "redis-cli -s /var/run/redis/redis.sock info replication"
     return any("master_link_status:down" in world.lab.try_run(node, question).output for node in world.layout.nodes)
@@ -110,7 +110,7 @@ def false_alarms(world: World, health: Health) -> Iterator[Violation]:
         possible.add("version-differs")
     if any(is_outdated(world.lab, node, unit) for node in world.layout.nodes for unit in world.layout.units(node)):
         possible.add("daemon-outdated")
-    if _DETACHED_REPLICA in health.findings.get("service-not-ready", "") and _has_detached_replica(world):
+    if _DETACHED_REPLICA in health.findings.get("service-not-ready", "") and has_detached_replica(world):
         possible.update(("service-not-ready", "loss-unknown"))
     for code, summary in health.findings.items():
         if code not in possible:

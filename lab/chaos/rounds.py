@@ -4,19 +4,22 @@ from collections.abc import Iterator
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import replace
+from functools import partial
 
 from labkit import LabError
 from labkit.excuses import Excuse
 
-from . import causes
+from . import causes, survival
 from .acts import Act, lapses, returns
 from .cluster import HEALTH_PAUSE_SECONDS, Cluster, lasting
 from .counts import Counts
 from .event import Change, Event, FalseWord, Family, Harm, Impact, Mismatch
+from .examiner import Occasion, Phase
 from .excusing import excused
 from .findings import Rule, Violation
 from .hostwork.steps import REMOTE_DETECTION_SECONDS
-from .script import Play, Sleep, Step
+from .kinds.power import LoseHost
+from .script import Play, Sleep, Step, Survival
 from .service_rules import false_preview, missing_services
 from .shell import Interrupted, Shell
 from .situation import Situation, Traces
@@ -41,6 +44,7 @@ class Round:
         self.situation = Situation(cluster.world.layout)
         self.violations: list[Violation] = []
         self.refusals: list[str] = []
+        self.remarks: list[str] = []
         self._cluster = cluster
         self._world = cluster.world
         self._counts = counts
@@ -59,6 +63,8 @@ class Round:
             self._begin(step)
         elif isinstance(step, Sleep):
             self._sleep(step.seconds)
+        elif isinstance(step, Survival):
+            self._test_survival(step.service)
         else:
             self._rest()
 
@@ -96,6 +102,12 @@ class Round:
     def _limit(self) -> float:
         # A takeover by watchdog and a hold-out last a multiple of the time that the ring needs to form again.
         return self._settle_seconds + self._world.fencing_factor * self._reform_seconds
+
+    @property
+    def _occasion(self) -> Occasion:
+        is_faulty = any(act.event.family is Family.FAULT or act.impact.unmanaged or act.impact.harm is Harm.FAILS
+                        for act in list(self._acts))
+        return Occasion(Phase.FAULTS if is_faulty else Phase.WORK, self.situation)
 
     def _note_traces(self) -> None:
         if not self._acts:
@@ -175,6 +187,7 @@ class Round:
         except (LabError, FalseWord) as failure:
             act.failure = failure
         act.end = time.time()
+        self._cluster.examiner.ask(self._occasion)
 
     def _await_events(self) -> None:
         for playing in self._playing:
@@ -212,10 +225,38 @@ class Round:
         else:
             self.violations.append(Violation(Rule.STUCK, f"no event explains the refusal of {kind}: {failure}"))
 
-    def _rest(self) -> None:
+    def _await_rest(self) -> list[Violation]:
         self._await_events()
         self._await_detection()
-        troubles = lasting(self._look_under_faults, self._limit)
+        return lasting(self._look_under_faults, self._limit)
+
+    def _test_survival(self, service: str) -> None:
+        if troubles := self._await_rest():
+            self.violations += troubles
+            return
+        marks = survival.Marks(self._world, self._cluster.shell)
+        promises = survival.promises(self._world, self._cluster.examiner.hear(self._occasion))
+        host = next((promise.host for promise in promises if promise.client.name == service), None)
+        if host is None:
+            self._counts.add("survivals/not promised")
+            return
+        phase = self._occasion.phase
+        self._begin(Play(LoseHost(host)))
+        if self._acts[-1].failure:
+            return
+        for promise in [promise for promise in promises if promise.host == host]:
+            self.remarks.append(f"tested: {promise}")
+            self._counts.add(f"survivals/tested {phase.value}")
+            missing = lasting(partial(self._look_for_recovery, promise), self._limit)
+            self.violations += missing or marks.losses(promise)
+
+    def _look_for_recovery(self, promise: survival.Promise) -> Iterator[Violation]:
+        self._cluster.examiner.ask_if_due(self._occasion)
+        return survival.missing_recovery(self._world, promise)
+
+    def _rest(self) -> None:
+        troubles = self._await_rest()
+        self._cluster.examiner.hear_out(self._occasion)
         for missing, excuse in excused(self.situation, self._missing_services).items():
             self._let_pass(excuse, missing)
         if troubles:
@@ -238,6 +279,7 @@ class Round:
 
     def _look_under_faults(self) -> Iterator[Violation]:
         self._note_traces()
+        self._cluster.examiner.ask_if_due(self._occasion)
         return self._cluster.look_under_faults(self.situation)
 
     def _missing_services(self, situation: Situation) -> Iterator[Violation]:

@@ -42,7 +42,17 @@ class Rest:
         return "rest"
 
 
-Step = Play | Sleep | Rest
+@dataclass(frozen=True)
+class Survival:
+    """Asks whether a service would survive the loss of its host. After a yes, that host is lost."""
+
+    service: str        # The service that has the client.
+
+    def __str__(self) -> str:
+        return f"survival {self.service}"
+
+
+Step = Play | Sleep | Rest | Survival
 
 
 @dataclass
@@ -97,6 +107,10 @@ def _parse_step(words: list[str], kinds: Mapping[str, type[Event]]) -> Step:
         if not re.fullmatch(r"\d+(\.\d+)?", " ".join(arguments)):
             raise ValueError("sleep needs a number of seconds")
         return Sleep(float(arguments[0]))
+    if name == "survival":
+        if len(arguments) != 1:
+            raise ValueError("survival needs the name of a service that has a client, such as web-server")
+        return Survival(arguments[0])
     if name not in kinds:
         raise ValueError(f"'{name}' is no kind of event; 'nemesis.py --list' prints them")
     interruptions = [_parse_interruption(word) for word in arguments if word.startswith("!")]

@@ -38,6 +38,10 @@ class Excuse(Enum):
         "nemesis.py", _END,
         "A client gets no answer from a host that is paused or cut off, while the service stays there.",
         "The cluster is meant to wait out such a pause.")
+    UNWATCHED_PATH = Entry(
+        "nemesis.py", "false-verdict",
+        "A node says that a service runs, while it does run on a host that its client cannot reach.",
+        "No monitor sees the client's way to the host. A node that has lost that host too is not excused.")
     NO_MAJORITY = Entry(
         "nemesis.py", _RESET_OR_END,
         "A healthy host is reset or a service is down, after so many hosts were away at once that the others held no "

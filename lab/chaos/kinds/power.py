@@ -27,6 +27,20 @@ class PowerOffRemote(OfRemote, PowerOff):
     kind = "poweroff-remote"
 
 
+class LoseHost(HostFault):
+    """The host loses its power, and stays away although a fence device boots it. A test of a survival plays it."""
+
+    kind = "lose-host"
+    weight = 0
+
+    def play(self, world: World, shell: Shell) -> None:
+        shell.lab("poweroff", self.host)
+        shell.lab("cut", self.host)
+
+    def repair(self, world: World, shell: Shell) -> None:
+        shell.lab("heal")
+
+
 class Reboot(HostFault):
     """The host is reset. It may be back before the others have missed it."""
 

@@ -8,10 +8,22 @@ from ..watching.history import Sighting
 from ..watching.host import HostView
 
 
+@dataclass(frozen=True)
+class Storage:
+    """The scripts that make a service store the word `{mark}` and print it, on its host."""
+
+    write: str
+    read: str
+
+
 @dataclass(frozen=True, kw_only=True)
 class RealService(Service):
     # What its client sends. It uses only this service and those that it needs.
     request: Request | RowWriter | None = None
+
+    @property
+    def storage(self) -> Storage | None:
+        return None
 
     def find(self, host: HostView) -> set[Sighting]:
         raise NotImplementedError
@@ -30,6 +42,11 @@ class Address(RealService):
 class FileSystem(RealService):
     directory: str
 
+    @property
+    def storage(self) -> Storage:
+        file = f"{self.directory}/mark"
+        return Storage(f"mountpoint -q {self.directory}; echo {{mark}} >{file}; sync -f {file}", f"cat {file}")
+
     def find(self, host: HostView) -> set[Sighting]:
         mount_id = host.mount_ids.get(self.directory)
         return set() if mount_id is None else {Sighting(self.name, Role.STARTED, mount_id)}
@@ -47,6 +64,11 @@ class Daemon(RealService):
 
 @dataclass(frozen=True, kw_only=True)
 class Redis(Daemon):
+    @property
+    def storage(self) -> Storage:
+        client = "redis-cli -s /var/run/redis/redis.sock"
+        return Storage(f"{client} set mark {{mark}} | grep -x OK", f"{client} get mark")
+
     def find(self, host: HostView) -> set[Sighting]:
         term = host.redis.latest_term()
         # The process that launches the server has the same name, but it never logs a role.

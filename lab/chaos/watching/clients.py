@@ -2,12 +2,15 @@
 import re
 import socket
 from dataclasses import dataclass
+from typing import ClassVar
 
 TIMEOUT_SECONDS = 2
 
 
 @dataclass(frozen=True)
 class Request:
+    patience: ClassVar[float] = TIMEOUT_SECONDS
+
     ip: str
     port: int
     question: bytes

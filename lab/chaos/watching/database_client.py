@@ -3,6 +3,7 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from dataclasses import dataclass, field
+from typing import ClassVar
 
 # A commit may wait until the primary has given up a silent standby.
 PATIENCE_SECONDS = 20
@@ -10,6 +11,8 @@ PATIENCE_SECONDS = 20
 
 @dataclass(frozen=True)
 class RowWriter:
+    patience: ClassVar[float] = PATIENCE_SECONDS
+
     protocol: str
     ip: str
     acknowledged: list[int] = field(default_factory=list, compare=False)

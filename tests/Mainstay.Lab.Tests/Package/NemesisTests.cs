@@ -30,6 +30,7 @@ public sealed class NemesisTests
 
         Assert.True(result.ExitCode == 0, $"{result.Error}\n{result.Output}");
         Assert.Matches(@"\nevents: [1-9]", result.Output);
+        Assert.Matches(@"\nverdicts under faults: [1-9]", result.Output);
         Directory.Delete($"{lab}-nemesis", recursive: true);
     }
 }
