@@ -23,6 +23,9 @@ internal enum ReplyShape
     /// <summary>One variant with a process id in it.</summary>
     VariantProcessId,
 
+    /// <summary>One variant with a unit's job: its id, which is 0 if there is none.</summary>
+    VariantJob,
+
     /// <summary>One variant with a unit's conditions: those that are not met, as the unit's file writes them.</summary>
     FailedConditions,
 
@@ -249,6 +252,10 @@ internal sealed unsafe class SdBusConnection : IDisposable
                 return [isTrue ? "true" : "false"];
             case ReplyShape.VariantProcessId:
                 if (sd_bus_message_enter_container(message, (byte)'v', "u") <= 0) return ["0"];
+                return [$"{ReadNumber(message, 'u')}"];
+            case ReplyShape.VariantJob:
+                if (sd_bus_message_enter_container(message, (byte)'v', "(uo)") <= 0) return ["0"];
+                if (sd_bus_message_enter_container(message, (byte)'r', "uo") <= 0) return ["0"];
                 return [$"{ReadNumber(message, 'u')}"];
             case ReplyShape.FailedConditions:
                 return ReadFailedConditions(message);

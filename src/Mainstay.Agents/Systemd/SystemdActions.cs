@@ -267,9 +267,20 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         var reply = await _systemd.GetServicePropertyAsync(unitPath, "Result", ReplyShape.VariantString, cancellationToken);
         var result = reply.IsError ? string.Empty : reply.Values[0];
         _hasCrashed = result is "signal" or "core-dump" or "oom-kill" or "watchdog";
-        if (!_hasCrashed && runtime.Elapsed() - downSince < runtime.ToleratedPause && !_time.IsNearlyOver) return false;
+        var mayReturn = !_hasCrashed && !_time.IsNearlyOver;
+        if (mayReturn && (runtime.Elapsed() - downSince < runtime.ToleratedPause || await IsReturningAsync(unitPath))) return false;
         _life.NoteEnd(downSince, result);
         return true;
+    }
+
+    /// <summary>In a restart, a unit stays inactive while its job waits for the units that it is ordered after.</summary>
+    private async Task<bool> IsReturningAsync(string unitPath)
+    {
+        var job = await _systemd.GetPropertyAsync(unitPath, "Job", cancellationToken, ReplyShape.VariantJob);
+        if (job.Values is [not "0"]) return true;
+
+        // The job may have ended since the state was read.
+        return (await ReadStateAsync(unitPath)).Values is [var state] && !IsDown(state);
     }
 
     private Task<BusReply> ReadStateAsync(string unitPath) => _systemd.GetPropertyAsync(unitPath, "ActiveState", cancellationToken);

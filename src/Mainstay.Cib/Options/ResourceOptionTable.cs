@@ -3,6 +3,12 @@ namespace Mainstay.Cib;
 /// <summary>What can be set of every resource and of every fence device (spec/cib-model.md, spec/fencing.md section 2).</summary>
 public static class ResourceOptionTable
 {
+    /// <summary>
+    /// The maximum number of instances of a clone, unless the cluster has more nodes. A higher number is a mistake, and
+    /// each instance costs memory and time.
+    /// </summary>
+    public const int InstancesMax = 2_000;
+
     private static readonly string[] s_fenceActions = ["reboot", "off", "on", "list", "monitor", "status"];
 
     private static readonly string[] s_otherMeta =

@@ -78,6 +78,16 @@ internal static class DoubtfulValues
     public static CibProblem? OfClone(XElement clone, IdIndex ids)
     {
         if (Number("clone-max") is not { } copies) return null;
+        if (copies > ResourceOptionTable.InstancesMax)
+        {
+            return CibProblem.Warning(
+                clone,
+                Message.Of(
+                    "clone-max-too-large",
+                    $"clone-max is {copies:copies}, but the cluster runs only {ResourceOptionTable.InstancesMax:limit} copies"),
+                Message.Of("advice-clone-max", "lower clone-max"));
+        }
+
         if ((Number("promoted-max") ?? Number("master-max")) is not { } promoted) return null;
 
         // People set clone-max to 0 to stop all copies for a while.

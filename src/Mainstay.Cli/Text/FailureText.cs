@@ -7,7 +7,10 @@ internal static class FailureText
     public static void Emit(ToolContext context, CommandFailure failure)
     {
         foreach (var report in failure.Reports) context.Emit(report);
-        if (failure.Reports.Count > 1 && context.ReportSink is null)
+
+        // Scripts may look for the closing line. It tells a person nothing.
+        var isForPerson = context.InvokedName == "mainstay" && context.Terminal.IsInteractive;
+        if (failure.Reports.Count > 1 && context.ReportSink is null && !isForPerson)
         {
             context.Error.WriteLine($"Error: Errors have occurred, therefore {context.InvokedName} is unable to continue");
         }

@@ -74,7 +74,9 @@ internal sealed class PreviewWarnings(List<ApiReport> reports)
         var ids = ResourceStatus.Primitives(resource).Select(instance => ResourceStatus.BaseId(instance.Id)).ToList();
         if (ids.Exists(_lost.Contains)) return;
         var missing = defects.Where(defect => ids.Contains(defect.Resource))
-            .Select(defect => Message.Of("preview-host-lacks", $"{defect.Node:node}: {defect.Reason:reason}"))
+            .Select(defect => defect.NamesNode
+                ? defect.Reason
+                : Message.Of("preview-host-lacks", $"{defect.Node:node}: {defect.Reason:reason}"))
             .ToList();
         var reason = missing.Count > 0
             ? Message.Join(ListStyle.Clauses, missing)

@@ -12,6 +12,8 @@ namespace Mainstay.Operations.Cluster;
 /// </summary>
 internal sealed class SecondCopies(HostSession session, string host)
 {
+    private readonly List<string> _missingUnits = [];
+
     /// <summary>Stops and disables the units. A refusal comes before the first change.</summary>
     /// <param name="members">The nodes to ask for the copy in use.</param>
     /// <param name="replaced">The node whose constraints the host is going to get, if any.</param>
@@ -25,6 +27,7 @@ internal sealed class SecondCopies(HostSession session, string host)
             changes.AddRange(Plan(service, others));
         }
 
+        WarnOfMissingUnits();
         foreach (var change in changes)
         {
             session.Emit(change.Change == UnitChange.Stop
@@ -32,6 +35,16 @@ internal sealed class SecondCopies(HostSession session, string host)
                 : Report.Info("second-copy-disabling", $"Disabling {change.Unit:unit} at boot on {host:node}"));
             session.Peers.Tell([host], OwnCalls.ChangeUnit.With(change).Call);
         }
+    }
+
+    private void WarnOfMissingUnits()
+    {
+        if (_missingUnits.Count == 0) return;
+        session.Emit(Report.Warning(
+            "new-node-lacks-units",
+            $"{host:node} cannot take over all services, because it lacks {Message.Join(ListStyle.And, _missingUnits):units}: "
+            + $"install the software there, and then run 'systemctl disable --now {ShellScript.Words(_missingUnits):names}', "
+            + $"because an installation can start a second copy"));
     }
 
     private XDocument? ReadCib()
@@ -60,14 +73,7 @@ internal sealed class SecondCopies(HostSession session, string host)
             return [];
         }
 
-        foreach (var unit in units.Where(unit => unit.LoadState == "not-found"))
-        {
-            session.Emit(Report.Warning(
-                "second-copy-possible",
-                $"{host:node} lacks {unit.Name:unit}, and its installation can start a second copy: "
-                + $"run 'systemctl disable --now {unit.Name:_}' there afterwards"));
-        }
-
+        _missingUnits.AddRange(units.Where(unit => unit.LoadState == "not-found").Select(unit => unit.Name));
         var running = units.Where(unit => unit.IsActive).Reverse().ToList();
         var stopped = running.Count > 0 && IsSecond(service, running, others) ? running : [];
         return

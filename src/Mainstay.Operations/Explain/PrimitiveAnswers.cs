@@ -162,9 +162,16 @@ public sealed class PrimitiveAnswers(PlannedCluster cluster)
             if (trace.Obstacle(node) is not { Kind: not ReasonKind.Bundle } obstacle) continue;
             var text = _text.Obstacle(obstacle, trace.Resource, node);
             var general = _text.SeenFrom(node).Obstacle(obstacle, trace.Resource, node);
-            int index = sentences.FindIndex(s => s.General == general || s.Text == text);
-            if (index < 0) sentences.Add((general, text, IsAboutNode(obstacle, node), [node]));
-            else sentences[index].Nodes.Add(node);
+            int index = sentences.FindIndex(s => s.General == general || (s.Text == text && s.Nodes.Count == 1));
+            if (index < 0)
+            {
+                sentences.Add((general, text, IsAboutNode(obstacle, node), [node]));
+                continue;
+            }
+
+            // An event on one node can rule out others too. "There" would claim that it has happened on each.
+            if (sentences[index].General != general) sentences[index] = sentences[index] with { General = text };
+            sentences[index].Nodes.Add(node);
         }
 
         foreach (var (general, text, isAboutNode, where) in sentences.Take(NodesMax))

@@ -14,6 +14,10 @@ public sealed partial class ReasonText
             Message.Of("why-target-role", $"{reason.Attribute:attribute} is {reason.Value:value}{In(reason):source}"),
         ReasonKind.Ticket => TicketFact(reason),
         ReasonKind.Failure => FailureFact(reason),
+        ReasonKind.HardError when reason.Value == "6" => Message.Of(
+            "why-fatal-error",
+            $"{Operation(reason):operation} on {reason.Node:node} ended with exit status {Exit(reason):status}, "
+            + $"which rules it out on every node"),
         ReasonKind.HardError => Message.Of(
             "why-hard-error",
             $"{Operation(reason):operation} {On(reason.Node):where} ended with exit status {Exit(reason):status}, "

@@ -115,7 +115,7 @@ public sealed record FailoverFacts
     private static FencingCost CostOf(ClusterFacts cluster, IReadOnlyList<InspectedHost> hosts, NodeFencingView target)
     {
         var devices = cluster.Means.Devices.Where(device => target.Means.Contains(device.Id, StringComparer.Ordinal)).ToList();
-        var priorityDelayMs = Interval.Parse(cluster.State.Options.Text("priority-fencing-delay", "0"));
+        var priorityDelayMs = FenceRaceRule.EffectivePriorityDelayMs(cluster);
         if (devices.Count == 0)
         {
             var own = hosts.Where(host => host.Node == target.Node).Select(TimingOf).FirstOrDefault();

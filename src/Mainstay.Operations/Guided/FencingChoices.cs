@@ -40,11 +40,17 @@ internal sealed class FencingChoices(IReadOnlyList<SurveyedHost> hosts, bool isT
 
     public QuestionChoice OfWatchdogs()
     {
-        if (WatchdogProblem is { } problem) return new(Watchdog, IsUsable: false, problem);
-        return isTwoNode
-            ? new(Watchdog, IsUsable: false, Message.Of("fencing-watchdog-two", "Two nodes can rely on watchdogs only with an arbiter."))
+        Message?[] obstacles = [WatchdogProblem, isTwoNode ? DescribeMissingArbiter() : null];
+        return obstacles.OfType<Message>().ToList() is { Count: > 0 } reasons
+            ? new(Watchdog, IsUsable: false, Message.Join(ListStyle.Sentences, reasons))
             : new(Watchdog, IsUsable: true, Message.Of("fencing-watchdog-fit", "Each host has a watchdog that is known to reset it."));
     }
+
+    private static Message DescribeMissingArbiter() => Message.Of(
+        "fencing-watchdog-two",
+        "Two nodes can rely on watchdogs only with an arbiter. On a third host, run 'mainstay qdevice setup model net --enable --start' "
+        + "and 'mainstay host invite'. Here, run the line that it prints, "
+        + "and 'mainstay quorum device add model net host=HOST algorithm=ffsplit'.");
 
     private static (string Agent, string Platform)[] AgentsFor(MachineKind kind) => kind switch
     {

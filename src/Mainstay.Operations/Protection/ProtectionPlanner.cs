@@ -125,6 +125,14 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
                     "protect-unit-ends", $"{unit.Name:unit} is a job that ends, so the cluster would repeat it: name only its timer"));
             }
 
+            if (unit.Name is "cron.service" or "crond.service" or "cronie.service" or "atd.service")
+            {
+                receiver.Emit(Report.Warning(
+                    "protect-unit-scheduler",
+                    $"{unit.Name:unit} also runs the system's own jobs, which would stop on the other nodes: "
+                    + $"give your job a systemd timer, and protect only that"));
+            }
+
             if (Path.GetExtension(unit.Name) == ".target")
             {
                 _findings.Add(Report.Error("protect-unit-target", $"the cluster cannot watch {unit.Name:unit}: name its services instead"));

@@ -51,6 +51,9 @@ public sealed record UnrunnableResource(string Resource, string Node, Message Re
 {
     /// <summary>Whether the agent itself is there, so that only a start is known to be affected.</summary>
     public bool HasAgent { get; init; }
+
+    /// <summary>Whether the reason says which node it is about, so that a list of nodes need not.</summary>
+    public bool NamesNode => Reason.ValueOf("node") == Node;
 }
 
 /// <summary>The last harmless check of a fence device from a node has failed.</summary>

@@ -116,7 +116,9 @@ internal static class LossReason
     private static Message Forbidden(ClusterState state, ClusterResource resource, LiveFacts live)
     {
         var bans = state.NodeList.Where(node => node.IsAvailable)
-            .Select(node => Message.Of("loss-ban", $"{node:node}: {Ban(state, resource, node, live):reason}"));
+            .Select(node => live.DefectOf(resource.BaseName, node.Name) is { NamesNode: true } defect
+                ? defect.Reason
+                : Message.Of("loss-ban", $"{node:node}: {Ban(state, resource, node, live):reason}"));
         return Message.Of(
             "loss-forbidden", $"no node that is left may run it ({Message.Join(ListStyle.Clauses, bans):bans})");
     }

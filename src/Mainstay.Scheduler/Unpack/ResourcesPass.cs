@@ -8,12 +8,6 @@ namespace Mainstay.Scheduler;
 internal sealed partial class ResourcesPass(ClusterState state, ConfigReader config)
 {
     /// <summary>
-    /// The maximum number of instances of a clone, unless the cluster has more nodes. A higher number is a mistake, and
-    /// each instance costs memory and time.
-    /// </summary>
-    private const int InstancesMax = 2_000;
-
-    /// <summary>
     /// The maximum number of replicas of a bundle, unless the cluster has more nodes. Each replica adds a container, an
     /// address, a connection and a node.
     /// </summary>
@@ -180,7 +174,7 @@ internal sealed partial class ResourcesPass(ClusterState state, ConfigReader con
 
         var settings = new CloneSettings { ChildConfig = child, ChildId = child.Id() ?? "" };
         settings.Max = Number("clone-max", null, Math.Max(1, state.NodeList.Count));
-        settings.Max = Bounded(settings.Max, "clone-max", InstancesMax, clone.Config);
+        settings.Max = Bounded(settings.Max, "clone-max", ResourceOptionTable.InstancesMax, clone.Config);
 
         settings.NodeMax = Number("clone-node-max", null, 1);
         settings.Min = Number("clone-min", null, 0);

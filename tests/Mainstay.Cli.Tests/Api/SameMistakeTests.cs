@@ -84,6 +84,7 @@ public sealed class SameMistakeTests : IDisposable
             "promoted-max-too-large", Create + "Dummy clone promoted-max=5 clone-max=2",
             "primitive x Dummy\nclone c x meta promoted-max=5 clone-max=2", ""
         },
+        { "clone-max-too-large", Create + "Dummy clone clone-max=2001", "primitive x Dummy\nclone c x meta clone-max=2001", "" },
         { "fence-node-misspelt", Fence + "pcmk_host_list=nn1,n2", FenceText + "pcmk_host_list=nn1,n2", "" },
         { "fence-map-invalid", Fence + "pcmk_host_map=n1:1,n2:2", FenceText + "pcmk_host_map=n1:1,n2:2", "" },
         { "fence-map-swapped", Fence + "pcmk_host_map=n1:n2", FenceText + "pcmk_host_map=n1:n2", "" },

@@ -1,6 +1,7 @@
 using System.Text;
 using Mainstay.Cli.Commands.Explain;
 using Mainstay.Cli.Tests.Api;
+using Mainstay.Cli.Tests.Health;
 using Mainstay.Operations.Explain;
 
 namespace Mainstay.Cli.Tests.Explain;
@@ -18,6 +19,20 @@ public sealed class NodeNameTests
         ScoreTableText.Write(text, new AnswerScores("web", "placement", [.. nodes]));
 
         Assert.Contains("a +12", text.ToString(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_failure_that_rules_out_all_nodes_names_the_one_where_it_happened()
+    {
+        using var api = new ApiConsole();
+        var cluster = new SampleCluster();
+        cluster.Record("start", result: 6);
+        cluster.Cib.Save(api.CibPath);
+
+        var text = api.Do("explain", "web");
+
+        Assert.Contains("on n1 ended with exit status 6 (not configured), which rules it out on every", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("there ended", text, StringComparison.Ordinal);
     }
 
     [Fact]

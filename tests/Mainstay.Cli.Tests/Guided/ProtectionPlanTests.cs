@@ -16,10 +16,15 @@ public sealed class ProtectionPlanTests : IReportReceiver
 
     private string _resources = "";
     private string _constraints = "";
+    private List<Report>? _warnings;
 
     bool IReportReceiver.IsForced => true;
 
-    void IReportReceiver.Emit(Report report) => Assert.Fail($"unexpected: {report}");
+    void IReportReceiver.Emit(Report report)
+    {
+        if (_warnings is null) Assert.Fail($"unexpected: {report}");
+        _warnings.Add(report);
+    }
 
     [Fact]
     public void The_only_running_copy_is_adopted_wherever_the_command_runs()
@@ -137,6 +142,17 @@ public sealed class ProtectionPlanTests : IReportReceiver
         var wish = s_wish with { Units = [unit], Url = url };
 
         Assert.Equal(code, Assert.Single(Assert.Throws<CommandFailure>(wish.Check).Reports).Code);
+    }
+
+    [Fact]
+    public void Cron_gets_the_advice_to_use_a_timer()
+    {
+        var cron = s_idle with { Units = [s_running with { Name = "cron.service" }] };
+        _warnings = [];
+
+        Plan(s_wish with { Units = ["cron"] }, cron, cron);
+
+        Assert.Equal("protect-unit-scheduler", Assert.Single(_warnings).Code);
     }
 
     private ProtectionPlan Plan(ProtectionWish wish, params ServiceSurvey[] surveys)

@@ -134,6 +134,18 @@ public sealed class FailoverGoalTests
         Assert.Null(cluster.Check().Failover);
     }
 
+    [Fact]
+    public void The_priority_delay_counts_only_while_the_priorities_differ()
+    {
+        var cluster = ClusterWith(goalMs: null, stallMs: 10, fencingMs: 400);
+        var plain = cluster.Check().Failover!.TotalMs;
+
+        cluster.Set("options", "priority-fencing-delay", "5s");
+        Assert.Equal(plain, cluster.Check().Failover!.TotalMs);
+        cluster.Set("web-meta", "priority", "1");
+        Assert.Equal(plain + 5000, cluster.Check().Failover!.TotalMs);
+    }
+
     private static FencingCost Power(long deviceMs) => new("n1") { Devices = ["power"], DeviceMs = deviceMs, IsMeasured = true };
 
     private static SampleCluster ClusterWith(long? goalMs, long stallMs, int fencingMs)

@@ -216,6 +216,17 @@ public sealed class HealthRulesTests
         Assert.Equal(isRace, Keys(cluster.Check()).Contains("fence-race///"));
     }
 
+    [Fact]
+    public void The_reason_of_a_loss_names_each_node_once()
+    {
+        _cluster.SetDigest("n2", SampleCluster.Agent, null);
+        _cluster.SetDigest("n3", SampleCluster.Agent, null);
+
+        var evidence = _cluster.Check().Findings.SelectMany(finding => finding.Evidence).Select(line => line.Text);
+
+        Assert.Contains(evidence, line => line.Contains("(n2 lacks the agent", StringComparison.Ordinal));
+    }
+
     [Theory]
     [InlineData(2, false)]
     [InlineData(3, true)]

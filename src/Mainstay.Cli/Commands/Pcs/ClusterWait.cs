@@ -20,10 +20,25 @@ internal static class ClusterWait
     /// <exception cref="CommandFailure">The time ran out.</exception>
     public static void UntilIdle(PcsSession session, TimeSpan timeout)
     {
-        session.Emit(Report.Info(
-            "waiting-for-cluster",
-            $"Waiting for the cluster to apply configuration changes (timeout: "
-            + $"{timeout.TotalSeconds.ToString("0"):seconds} second{(timeout.TotalSeconds == 1 ? "" : "s"):_})..."));
+        session.Emit(Announcement(timeout));
+        Await(session, timeout);
+    }
+
+    /// <summary>The same wait as a part of a move, which a terminal need not announce.</summary>
+    /// <exception cref="CommandFailure">The time ran out.</exception>
+    public static void UntilMoved(PcsSession session, TimeSpan timeout)
+    {
+        session.EmitDetail(Announcement(timeout));
+        Await(session, timeout);
+    }
+
+    private static Report Announcement(TimeSpan timeout) => Report.Info(
+        "waiting-for-cluster",
+        $"Waiting for the cluster to apply configuration changes (timeout: "
+        + $"{timeout.TotalSeconds.ToString("0"):seconds} second{(timeout.TotalSeconds == 1 ? "" : "s"):_})...");
+
+    private static void Await(PcsSession session, TimeSpan timeout)
+    {
         var hasSettled = session.Context.Terminal.IsInteractive
             ? WatchUntilIdle(session.Context, timeout).Idle
             : ClusterSettling.TryWait(session.Context, timeout);

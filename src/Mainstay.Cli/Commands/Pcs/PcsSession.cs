@@ -315,6 +315,12 @@ internal sealed class PcsSession : ICibDraft, IDisposable
     /// <summary>Programs read a listing by its released words, so only a terminal gets Mainstay's own.</summary>
     public bool UsesOwnWords => !IsPcs && Context.Terminal.IsInteractive;
 
+    /// <summary>Reports a step of the command's own mechanism. A person at a terminal sees the progress instead.</summary>
+    public void EmitDetail(Report report)
+    {
+        if (!UsesOwnWords) Emit(report);
+    }
+
     /// <summary>Chooses a heading by <see cref="UsesOwnWords"/>.</summary>
     public string Heading(string released, string own) => UsesOwnWords ? own : released;
 

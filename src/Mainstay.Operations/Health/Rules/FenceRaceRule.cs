@@ -12,7 +12,7 @@ internal static class FenceRaceRule
     {
         var members = fencing.Where(view => cluster.Members.Exists(node => node.Name == view.Node)).ToList();
         if (members.Count < 2 || !DoBothSidesFence(cluster)) yield break;
-        if (HasDefaultDelay(cluster) || HasPriorityDelay(cluster)) yield break;
+        if (HasDefaultDelay(cluster) || EffectivePriorityDelayMs(cluster) > 0) yield break;
 
         var racing = members.Select(view => (View: view, Delay: FixedDelayOf(cluster, view)))
             .Where(target => target.Delay is not null)
@@ -30,7 +30,7 @@ internal static class FenceRaceRule
         var longer = (int)racing.Key.TotalSeconds + 10;
         yield return new HealthFinding("fence-race", HealthSeverity.Warning, HealthArea.Fencing, summary)
         {
-            Evidence = [evidence],
+            Evidence = PriorityDelayMs(cluster) > 0 ? [evidence, DescribeEqualPriorities()] : [evidence],
             Command = HealthRules.Command("mainstay stonith update", first.Means[0])
                 + " pcmk_delay_base=" + ShellScript.Quote($"{first.Node}:{longer}s"),
         };
@@ -38,6 +38,10 @@ internal static class FenceRaceRule
 
     /// <summary>Whether Mainstay's own delay decides which of two nodes is fenced.</summary>
     public static bool UsesDefaultDelay(ClusterFacts cluster) => HasDefaultDelay(cluster) && DoBothSidesFence(cluster);
+
+    /// <summary>The property delays the fencing of the node with the highest priority. It does nothing if all are equal.</summary>
+    public static long EffectivePriorityDelayMs(ClusterFacts cluster) =>
+        cluster.Members.DistinctBy(node => node.Priority).Count() > 1 ? PriorityDelayMs(cluster) : 0;
 
     private static bool DoBothSidesFence(ClusterFacts cluster)
     {
@@ -53,10 +57,11 @@ internal static class FenceRaceRule
     private static bool HasDefaultDelay(ClusterFacts cluster) =>
         cluster.State.Nodes.Count(node => node.Kind == NodeKind.Cluster) == 2 && !TwoNodeDelay.IsReplaced(cluster.Cib);
 
-    // The property delays the fencing of the node with the highest priority. It does nothing if all are equal.
-    private static bool HasPriorityDelay(ClusterFacts cluster) =>
-        Mainstay.Cib.Interval.Parse(cluster.State.Options.Text("priority-fencing-delay", "0")) > 0
-        && cluster.Members.DistinctBy(node => node.Priority).Count() > 1;
+    private static long PriorityDelayMs(ClusterFacts cluster) =>
+        Mainstay.Cib.Interval.Parse(cluster.State.Options.Text("priority-fencing-delay", "0"));
+
+    private static Message DescribeEqualPriorities() => Message.Of(
+        "health-fence-race-priorities", "priority-fencing-delay has no effect, because the nodes' resources have the same priority.");
 
     /// <returns>The shortest delay, because any device may be first. It is null if all delays are random.</returns>
     private static TimeSpan? FixedDelayOf(ClusterFacts cluster, NodeFencingView target)

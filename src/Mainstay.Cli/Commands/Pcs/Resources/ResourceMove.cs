@@ -76,11 +76,12 @@ internal static class ResourceMove
         RefuseUnreadyNodes(session);
         var temporary = new TemporaryConstraints(session, constraints);
         temporary.Place();
-        session.Emit(Report.Info(
+        session.EmitDetail(Report.Info(
             "move-constraint-created",
             $"Location constraint to move resource '{id:resource}' has been created"));
         temporary.AwaitEffect(move.Wait);
-        var hasMoved = IsMoved(move, ActiveNodes(session, resource));
+        var nodes = ActiveNodes(session, resource);
+        var hasMoved = IsMoved(move, nodes);
         MoveConstraints.Remove(session.Cib, constraints);
         if (hasMoved && !IsMoved(move, PlannedNodes(session, id)))
         {
@@ -92,10 +93,10 @@ internal static class ResourceMove
         }
 
         temporary.Remove();
-        session.Emit(Report.Info(
+        session.EmitDetail(Report.Info(
             "move-constraint-removed",
             $"Location constraint created to move resource '{id:resource}' has been removed"));
-        ClusterWait.UntilIdle(session, move.Wait);
+        ClusterWait.UntilMoved(session, move.Wait);
         if (!hasMoved)
         {
             throw CommandFailure.Of(
@@ -104,8 +105,18 @@ internal static class ResourceMove
                 + $"failed actions");
         }
 
-        session.Emit(Report.Info("move-done", $"Resource '{id:resource}' has been moved"));
+        session.Emit(session.UsesOwnWords
+            ? DescribePlace(id, nodes, IsPromoted(session))
+            : Report.Info("move-done", $"Resource '{id:resource}' has been moved"));
         return 0;
+    }
+
+    private static Report DescribePlace(string id, List<string> nodes, bool isPromoted)
+    {
+        var names = Message.Join(ListStyle.And, nodes);
+        return isPromoted
+            ? Report.Info("move-promoted-on", $"{id:resource} is now promoted on {names:nodes}.")
+            : Report.Info("move-runs-on", $"{id:resource} now runs on {names:nodes}.");
     }
 
     /// <summary>Refuses to stop a working resource, or one that follows it, for a start that is known to fail.</summary>

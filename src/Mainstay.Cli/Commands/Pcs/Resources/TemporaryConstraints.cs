@@ -7,7 +7,7 @@ internal sealed class TemporaryConstraints(PcsSession session, IReadOnlyList<str
     public void Place() => NameOnFailure(() => session.Push());
 
     /// <summary>Waits until the cluster has followed the constraints.</summary>
-    public void AwaitEffect(TimeSpan timeout) => NameOnFailure(() => ClusterWait.UntilIdle(session, timeout));
+    public void AwaitEffect(TimeSpan timeout) => NameOnFailure(() => ClusterWait.UntilMoved(session, timeout));
 
     /// <summary>
     /// Writes the configuration without the constraints, also after a signal. The command cannot start again if another
