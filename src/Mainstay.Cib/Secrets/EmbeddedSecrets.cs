@@ -9,11 +9,13 @@ namespace Mainstay.Cib.Secrets;
 public sealed record EmbeddedSecret(string Label, int Start, string Text);
 
 /// <summary>
-/// Finds secrets in mount options (<c>username=a,password=b</c>), connection strings, command lines and URLs. Where the
-/// end of a secret is in doubt, too much is taken for the secret rather than too little.
+/// Finds secrets in mount options (<c>username=a,password=b</c>), connection strings, command lines, URLs and
+/// <see cref="SecretForms"/>. Where the end of a secret is in doubt, too much is taken for the secret rather than too little.
 /// </summary>
 public static partial class EmbeddedSecrets
 {
+    private const string BearerScheme = "Bearer ";
+
     /// <summary>Words that follow a colon in error messages, as in '/etc/passwd: Permission denied'.</summary>
     private static readonly string[] s_wordsOfErrors =
         ["yes", "no", "not", "permission", "operation", "invalid", "cannot", "missing", "required", "authentication"];
@@ -24,9 +26,21 @@ public static partial class EmbeddedSecrets
         var found = new List<EmbeddedSecret>();
 
         // A large configuration has many thousand values, and hardly any has one of these.
-        if (!value.AsSpan().ContainsAny('=', '@') && !value.Contains("--", StringComparison.Ordinal)) return found;
-        for (var position = 0; Opening().Match(value, position) is { Success: true } opening;)
+        var hasOpenings = value.AsSpan().ContainsAny('=', '@') || value.Contains("--", StringComparison.Ordinal);
+        var opening = hasOpenings ? Opening().Match(value) : Match.Empty;
+        var form = SecretForms.MayOccurIn(value) ? SecretForms.Next(value, 0) : null;
+        for (var position = 0; ;)
         {
+            if (opening.Success && opening.Index < position) opening = Opening().Match(value, position);
+            if (form?.Begin < position) form = SecretForms.Next(value, position);
+            if (form is var (begin, formed) && (!opening.Success || begin <= opening.Index))
+            {
+                found.Add(formed);
+                position = formed.Start + formed.Text.Length;
+                continue;
+            }
+
+            if (!opening.Success) return found;
             var password = opening.Groups["password"];
             if (password.Success && PortAndProperties().IsMatch(password.Value))
             {
@@ -42,8 +56,6 @@ public static partial class EmbeddedSecrets
             found.Add(secret);
             position = secret.Start + secret.Text.Length;
         }
-
-        return found;
     }
 
     /// <summary>The value with a mask in place of each secret.</summary>
@@ -107,15 +119,16 @@ public static partial class EmbeddedSecrets
     private static EmbeddedSecret? Named(string value, Match opening)
     {
         var name = opening.Groups["name"].Value;
-        if (!SecretMask.IsSecret(name, "")) return null;
+        if (!SecretNames.MayHold(name)) return null;
         var start = opening.Index + opening.Length;
         var rest = value[start..];
         var isFlag = !opening.Value.Contains('=', StringComparison.Ordinal);
         if (isFlag && rest.StartsWith('-')) return null;
         var quoted = Quoted().Match(rest);
+        var scheme = rest.StartsWith(BearerScheme, StringComparison.OrdinalIgnoreCase) ? BearerScheme.Length : 0;
         var text = quoted.Success
             ? quoted.Value[1..^1]
-            : rest[..LengthOfBare(rest, opening.Index > 0 ? value[opening.Index - 1] : '\0')];
+            : rest[..(scheme + LengthOfBare(rest[scheme..], opening.Index > 0 ? value[opening.Index - 1] : '\0'))];
         if (text.Length == 0 || !SecretMask.IsSecret(name, text)) return null;
         return new EmbeddedSecret(name, quoted.Success ? start + 1 : start, text);
     }
@@ -141,7 +154,8 @@ public static partial class EmbeddedSecrets
     private static partial Regex Quoted();
 
     [GeneratedRegex(
-        """((?<directive>requirepass|masterauth)|password|passwd|passphrase|secret"?:|api_?key)"?:? +["']?(?<value>[^\s"'=(-][^\s"']*)""",
+        """((?<directive>requirepass|masterauth|bindpw|rootpw)|password|passwd|passphrase|secret"?:|api_?key)"?:? +"""
+        + """["']?(?<value>[^\s"'=(-][^\s"']*)""",
         RegexOptions.NonBacktracking | RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase)]
     private static partial Regex Setting();
 

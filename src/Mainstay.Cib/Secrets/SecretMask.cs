@@ -14,8 +14,6 @@ public sealed partial class SecretMask
     public const string Mask = "******";
 
     private const int ValueLengthMin = 4;
-    private static readonly string[] s_names =
-        ["pass", "secret", "token", "key", "community", "credential", "pwd", "cookie", "webhook", "hexadecimal_kg"];
 
     // The cluster names these attributes after resources, which may be called keydb or keycloak.
     private static readonly string[] s_ownAttributes = ["master-", "fail-count-", "last-failure-"];
@@ -23,8 +21,8 @@ public sealed partial class SecretMask
     private SearchValues<string>? _search;
 
     /// <summary>Whether a pair is named like a secret, and is no switch.</summary>
-    public static bool IsSecret(string name, string value) =>
-        Array.Exists(s_names, part => name.Contains(part, StringComparison.OrdinalIgnoreCase)) && CibBoolean.Parse(value) is null;
+    /// <remarks>With an empty value, it says whether the name alone makes a secret. <c>auth</c> may also name a method.</remarks>
+    public static bool IsSecret(string name, string value) => SecretNames.Holds(name, value);
 
     /// <summary>A value as it may be shown: a mask for a secret, else without the secrets inside it.</summary>
     public static string Hide(string name, string value) => IsSecret(name, value) ? Mask : EmbeddedSecrets.Hide(value);
@@ -102,7 +100,7 @@ public sealed partial class SecretMask
             var name = entry.Value("name") ?? "";
             var value = ids.Resolve(entry)?.Value("value") ?? "";
             var isOwn = IsOwnAttribute(name, value) && !entry.Ancestors("resources").Any();
-            if (IsSecret(name, value) && !isOwn) Note(value);
+            if (IsSecret(name, value) && !isOwn) Note(name, value);
         }
 
         foreach (var text in FreeTexts(cib)) Learn(name: "", text.Value);
@@ -112,8 +110,8 @@ public sealed partial class SecretMask
     /// <summary>Notes the secrets of one parameter.</summary>
     public void Learn(string name, string value)
     {
-        if (IsSecret(name, value)) Note(value);
-        foreach (var secret in EmbeddedSecrets.Find(value)) Note(secret.Text);
+        if (IsSecret(name, value)) Note(name, value);
+        foreach (var secret in EmbeddedSecrets.Find(value)) Note(secret.Label, secret.Text);
     }
 
     /// <summary>Notes a value that the user has declared secret.</summary>
@@ -196,6 +194,12 @@ public sealed partial class SecretMask
         return masked?.Append(text.AsSpan(position)).ToString() ?? text;
     }
 
+    private void Note(string name, string value)
+    {
+        Note(value);
+        if (SecretNames.PasswordOf(name, value) is { } password) Note(password);
+    }
+
     private void Note(string value)
     {
         // Shorter ones would be found everywhere.
@@ -222,7 +226,7 @@ public sealed partial class SecretMask
     // The names are fewer than those of parameters, because 'op_key=' and the ring's 'token=' are no secrets.
     [GeneratedRegex(
         """
-        (pass(word|wd|phrase)|pwd|secret|api_?key|[?&_]token)=
+        (pass(word|wd|phrase)|pwd?|secret|api_?key|[?&_]token)=
         (('|&quot;|\\")?(?<value>[^\s"'<>&\\]+) | "(?<value>\w[^\s"]*))
         """,
         RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace,

@@ -74,7 +74,7 @@ internal sealed record FencingProof(long? PassedAt, long? UnfinishedSince, bool 
     private static string DigestOf(CibDocument cib, FencingMeans means, string node)
     {
         var devices = means.Devices.Where(device => device.Covers(node) != false).SelectMany(device => device.Parameters
-            .Where(pair => !SecretMask.IsSecret(pair.Key, "value"))
+            .Where(pair => !SecretMask.IsSecret(pair.Key, "") && !SecretMask.IsSecret(pair.Key, pair.Value))
             .Select(pair => $"{device.Id} {pair.Key}={EmbeddedSecrets.Hide(pair.Value)}")
             .Append($"{device.Id} {device.Agent}"));
         var levels = FencingTopology.LevelsFor(cib, node).Select(level => $"{level.Index} {string.Join(',', level.Devices)}");

@@ -23,12 +23,60 @@ public sealed class EmbeddedSecretTests : IDisposable
     [InlineData("https://joe:s3@cret@host/a?api_key=s3cret&b=1", "https://joe:******@host/a?api_key=******&b=1")]
     [InlineData("redis://:s3cret@host", "redis://:******@host")]
     [InlineData("jdbc:sqlserver://db:1433;password=s3@cret", "jdbc:sqlserver://db:1433;password=******")]
+    [InlineData("uri=ldap://dir,bindpw=s3cret,base=dc", "uri=ldap://dir,bindpw=******,base=dc")]
+    [InlineData("-v --auth joe:s3cret proxy_auth=s3cret -x", "-v --auth ****** proxy_auth=****** -x")]
+    [InlineData("-H 'Authorization: Bearer s3.cret' -v", "-H 'Authorization: Bearer ******' -v")]
+    [InlineData("header=\"Authorization: Basic am9lkeys==\"", "header=\"Authorization: Basic ******\"")]
+    [InlineData("Authorization: Token token=s3cret", "Authorization: Token ******")]
+    [InlineData("-v token=Bearer s3cret -x", "-v token=****** -x")]
+    [InlineData("Bearer hunter", "Bearer ******")]
+    [InlineData("X-Api-Key: s3cret; Accept: text/html", "X-Api-Key: ******; Accept: text/html")]
+    [InlineData("""{"key": "colour", "password": "s3 \"cret"}""", """{"key": "colour", "password": "******"}""")]
+    [InlineData("joe/hunter@ORCL", "joe/******@ORCL")]
+    [InlineData("sqlplus -s joe/hunter@shop", "sqlplus -s joe/******@shop")]
+    [InlineData("db=joe/Hunter2@shop", "db=joe/******@shop")]
+    [InlineData("jdbc:oracle:thin:joe/hunter@//db:1521/shop", "jdbc:oracle:thin:joe/******@//db:1521/shop")]
+    [InlineData("joe:s3cret@tcp(db:3306)/shop", "joe:******@tcp(db:3306)/shop")]
+    [InlineData("auth=md5,ssl_auth=none,auth_url=https://id/v3,xauth=/etc/x/auth,author=joe,pw_file=x", null)]
+    [InlineData("tank/vm-100@monday library/nginx@sha256:12ab nfs/files.example.org@EXAMPLE.ORG /run/app@BLUE", null)]
+    [InlineData("systemd:app@blue mailto:joe@example.org ocf:heartbeat:oracle", null)]
     [InlineData("rw,vers=3,bypass=true,password=", null)]
     [InlineData("--no-password --port 5 http://host:80/a@b", null)]
     public void A_secret_is_hidden_and_comes_back(string value, string? shown)
     {
         Assert.Equal(shown ?? value, EmbeddedSecrets.Hide(value));
         Assert.Equal(value, EmbeddedSecrets.Restore(shown ?? value, value));
+    }
+
+    [Theory]
+    [InlineData("bindpw", "s3cret", true)]
+    [InlineData("wpa_PSK", "s3cret", true)]
+    [InlineData("auth", "joe:s3cret", true)]
+    [InlineData("auth", "s3cret", true)]
+    [InlineData("auth", "md5", false)]
+    [InlineData("auth", "", false)]
+    [InlineData("use_auth", "true", false)]
+    [InlineData("auth_url", "https://id/v3", false)]
+    [InlineData("upward", "x", false)]
+    public void A_login_is_a_secret_and_the_name_of_a_method_is_none(string name, string value, bool isSecret) =>
+        Assert.Equal(isSecret, SecretMask.IsSecret(name, value));
+
+    [Theory]
+    [InlineData("the directory refuses bindpw=other1", "the directory refuses bindpw=******")]
+    [InlineData("line 3: bindpw other", "line 3: bindpw ******")]
+    [InlineData("401 for Authorization: Bearer other1", "401 for Authorization: Bearer ******")]
+    [InlineData("ORA-01017 for ann/other@ORCL.", "ORA-01017 for ann/******@ORCL.")]
+    [InlineData("first1, second2 and third3 are wrong", "******, ****** and ****** are wrong")]
+    [InlineData("the bearer token has expired; authorization: denied for auth=md5", null)]
+    [InlineData("cannot destroy tank/data@monday: dataset is busy", null)]
+    public void An_exit_reason_loses_them_and_keeps_its_words(string reason, string? shown)
+    {
+        var mask = new SecretMask();
+        mask.Learn("auth", "joe:first1");
+        mask.Learn("header", "Authorization: Bearer second2");
+        mask.Learn("connect", "joe/third3@ORCL");
+
+        Assert.Equal(shown ?? reason, mask.ApplyToReason(reason));
     }
 
     [Fact]
