@@ -23,7 +23,7 @@ packages=(
     libaio1 libdlm3 libplumb2 libplumbgpl2                                         # what sbd, DLM's fence agent and booth load
     dbus systemd                                                                   # hosts with a real systemd
     pcs libnss3-tools                                                              # the real pcs and pcsd as peers; certificates
-    prometheus prometheus-hacluster-exporter                                       # the reader of our metrics, and their reference
+    prometheus prometheus-alertmanager prometheus-hacluster-exporter               # the readers of our metrics, and their reference
     chromium fonts-dejavu-core                                                     # the browser of the interface's tests
     sqlite3 libcbor0.8 libconfig9 libhoel1.4 libiddawc1.1 liboath0 libulfius2.7    # what the OpenID Connect provider loads
     podman crun containernetworking-plugins iptables libgnutls30                   # bundles, and the TLS of remote nodes

@@ -1,4 +1,7 @@
 using System.Xml.Linq;
+using Mainstay.Api;
+using Mainstay.Cib.Secrets;
+using Mainstay.Cli.Text.Metrics;
 
 namespace Mainstay.Cli.Tests.Pcs;
 
@@ -49,6 +52,59 @@ public sealed class MetricsTests : IDisposable
         File.WriteAllText(_console.CibPath, "<cib");
         Assert.Contains("ha_cluster_scrape_success{collector=\"pacemaker\"} 0\n", Do("metrics"));
         Assert.StartsWith("Warning: no values of pacemaker: ", _console.Error);
+    }
+
+    [Fact]
+    public void Each_question_has_exactly_one_answer_and_a_disabled_service_has_none()
+    {
+        var blocker = new Blocker(BlockerKind.AllStopped, Message.Verbatim("x"), []);
+        var down = new ServiceVerdict("web", ["web"], Say(VerdictAnswer.No), Say(VerdictAnswer.Unknown)) { Blockers = [blocker] };
+        var report = new HealthReport(HealthSeverity.Critical, [], [], null)
+        {
+            Runs = Say(VerdictAnswer.No),
+            Services = [down, down with { Name = "spare", IsSwitchedOff = true }],
+        };
+
+        var lines = Verdicts(report, new SecretMask());
+
+        Assert.Equal(
+            [
+                """mainstay_cluster_runs{answer="no"} 1""",
+                """mainstay_cluster_survives{answer="unknown"} 1""",
+                """mainstay_service_runs{answer="no",service="web"} 1""",
+                """mainstay_service_survives{answer="unknown",service="web"} 1""",
+                """mainstay_service_blocker{kind="all-stopped",service="web"} 1""",
+            ],
+            lines.Where(line => line.EndsWith(" 1", StringComparison.Ordinal)));
+        Assert.Contains("""mainstay_service_runs{answer="yes",service="web"} 0""", lines);
+
+        static Conclusion Say(VerdictAnswer answer) => new(answer, Message.Verbatim("x"));
+    }
+
+    [Fact]
+    public void The_root_cause_has_no_secret_and_a_limit()
+    {
+        var secrets = new SecretMask();
+        secrets.Learn("password", "node1");
+        var reason = Message.Verbatim("refused \"node1\" and bindpw=other1");
+        var cause = Message.Of("test", $"web has failed on {"node1":node}: {reason:reason}");
+        var emergency = new Emergency(cause, Message.Verbatim(new string('x', 9000)), [], []) { Kind = BlockerKind.Failure };
+
+        var lines = Verdicts(new HealthReport(HealthSeverity.Critical, [], [], null) { Emergency = emergency }, secrets);
+
+        Assert.Contains(
+            """mainstay_root_cause{cause="web has failed on node1: refused \"******\" and bindpw=******",consequence="""
+            + $"\"{new string('x', 500)}...\",kind=\"failure\"}} 1",
+            lines);
+    }
+
+    private static List<string> Verdicts(HealthReport report, SecretMask secrets)
+    {
+        var set = new MetricSet();
+        VerdictMetrics.Collect(set, report, () => secrets);
+        var output = new StringWriter();
+        MetricSet.Print(output, [set]);
+        return [.. output.ToString().Split('\n').Where(line => line is [not '#', ..])];
     }
 
     private string Do(string line)

@@ -89,7 +89,8 @@ internal static class ReferencePages
 
     private static string SectionOf(Metric metric) => metric.Name.Split('_') switch
     {
-        ["mainstay", "health" or "fencing", ..] => "health",
+        ["mainstay", "cluster" or "service" or "root", ..] => "verdicts",
+        ["mainstay", "health" or "fencing" or "incidents", ..] => "health",
         ["mainstay", "ring" or "link", ..] or ["ha", "cluster", "corosync", ..] => "ring",
         ["mainstay", "operation" or "failed" or "maintenance" or "remote", ..] or ["ha", "cluster", "pacemaker", ..] => "resources",
         ["ha", "cluster", "sbd" or "drbd", ..] => "storage",

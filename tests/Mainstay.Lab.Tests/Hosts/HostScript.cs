@@ -45,7 +45,8 @@ internal sealed class HostScript : IDisposable
 
     public static async Task RunAsync(string name)
     {
-        LabCluster.SkipWhereImpossible("pcsd", "certutil", "nft", "xmllint", "prometheus", "ha_cluster_exporter");
+        LabCluster.SkipWhereImpossible(
+            "pcsd", "certutil", "nft", "xmllint", "prometheus", "prometheus-alertmanager", "ha_cluster_exporter");
         using var script = new HostScript();
         await script.PlayFileAsync(name);
     }

@@ -10,12 +10,14 @@ internal static class DatabaseMetrics
     {
         var writable = set.Family(MetricCatalog.DatabaseWritable);
         var failover = set.Family(MetricCatalog.DatabaseFailoverPossible);
+        var primaries = set.Family(MetricCatalog.DatabasePrimary);
         var copies = set.Family(MetricCatalog.DatabaseCopy);
         var lags = set.Family(MetricCatalog.DatabaseLagSeconds);
         foreach (var database in databases.Where(view => view.Condition is not (DatabaseCondition.Disabled or DatabaseCondition.Unknown)))
         {
             writable.Add(database.Condition is DatabaseCondition.Protected or DatabaseCondition.Degraded, database.Name);
             failover.Add(database.CanFailOver, database.Name);
+            if (database.Primary is { } primary) primaries.Add(1, database.Name, primary);
             foreach (var copy in database.Copies)
             {
                 copies.Add(1, DatabaseText.Word(copy.Activity), database.Name, copy.Node);

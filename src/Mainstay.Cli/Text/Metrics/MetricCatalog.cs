@@ -69,6 +69,12 @@ internal static class MetricCatalog
         "When fencing of the node last ended with this result, in seconds since 1970.",
         "node", "result");
 
+    /// <summary>The metric <c>mainstay_fencing_done_timestamp_seconds</c>.</summary>
+    public static Metric FencingDoneTimestampSeconds { get; } = Metric.Gauge(
+        "mainstay_fencing_done_timestamp_seconds",
+        "When the node was last fenced or confirmed to be off, in seconds since 1970. Unfencing does not count.",
+        "node");
+
     /// <summary>The metric <c>mainstay_fencing_failures</c>.</summary>
     public static Metric FencingFailures { get; } = Metric.Gauge(
         "mainstay_fencing_failures", "Consecutive failures to fence a node that still has to be fenced.", "node");
@@ -144,6 +150,42 @@ internal static class MetricCatalog
     /// <summary>The metric <c>mainstay_database_lag_seconds</c>.</summary>
     public static Metric DatabaseLagSeconds { get; } = Metric.Gauge(
         "mainstay_database_lag_seconds", "The lag of a standby, rounded down to 0, 3, 10, 30, 60 and so on.", "database", "node");
+
+    /// <summary>The metric <c>mainstay_database_primary</c>.</summary>
+    public static Metric DatabasePrimary { get; } = Metric.Gauge(
+        "mainstay_database_primary", "The node that has the primary; always 1.", "database", "node");
+
+    /// <summary>The metric <c>mainstay_cluster_runs</c>.</summary>
+    public static Metric ClusterRuns { get; } = Metric.Gauge(
+        "mainstay_cluster_runs", "Whether this is the answer to: do all services run?", "answer");
+
+    /// <summary>The metric <c>mainstay_cluster_survives</c>.</summary>
+    public static Metric ClusterSurvives { get; } = Metric.Gauge(
+        "mainstay_cluster_survives", "Whether this is the answer to: would all services survive the loss of any one node?", "answer");
+
+    /// <summary>The metric <c>mainstay_service_runs</c>.</summary>
+    public static Metric ServiceRuns { get; } = Metric.Gauge(
+        "mainstay_service_runs", "Whether this is the answer to: does the service run?", "answer", "service");
+
+    /// <summary>The metric <c>mainstay_service_survives</c>.</summary>
+    public static Metric ServiceSurvives { get; } = Metric.Gauge(
+        "mainstay_service_survives",
+        "Whether this is the answer to: would the service survive the loss of its node, with its data?",
+        "answer", "service");
+
+    /// <summary>The metric <c>mainstay_service_blocker</c>.</summary>
+    public static Metric ServiceBlocker { get; } = Metric.Gauge(
+        "mainstay_service_blocker", "The kind of the cause that keeps the service from running; always 1.", "kind", "service");
+
+    /// <summary>The metric <c>mainstay_root_cause</c>.</summary>
+    public static Metric RootCause { get; } = Metric.Gauge(
+        "mainstay_root_cause",
+        "The root cause of an emergency and its consequence, as sentences; always 1. The kind is empty if no service is known to wait.",
+        "cause", "consequence", "kind");
+
+    /// <summary>The metric <c>mainstay_incidents_last_day</c>.</summary>
+    public static Metric IncidentsLastDay { get; } = Metric.Gauge(
+        "mainstay_incidents_last_day", "The incidents that this node has recorded in the last 24 hours.", "kind");
 
     /// <summary>The metric <c>mainstay_health_status</c>.</summary>
     public static Metric HealthStatus { get; } = Metric.Gauge(

@@ -137,6 +137,12 @@ internal static class ResourceMetrics
     {
         var last = set.Family(MetricCatalog.FencingLastTimestampSeconds);
         foreach (var one in snapshot.Fencing.Where(one => one.Completed > 0)) last.Add(one.Completed, one.Target, one.State);
+        var done = set.Family(MetricCatalog.FencingDoneTimestampSeconds);
+        foreach (var one in snapshot.Fencing.Where(one => one is { State: "success", Action: not "on" }))
+        {
+            done.Add(one.Completed, one.Target);
+        }
+
         var problems = set.Family(MetricCatalog.FencingFailures);
         foreach (var one in snapshot.FencingProblems) problems.Add(one.Failures, one.Node);
     }

@@ -30,7 +30,9 @@ def holds(*queries: str) -> None:
 
 
 def dashboard(file: str, cluster: str) -> None:
+    """A panel that may be empty has a text for that case."""
     panels = json.loads(Path(file).read_text())["panels"]
+    panels = [panel for panel in panels if "noValue" not in panel["fieldConfig"]["defaults"]]
     holds(*(target["expr"].replace("$cluster", cluster).removesuffix(" or vector(0)") for one in panels for target in one["targets"]))
 
 

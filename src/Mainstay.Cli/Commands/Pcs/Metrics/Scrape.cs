@@ -70,7 +70,7 @@ internal sealed class Scrape(PcsSession session)
         yield return ("pacemaker", AddResources);
         if (!session.IsLive) yield break;
         yield return ("manager", AddManager);
-        yield return ("health", set => HealthMetrics.Collect(set, ClusterHealth.Read(_context, _manager)));
+        yield return ("health", AddHealth);
         yield return ("corosync", set =>
             RingMetrics.CollectAsync(set, LocalRing.SocketPath(_context, null), _context.Cancellation).GetAwaiter().GetResult());
         if (File.Exists(session.Paths.SbdConf) && HostProgram.Find("sbd") is not null) yield return ("sbd", set => AddSbd(set, end));
@@ -102,6 +102,31 @@ internal sealed class Scrape(PcsSession session)
         set.Family(MetricCatalog.PlanningFailures).Add(status.PlanningProblem?.Failures ?? 0);
         set.Family(MetricCatalog.TransitionRunning).Add(status.Transition.IsRunning);
         set.Family(MetricCatalog.PendingActions).Add(status.Transition.PendingActions.Count);
+        IncidentMetrics.Collect(set, session.Paths.StateDir, _context.Now.ToUnixTimeMilliseconds());
+    }
+
+    private void AddHealth(MetricSet set)
+    {
+        var report = ClusterHealth.Read(_context, _manager);
+        HealthMetrics.Collect(set, report);
+        VerdictMetrics.Collect(set, report, LearnSecrets);
+    }
+
+    private SecretMask LearnSecrets()
+    {
+        var secrets = new SecretMask();
+        try
+        {
+            // A manager that hangs has failed this question already, and must not get another.
+            _ = _manager.Status;
+            secrets.Learn(_manager.ParseCib().Xml);
+        }
+        catch (CommandFailure)
+        {
+            // The emergency is then about the manager, and quotes no agent.
+        }
+
+        return secrets;
     }
 
     private void AddSbd(MetricSet set, CancellationToken end)
