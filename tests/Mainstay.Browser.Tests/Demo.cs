@@ -68,7 +68,11 @@ public sealed class Demo : IAsyncLifetime
         foreach (var context in _browser?.Contexts.ToList() ?? []) await context.CloseAsync();
         RequireNoFaultOfTheInterface();
         if ((await Api().GetAsync<ClusterView>("/state")).Condition != "running") await RunAsync("cluster start", "node1", "node2", "node3");
-        await UntilAsync(state => state is { HasQuorum: true, IsBusy: false });
+        var before = await UntilAsync(state => state is { HasQuorum: true, IsBusy: false });
+
+        // A test that has failed with a node off must not fail all tests after it.
+        foreach (var node in before.Nodes.Where(node => node is { IsUp: false, IsRemote: false })) await TypeAsync($"on {node.Name}");
+        await UntilAsync(state => state.Nodes.All(node => node.IsRemote || node.State == "online"));
         await RunAsync("cibadmin", "--replace", "--scope", "configuration", "--xml-text", _configuration);
 
         // The fencings of earlier tests would add up to a finding.
@@ -110,7 +114,9 @@ public sealed class Demo : IAsyncLifetime
             // Told below, with the last state.
         }
 
-        throw new TimeoutException(last is null ? "no state" : ContractJson.Write(last));
+        // CI shows only the beginning of a message.
+        var problems = string.Join("; ", last?.Problems.Select(problem => problem.Message) ?? []);
+        throw new TimeoutException(last is null ? "no state" : $"{problems} {ContractJson.Write(last)}");
     }
 
     public async Task<string> FingerprintAsync(string node) =>
