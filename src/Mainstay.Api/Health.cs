@@ -105,6 +105,10 @@ public sealed record HealthFinding(
     [Description("The command that fixes the finding, or that shows its cause. Capitals stand for your own values.")]
     public required string Command { get; init; }
 
+    /// <summary>The command as a step of a change. It is null unless the API can run the command as it stands.</summary>
+    [Description("The command as a step of a change. It is absent unless the API can run the command as it stands.")]
+    public ChangeStep? Step { get; init; }
+
     /// <summary>Why and how long the finding is accepted. An accepted finding is a notice.</summary>
     [Description("Why and how long an administrator has accepted the finding. An accepted finding is a notice.")]
     public FindingAcceptance? Accepted { get; init; }

@@ -15,7 +15,7 @@ public sealed class HealthRulesTests
     private static readonly FileSystemStatus s_disk = new(1L << 30, 10_000, IsReadOnly: false, ForbidsPrograms: false);
 
     // Each defect has the key of the finding that it must cause.
-    private static readonly Dictionary<string, Action<SampleCluster>> s_warnings = new()
+    internal static readonly Dictionary<string, Action<SampleCluster>> s_warnings = new()
     {
         ["node-unfenceable/n3//"] = cluster => cluster.Set("power-set", "pcmk_host_list", "n1 n2"),
         ["routine-stopped///"] = cluster => cluster.Set("options", "mainstay-routine", "damaged"),

@@ -44,18 +44,14 @@ internal static class ClusterRules
         {
             var summary = Message.Of(
                 "health-quorum-ignored", "With no-quorum-policy=ignore, a node that is cut off can fence the healthy ones.");
-            yield return new HealthFinding("quorum-ignored", Warning, HealthArea.Cluster, summary)
-            {
-                Command = "mainstay property set no-quorum-policy=stop",
-            };
+            var repair = ChangeStep.Of("property set", "no-quorum-policy=stop");
+            yield return HealthRules.Repairable("quorum-ignored", Warning, HealthArea.Cluster, summary, repair);
         }
 
         if (properties.Boolean("stop-all-resources"))
         {
-            yield return new HealthFinding("all-resources-stopped", Warning, HealthArea.Cluster, AllStoppedSummary)
-            {
-                Command = "mainstay property set stop-all-resources=false",
-            };
+            var repair = ChangeStep.Of("property set", "stop-all-resources=false");
+            yield return HealthRules.Repairable("all-resources-stopped", Warning, HealthArea.Cluster, AllStoppedSummary, repair);
         }
     }
 
@@ -76,11 +72,7 @@ internal static class ClusterRules
                 "health-maintenance-absent-node",
                 $"The cluster is in maintenance, and {absent:node} has left with its services running. "
                 + $"Start it before you end the maintenance, or it is fenced.");
-        return new HealthFinding("maintenance-mode", Warning, HealthArea.Cluster, summary)
-        {
-            Command = absent is null
-                ? "mainstay property set maintenance-mode=false"
-                : HealthRules.Command("mainstay cluster start", absent.Name),
-        };
+        var step = absent is null ? ChangeStep.Of("property set", "maintenance-mode=false") : ChangeStep.Of("cluster start", absent.Name);
+        return HealthRules.Repairable("maintenance-mode", Warning, HealthArea.Cluster, summary, step);
     }
 }

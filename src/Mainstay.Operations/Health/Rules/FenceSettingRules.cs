@@ -16,7 +16,8 @@ internal static class FenceSettingRules
         {
             var summary = Message.Of(
                 "health-no-startup-fencing", "The cluster does not fence a node that it has never seen, so a service can run twice.");
-            yield return Finding("startup-fencing-off", summary, "mainstay property set startup-fencing=true");
+            var repair = ChangeStep.Of("property set", "startup-fencing=true");
+            yield return HealthRules.Repairable("startup-fencing-off", HealthSeverity.Warning, HealthArea.Fencing, summary, repair);
         }
 
         foreach (var device in cluster.Means.Devices)

@@ -154,6 +154,10 @@ public static class HealthRules
     /// <summary>A command line with names of nodes and resources, which are quoted for a shell.</summary>
     internal static string Command(string words, params string[] names) => $"{words} {ShellScript.Words(names)}";
 
+    /// <summary>A finding whose command is complete, so that a program can offer it as a button.</summary>
+    internal static HealthFinding Repairable(string code, HealthSeverity severity, HealthArea area, Message summary, ChangeStep step) =>
+        new(code, severity, area, summary) { Command = Ways.CommandOf(step), Step = step };
+
     /// <summary>A list of names that stays short in a large cluster.</summary>
     internal static Message Few(List<string> names)
     {

@@ -30,10 +30,8 @@ internal static class RemoteNodeRules
         var summary = Message.Of(
             "health-remote-access-full",
             "Root on any remote or guest node can change the whole configuration, and so run programs on all members.");
-        yield return new HealthFinding("remote-access-full", Notice, HealthArea.Node, summary)
-        {
-            Command = "mainstay property set remote-node-access=limited",
-        };
+        var repair = ChangeStep.Of("property set", "remote-node-access=limited");
+        yield return HealthRules.Repairable("remote-access-full", Notice, HealthArea.Node, summary, repair);
     }
 
     // A node that is online is judged by FencingRules, which also knows the state of the devices.
@@ -54,11 +52,8 @@ internal static class RemoteNodeRules
         var summary = Message.Of(
             "health-remote-unmonitored",
             $"The connection to {node:node} has no recurring monitor, so the cluster may not notice the loss of the host.");
-        return new HealthFinding("connection-unmonitored", Warning, HealthArea.Node, summary)
-        {
-            Node = node,
-            Command = $"{HealthRules.Command("mainstay resource op add", node)} monitor interval=30s",
-        };
+        var repair = ChangeStep.Of("resource op add", node, "monitor", "interval=30s");
+        return HealthRules.Repairable("connection-unmonitored", Warning, HealthArea.Node, summary, repair) with { Node = node };
     }
 
     private static IEnumerable<HealthFinding> Secrets(ClusterFacts cluster)

@@ -100,6 +100,9 @@ internal sealed class ServiceRules(ClusterFacts cluster)
             Command = HealthRules.Command(command, resource),
         };
 
+    private static HealthFinding Repairable(string resource, string code, HealthSeverity severity, ChangeStep step, Message summary) =>
+        HealthRules.Repairable(code, severity, HealthArea.Service, summary, step) with { Resource = resource };
+
     /// <summary>The cluster ends the second copy of a managed resource by itself, and a live migration is listed on both nodes.</summary>
     private static bool RunsTwice(ClusterResource primitive) =>
         primitive is { IsManaged: false, IsBlocked: false, IsFailed: false, IsRemoved: false, IsImplicit: false, AgentClass: not "stonith" }
@@ -148,12 +151,12 @@ internal sealed class ServiceRules(ClusterFacts cluster)
             .FirstOrDefault(holder => holder.DescendantsAndSelf("primitive").Any(member => ids.Contains(CibTree.Id(member))));
         if (restarted is null)
         {
-            return Finding(service.Id, "service-disabled", Notice, "mainstay resource enable", Message.Of(
+            return Repairable(service.Id, "service-disabled", Notice, ChangeStep.Of("resource enable", service.Id), Message.Of(
                 "health-service-disabled", $"{service.Id:resource} is disabled, wholly or in part, so the cluster keeps it stopped."));
         }
 
         var id = CibTree.Id(restarted);
-        return Finding(id, "restart-unfinished", Warning, "mainstay resource enable", Message.Of(
+        return Repairable(id, "restart-unfinished", Warning, ChangeStep.Of("resource enable", id), Message.Of(
             "health-restart-unfinished",
             $"A restart has disabled {id:resource}, and has not ended. If that command no longer runs, enable the resource."));
     }
@@ -216,11 +219,7 @@ internal sealed class ServiceRules(ClusterFacts cluster)
 
         var summary = Message.Of(
             "health-resource-unmanaged", $"The cluster does not manage {service.Id:resource}, so it is not recovered.");
-        return new HealthFinding("resource-unmanaged", Warning, HealthArea.Service, summary)
-        {
-            Resource = service.Id,
-            Command = Ways.CommandOf(StepToManage(primitive)),
-        };
+        return Repairable(service.Id, "resource-unmanaged", Warning, StepToManage(primitive), summary);
     }
 
     private HealthFinding Outage(ClusterResource service, string code, List<ClusterResource> affected, Message summary)
@@ -238,9 +237,15 @@ internal sealed class ServiceRules(ClusterFacts cluster)
         return Finding(service.Id, code, mayBeStarting ? Warning : Critical, "mainstay explain", summary) with
         {
             Evidence = failures,
-            Since = UnchangedSince(ids) * 1000,
+            Since = UnchangedSince(ids) * 1000 ?? FailedSince(ids),
         };
     }
+
+    /// <summary>The time of the last failure, if that was of a start. An earlier failure of a monitor may have been repaired.</summary>
+    private long? FailedSince(List<string> ids) =>
+        ids.SelectMany(id => _failures[id]).MaxBy(failure => failure.LastChange) is { Task: "start", LastChange: > 0 and var time }
+            ? time * 1000
+            : null;
 
     /// <summary>The time of the last event that can have changed the state of some primitives.</summary>
     private long? UnchangedSince(List<string> ids)

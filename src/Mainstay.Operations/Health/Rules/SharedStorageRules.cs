@@ -42,11 +42,8 @@ internal static class SharedStorageRules
         {
             var summary = Message.Of(
                 "health-dlm-policy", $"{dlm:resource} cannot stop without quorum, so a node that loses quorum would fail to stop it.");
-            yield return new HealthFinding("dlm-quorum-policy", Warning, HealthArea.Cluster, summary)
-            {
-                Resource = dlm,
-                Command = "mainstay property set no-quorum-policy=freeze",
-            };
+            var repair = ChangeStep.Of("property set", "no-quorum-policy=freeze");
+            yield return HealthRules.Repairable("dlm-quorum-policy", Warning, HealthArea.Cluster, summary, repair) with { Resource = dlm };
         }
     }
 
@@ -98,11 +95,8 @@ internal static class SharedStorageRules
         {
             var summary = Message.Of(
                 "health-scsi-no-unfencing", $"{id:device} does not provide unfencing, so nothing registers the nodes with its disks.");
-            yield return new HealthFinding("scsi-without-unfencing", Critical, HealthArea.Fencing, summary)
-            {
-                Resource = id,
-                Command = HealthRules.Command("mainstay stonith meta", id) + " provides=unfencing",
-            };
+            var repair = ChangeStep.Of("stonith meta", id, "provides=unfencing");
+            yield return HealthRules.Repairable("scsi-without-unfencing", Critical, HealthArea.Fencing, summary, repair) with { Resource = id };
         }
     }
 
