@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Components;
 namespace Mainstay.Web;
 
 /// <summary>A component that follows the cluster, and reads what else it shows whenever its <see cref="Key"/> changes.</summary>
-public abstract class LivePart : Part, IDisposable
+public abstract class LivePart : Part
 {
     private readonly CancellationTokenSource _end = new();
     private object? _loaded;
@@ -21,21 +21,22 @@ public abstract class LivePart : Part, IDisposable
     [Inject]
     protected TimeProvider Clock { get; set; } = null!;
 
-    public void Dispose()
+    protected override void Dispose(bool disposing)
     {
-        Visitor.Feed.Changed -= OnChanged;
         Visitor.Acted -= OnActed;
         _end.Cancel();
         _end.Dispose();
-        GC.SuppressFinalize(this);
+        base.Dispose(disposing);
     }
+
+    protected override Task OnStateChangedAsync() => FollowAsync();
 
     protected virtual Task LoadAsync() => Task.CompletedTask;
 
     protected override void OnInitialized()
     {
         if (!RendererInfo.IsInteractive) return;
-        Visitor.Feed.Changed += OnChanged;
+        FollowState();
         Visitor.Acted += OnActed;
         if (Period is { } period) _ = RepeatAsync(period, _end.Token);
     }
@@ -70,8 +71,6 @@ public abstract class LivePart : Part, IDisposable
             if (!IsPaused && !_isLoading) await InvokeAsync(ReloadAsync);
         }
     }
-
-    private void OnChanged(object? sender, EventArgs arguments) => _ = InvokeAsync(FollowAsync);
 
     private void OnActed(object? sender, EventArgs arguments) => _ = InvokeAsync(ReloadAsync);
 }

@@ -3,25 +3,71 @@ using Microsoft.AspNetCore.Components;
 
 namespace Mainstay.Web;
 
-/// <summary>What every component has: words, state, rights, and requests whose refusal is shown.</summary>
-public abstract class Part : ComponentBase
+/// <summary>
+/// What every component has: words, state, rights, and requests whose refusal is shown. A component that has read the state is
+/// drawn again when that changes. Blazor would skip it unless its parameters changed too.
+/// </summary>
+public abstract class Part : ComponentBase, IDisposable
 {
+    private bool _isFollowing;
+    private bool _isDisposed;
+
     [Inject]
     public required Visitor Visitor { get; set; }
 
     protected Words Words => Visitor.Words;
 
-    protected ClusterView State => Visitor.Feed.State;
+    protected ClusterView State
+    {
+        get
+        {
+            FollowState();
+            return Visitor.Feed.State;
+        }
+    }
 
     protected ApiClient Api => Visitor.Feed.Api;
 
-    protected Offers Offers => new(Visitor);
+    protected Offers Offers
+    {
+        get
+        {
+            FollowState();
+            return new Offers(Visitor);
+        }
+    }
 
     /// <summary>Whether the state is only the last known one.</summary>
     protected bool IsStateOld => State.Condition == "down" || Visitor.Feed.Failure is not null;
 
     /// <summary>Why the last request failed.</summary>
     protected ApiProblem? Problem { get; set; }
+
+    public void Dispose()
+    {
+        Dispose(disposing: true);
+        GC.SuppressFinalize(this);
+    }
+
+    protected virtual void Dispose(bool disposing)
+    {
+        if (_isFollowing) Visitor.Feed.Changed -= OnFeedChanged;
+        _isDisposed = true;
+    }
+
+    /// <summary>From now on, <see cref="OnStateChangedAsync"/> runs after each new state.</summary>
+    protected void FollowState()
+    {
+        if (_isFollowing || _isDisposed || !RendererInfo.IsInteractive) return;
+        _isFollowing = true;
+        Visitor.Feed.Changed += OnFeedChanged;
+    }
+
+    protected virtual Task OnStateChangedAsync()
+    {
+        StateHasChanged();
+        return Task.CompletedTask;
+    }
 
     protected static string ResourceLink(string id) => "resource?id=" + ApiClient.Escape(id);
 
@@ -66,4 +112,6 @@ public abstract class Part : ComponentBase
 
         return Problem is null;
     }
+
+    private void OnFeedChanged(object? sender, EventArgs arguments) => _ = InvokeAsync(OnStateChangedAsync);
 }

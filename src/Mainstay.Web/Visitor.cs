@@ -1,11 +1,12 @@
 using Mainstay.Web.Forms;
 using Mainstay.Web.Parts;
+using Microsoft.AspNetCore.Components;
 using Radzen;
 
 namespace Mainstay.Web;
 
 /// <summary>Who looks at a page: session, language and time zone. The interface has no rights of its own, only this session's.</summary>
-public sealed class Visitor(LiveFeeds feeds, DialogService dialogs) : IDisposable
+public sealed class Visitor(LiveFeeds feeds, DialogService dialogs, NavigationManager navigation) : IDisposable
 {
     private string? _secret;
 
@@ -66,8 +67,15 @@ public sealed class Visitor(LiveFeeds feeds, DialogService dialogs) : IDisposabl
         if (isAgreed) await carryOut();
     }
 
+    /// <summary>Goes to another page of the interface.</summary>
+    public Task VisitAsync(string page)
+    {
+        navigation.NavigateTo(page);
+        return Task.CompletedTask;
+    }
+
     public Task OpenAsync<T>(string title, params (string Name, object? Value)[] parameters)
-        where T : Microsoft.AspNetCore.Components.ComponentBase
+        where T : ComponentBase
     {
         var given = parameters.ToDictionary(entry => entry.Name, entry => entry.Value, StringComparer.Ordinal);
         var content = new Dictionary<string, object?>(StringComparer.Ordinal)

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Deque.AxeCore.Commons;
 using Deque.AxeCore.Playwright;
 
@@ -54,6 +55,29 @@ internal static class PageSteps
             await page.ShootAsync($"{name}-{width}");
             await page.CheckAsync();
         }
+    }
+
+    /// <summary>A page that was left open must say the same as a new one. Durations go on growing, so numbers do not count.</summary>
+    public static async Task RequireSameAsNewPageAsync(this IPage page)
+    {
+        var fresh = await page.Context.NewPageAsync();
+        await fresh.SetViewportSizeAsync(page.ViewportSize!.Width, page.ViewportSize.Height);
+        await fresh.GotoAsync(page.Url);
+        await fresh.UntilLiveAsync();
+
+        // The cluster may still be at work, so the pages get time to agree.
+        using var limit = new CancellationTokenSource(Demo.Patience);
+        string[] texts;
+        do
+        {
+            texts = await Task.WhenAll(TextOf(page), TextOf(fresh));
+        }
+        while (texts[0] != texts[1] && !limit.IsCancellationRequested);
+
+        await fresh.CloseAsync();
+        Assert.Equal(texts[1], texts[0]);
+
+        static async Task<string> TextOf(IPage one) => Regex.Replace(await one.Locator("main").InnerTextAsync(), @"\b\d[\d.]*\b", "N");
     }
 
     /// <summary>Applies what is previewed, and closes the dialog.</summary>

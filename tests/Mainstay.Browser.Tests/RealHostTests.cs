@@ -175,14 +175,15 @@ public sealed class RealHostTests : IAsyncLifetime
         await _page.VisitAsync("");
         await Expect(verdict).ToContainTextAsync("db runs on n1. A failover to n2 is possible");
         await _page.CheckBothWidthsAsync("real-hosts-database");
+        await _page.GetByRole(AriaRole.Link, new() { Name = "db", Exact = true }).First.ClickAsync();
         await _page.PressAsync("Switch over: n2");
         await ApplyAsync();
-        await Expect(verdict).ToContainTextAsync("db runs on n2. A failover to n1 is possible");
+        var copies = _page.Locator("[data-copies=db]");
+        await Expect(copies).ToContainTextAsync("db runs on n2. A failover to n1 is possible");
 
-        await _page.GetByRole(AriaRole.Link, new() { Name = "db-clone", Exact = true }).First.ClickAsync();
         await _page.PressAsync("Release the database");
         await ApplyAsync();
-        await Expect(verdict).ToHaveCountAsync(0);
+        await Expect(copies).ToHaveCountAsync(0);
     }
 
     [Fact(Explicit = true)]

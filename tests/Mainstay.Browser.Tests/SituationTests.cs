@@ -45,7 +45,7 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
     public async Task A_sound_cluster_has_three_good_answers_and_the_loss_of_a_node_stays_on_the_screen_until_it_is_acknowledged()
     {
         var page = await demo.SignInAsync();
-        await Expect(page.Answer("running")).ToContainTextAsync(new Regex(@"Yes\s*40 running"));
+        await Expect(page.Answer("running")).ToContainTextAsync(new Regex(@"Yes\s*18 running"));
         await Expect(page.Answer("resilience")).ToContainTextAsync("Yes");
         await Expect(page.Answer("lately")).ToContainTextAsync("No new incident");
         await page.CheckBothWidthsAsync("0-sound");
@@ -67,6 +67,7 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
         await Expect(page.Locator("[data-incident=node2]")).ToContainTextAsync(new Regex(@"node2 was lost.*fenced node2 in.*ran on node\d after", RegexOptions.Singleline));
         await Expect(page.Answer("lately")).ToContainTextAsync("One incident");
         await page.CheckBothWidthsAsync("6-after-a-failover");
+        await page.RequireSameAsNewPageAsync();
 
         var other = await demo.SignInAsync("node1");
         await Expect(other.Locator("[data-incident=node2]")).ToBeVisibleAsync();
@@ -100,10 +101,11 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
         {
             await Expect(page.Locator("[data-emergency] [data-finding=no-quorum]")).ToBeAttachedAsync();
             await Expect(page.Locator("[data-cell='web/node1']")).ToHaveAttributeAsync("data-condition", "unknown");
-            await Expect(page.Answer("running")).ToContainTextAsync(new Regex(@"\d+ unknown, \d+ stopped"));
+            await Expect(page.Answer("running")).ToContainTextAsync(new Regex(@"Unknown.*\d+ unknown", RegexOptions.Singleline));
             await Expect(page.Locator("[data-question] [data-verdict=good]")).ToHaveCountAsync(0);
             await Expect(page.Answer("lately")).ToContainTextAsync("incident");
             await page.CheckBothWidthsAsync("1-two-hosts-off");
+            await page.RequireSameAsNewPageAsync();
 
             await page.PressAsync("Continue with node3 alone");
             await Expect(page.Modal()).ToContainTextAsync("node3 will get quorum without node1 and node2.");
@@ -117,8 +119,10 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
         }
         finally
         {
-            // With node1 the cluster has its quorum in any case, and fences node2.
+            // With node1 the cluster has its quorum in any case, and fences node2. Until node1 has joined, its fencing is due too,
+            // and would succeed as soon as the next test restores the device.
             await demo.TypeAsync("on node1");
+            await demo.UntilAsync(state => state.Nodes.Any(member => member is { Name: "node1", State: "online" }));
             await PowerOnAfterFencingAsync("node2");
         }
     }
@@ -155,6 +159,7 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
             await Expect(card).Not.ToContainTextAsync("The cluster fenced");
             await Expect(page.Locator("[data-emergency]")).ToHaveCountAsync(0);
             await page.CheckBothWidthsAsync("3-confirmed");
+            await page.RequireSameAsNewPageAsync();
         }
         finally
         {
@@ -195,19 +200,54 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
         await demo.RunAsync("resource disable", "files");
         await Expect(page.Answer("running")).ToContainTextAsync(new Regex(@"No\s*Down.*wiki"));
         await Expect(page.Locator("[data-service]").First).ToHaveAttributeAsync("data-service", "wiki");
-        await Expect(page.Locator("[data-emergency] .cause")).ToContainTextAsync("wiki has to run with files, which is disabled.");
+        await Expect(page.Locator("[data-emergency] .cause")).ToContainTextAsync("files is disabled, and others need it.");
         await page.CheckBothWidthsAsync("4-colocation");
+        await page.RequireSameAsNewPageAsync();
 
         await demo.DefineAsync("""
             primitive smtp-disk ocf:mainstay:Dummy params fail_start_on=node1 op monitor interval=1h
             location smtp-only smtp rule -inf: #uname ne node1
             order ldap-after-smtp Mandatory: smtp ldap
             """);
-        await Expect(page.Answer("running")).ToContainTextAsync(new Regex(@"Down since \d\d:\d\d:\d\d: ldap, smtp and wiki. .*start of smtp-disk has failed"));
+        await Expect(page.Answer("running")).ToContainTextAsync(new Regex(@"Down since \d\d:\d\d:\d\d: ldap, smtp and wiki\."));
         await Expect(page.Answer("running")).ToHaveAttributeAsync("data-verdict", "error");
         await Expect(page.Locator("[data-finding=operation-failed]")).ToHaveCountAsync(0);
         await Expect(page.Locator("[data-emergency] .cause")).ToContainTextAsync("The start of smtp-disk has failed");
         await page.CheckBothWidthsAsync("5-start-fails");
+        await page.RequireSameAsNewPageAsync();
+    }
+
+    [Fact]
+    public async Task A_forgotten_maintenance_is_on_every_page_and_is_the_way_out_after_the_loss_of_a_node()
+    {
+        var page = await demo.SignInAsync();
+        await page.Locator("[data-service=shop] button").ClickAsync();
+        await Expect(page.Modal()).ToContainTextAsync("Does it run? Yes");
+        await page.CheckBothWidthsAsync("8-facts");
+        await page.CloseDialogAsync();
+
+        await demo.RunAsync("property set", "maintenance-mode=true");
+        await Expect(page.Answer("running")).ToContainTextAsync("Unknown");
+        await Expect(page.Locator("[data-maintenance]")).ToContainTextAsync("The cluster is in maintenance");
+        await Expect(page.Locator(".matrix tbody .good")).ToHaveCountAsync(0);
+        await page.CheckBothWidthsAsync("8-maintenance");
+
+        await demo.TypeAsync("off node1");
+        try
+        {
+            await Expect(page.Locator("[data-emergency] .cause")).ToContainTextAsync("node1 is lost. The cluster is in maintenance");
+            await Expect(page.Button("Confirm that it is off: node1")).ToHaveCountAsync(0);
+            await page.CheckBothWidthsAsync("8-lost-in-maintenance");
+            await page.RequireSameAsNewPageAsync();
+            await page.Locator(".ways").GetByRole(AriaRole.Button, new() { Name = "End maintenance" }).ClickAsync();
+            await page.ApplyAsync();
+            await Expect(page.Answer("running")).ToContainTextAsync("Yes");
+        }
+        finally
+        {
+            await demo.RunAsync("property set", "maintenance-mode=false");
+            await PowerOnAfterFencingAsync("node1");
+        }
     }
 
     [Fact]

@@ -1,6 +1,4 @@
 using Bunit;
-using Mainstay.Testing;
-using Mainstay.Web.Pages;
 using Mainstay.Web.Parts;
 
 namespace Mainstay.Web.Tests;
@@ -21,28 +19,10 @@ public sealed class DatabasePanelTests : RenderingTests
         var database = new DatabaseView("shop", "MySQL", "synchronous", condition, Message.Verbatim(""), [copy]) { Primary = primary };
         await BeginAsync(state => state with { Health = state.Health! with { Databases = [database] } });
 
-        var panel = Render<DatabasePanel>();
+        var panel = Render<DatabasePanel>(parameters => parameters.Add(part => part.Among, new HashSet<string?> { "shop" }));
 
         Assert.Equal(action, Assert.Single(panel.FindAll("tbody button")).GetAttribute("aria-label"));
         Assert.Contains(FileCluster.Markup, panel.Find("tbody").TextContent);
-    }
-
-    [Fact]
-    public async Task An_open_overview_stops_calling_a_database_protected_that_has_lost_its_standby()
-    {
-        var whole = new DatabaseView("shop", "MySQL", "synchronous", DatabaseCondition.Protected, Message.Verbatim(""), []);
-        var alone = whole with { Condition = DatabaseCondition.Degraded };
-        var finding = Finding("database-degraded", HealthSeverity.Warning, Message.Verbatim("No failover is possible now"));
-        await BeginAsync(state => state with { Health = state.Health! with { Databases = [whole] } });
-        var openPage = Render<OverviewPage>();
-        Assert.Contains("protected", openPage.Find("[data-database=shop]").TextContent);
-
-        await Cluster.PublishAsync(state => state with { Health = state.Health! with { Databases = [alone], Findings = [finding] } });
-
-        openPage.WaitForAssertion(() => Assert.Contains(finding.Summary.Text, openPage.Find("[data-question=resilience]").TextContent));
-        Assert.Contains("degraded", Render<OverviewPage>().Find("[data-database=shop]").TextContent);
-        var shown = openPage.Find("[data-database=shop]").TextContent;
-        KnownFault.Expect("database-panel-frozen", () => Assert.Contains("degraded", shown));
     }
 
     [Fact]

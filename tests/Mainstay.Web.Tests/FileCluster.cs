@@ -45,7 +45,7 @@ internal sealed class FileCluster : HttpMessageHandler
               </status>
             </cib>
             """);
-        Do("crm_simulate", "-x", CibPath, "-S", "-O", CibPath);
+        Settle();
     }
 
     public string Role { get; set; } = "admin";
@@ -66,6 +66,17 @@ internal sealed class FileCluster : HttpMessageHandler
     public ApiClient Client => new(new HttpClient(this, disposeHandler: false) { BaseAddress = new Uri("http://node") }, "secret");
 
     public string Do(params string[] words) => Run(words, "") is (0, var output) ? output : throw new InvalidOperationException(Run(words, "").Output);
+
+    /// <summary>Gives the service monitors, and lets them report.</summary>
+    public void Watch()
+    {
+        Do("resource", "op", "add", "a", "monitor", "interval=10s");
+        Do("resource", "op", "add", "b", "monitor", "interval=10s");
+        Settle();
+    }
+
+    /// <summary>Carries out what the cluster would do now.</summary>
+    public void Settle(params string[] events) => Do(["crm_simulate", "-x", CibPath, "-S", "-O", CibPath, .. events]);
 
     public string Apply(string file) => Run(["apply", "-"], file) is var (code, output) && code == 0 ? output : throw new InvalidOperationException(output);
 

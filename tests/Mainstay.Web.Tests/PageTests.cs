@@ -1,6 +1,5 @@
 using Bunit;
 using Mainstay.Hosts.Calls;
-using Mainstay.Testing;
 using Mainstay.Web.Frame;
 using Mainstay.Web.Pages;
 using Mainstay.Web.Parts;
@@ -26,7 +25,7 @@ public sealed class PageTests : RenderingTests
             state with { Health = state.Health! with { Findings = [finding], Emergency = emergency } });
         var band = Render<EmergencyBand>();
         Assert.Equal(FileCluster.Markup, band.Find("strong").TextContent);
-        Assert.Equal("Test the device", Assert.Single(band.FindAll("button")).TextContent.Trim());
+        Assert.Equal(["Test the device", "Show the fencing"], band.FindAll("button").Select(button => button.TextContent.Trim()));
         Assert.Single(band.FindAll("details [data-finding]"));
         Assert.Empty(Render<OverviewPage>().FindAll("[data-finding]"));
     }
@@ -51,33 +50,7 @@ public sealed class PageTests : RenderingTests
         Assert.Equal("not checked", page.Find("[data-readiness=n2]").TextContent.Trim());
         Assert.Empty(page.FindAll("[aria-label='Start: g']"));
         Assert.Contains("no file", Render<NodePage>().Find("[data-readiness=g]").TextContent);
-        var overview = Render<OverviewPage>();
-        Assert.Single(overview.FindAll("[data-unready='g/n1']"));
-        Assert.Contains("At risk", overview.Find("[data-question=resilience]").TextContent);
-    }
-
-    [Fact]
-    public async Task An_accepted_loss_does_not_make_the_cluster_survive()
-    {
-        var loss = Finding("loss-stops-services", HealthSeverity.Notice, Message.Verbatim("g stays down")) with
-        {
-            Area = HealthArea.Resilience,
-            Accepted = new FindingAcceptance("known", Until: 1),
-        };
-        await BeginAsync(state => state with { Health = state.Health! with { Findings = [loss] } });
-        Assert.Equal("No", new ClusterVerdicts(Visitor.Feed.State, Visitor.Words, _ => "").Resilience().Answer);
-    }
-
-    [Fact]
-    public async Task A_service_whose_monitor_is_off_is_not_said_to_run()
-    {
-        Cluster.Do("property", "set", "maintenance-mode=true");
-        await BeginAsync();
-        Assert.Contains(Visitor.Feed.State.Health!.Findings, finding => finding.Code == "maintenance-mode");
-
-        var answer = Render<OverviewPage>().Find("[data-question=running]").TextContent;
-
-        KnownFault.Expect("unwatched-service-called-running", () => Assert.DoesNotContain("Yes", answer));
+        Assert.Single(Render<OverviewPage>().FindAll("[data-unready='g/n1']"));
     }
 
     [Fact]

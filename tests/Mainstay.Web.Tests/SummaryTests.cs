@@ -132,6 +132,7 @@ public sealed class SummaryTests : IDisposable
     [Fact]
     public async Task A_cluster_whose_hosts_were_not_inspected_is_not_said_to_survive()
     {
+        _cluster.Watch();
         var verdicts = new ClusterVerdicts(await _cluster.Client.GetAsync<ClusterView>("/state"), s_words, _ => "");
         Assert.Equal("Yes", verdicts.Running().Answer);
         Assert.NotEqual("good", verdicts.Resilience().Tone);

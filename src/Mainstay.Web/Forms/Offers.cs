@@ -13,65 +13,14 @@ public sealed record Offer(string Text, string? Subject, string Scope, Func<Task
     public bool IsDangerous { get; init; }
 }
 
-/// <summary>The buttons for an emergency, a finding, a node or a resource.</summary>
-public sealed class Offers(Visitor visitor)
+/// <summary>The buttons for a node or a resource.</summary>
+public sealed partial class Offers(Visitor visitor)
 {
     private ClusterView State => visitor.Feed.State;
 
     private HostForms Hosts => new(visitor.Words, State);
 
     private ResourceForms Resources => new(visitor.Words, State);
-
-    /// <summary>The button for a way out; null if only its command can do it.</summary>
-    public Offer? For(WayOut way) => way switch
-    {
-        { Kind: WayOutKind.StartNode, Node: { } node } => Command(T("Start"), "cluster start", node),
-        { Kind: WayOutKind.StartNode } => OnAllNodes(T("Start all nodes"), "cluster start", ApiScopes.Operate),
-        { Kind: WayOutKind.TestDevice, Resource: { } device } => TestDevice(device),
-        { Kind: WayOutKind.EditDevice, Resource: { } device } =>
-            Editor(T("Edit the device"), device, editors => editors.EditAsync(DefinitionKind.FenceDevice, device)),
-        { Kind: WayOutKind.AddDevice } => AddDevice(),
-        { Kind: WayOutKind.ConfirmOff, Node: { } node } => ConfirmOff(node),
-        { Kind: WayOutKind.ContinueWithoutQuorum } => ContinueWithoutQuorum(),
-        { Kind: WayOutKind.CleanUp, Resource: { } resource } => CleanUp(resource),
-        { Kind: WayOutKind.Explain, Resource: { } resource } => Explain("resources", resource),
-        { Kind: WayOutKind.Explain, Node: { } node } => Explain("nodes", node),
-        _ => State.Health?.Findings.Where(finding => finding.Command == way.Command).Select(For).FirstOrDefault(),
-    };
-
-    /// <summary>The button that fixes a finding, or that looks for its cause; null if only its command can.</summary>
-    public Offer? For(HealthFinding finding) => finding switch
-    {
-        { Code: "operation-failed" or "resource-blocked" } or { Code: "service-down", Evidence.Count: > 0 } =>
-            CleanUp(finding.Resource!),
-        { Code: "service-down" or "service-unpromoted" or "ticket-elsewhere" } =>
-            Explain("resources", finding.Resource!),
-        { Code: "no-quorum" } => OnAllNodes(T("Start all nodes"), "cluster start", ApiScopes.Operate),
-        { Code: "move-constraint" } => Command(T("Clear moves"), "resource clear", finding.Resource!),
-        { Code: "node-offline" or "node-pending", Node: { } node } when Find(node) is { IsRemote: false } =>
-            Command(T("Start"), "cluster start", node),
-        { Code: "node-standby" } => Command(T("End standby"), "node unstandby", finding.Node!),
-        { Code: "node-maintenance" } => Command(T("End maintenance"), "node unmaintenance", finding.Node!),
-        { Code: "node-unclean", Node: { } node } => Explain("nodes", node),
-        { Code: "fencing-fails", Node: { } node } => ConfirmOff(node),
-        { Code: "no-fence-device" or "fencing-off" or "node-unfenceable" } => AddDevice(),
-        { Code: "fence-device-fails", Resource: { } device } => TestDevice(device),
-        { Code: "fencing-unproven" } when HasUnprovenMember() => Drill(node: null),
-        { Code: "fencing-proof-old" or "drill-failed" } => Drill(finding.Node),
-        { Code: "node-quarantined", Node: { } node } =>
-            Command(T("End the quarantine"), "stonith history cleanup", node, ApiScopes.Fence, isDangerous: true),
-        { Code: "service-unmonitored" or "timeout-too-short", Resource: { } resource } =>
-            Editor(T("Edit"), resource, editors => editors.EditAsync(DefinitionKind.Resource, resource)),
-        { Code: "no-stickiness" } => Command(
-            T("Set a default stickiness"), "resource defaults update", "resource-stickiness=1", ApiScopes.Configure),
-        { Code: "host-unchecked" or "ring-files-differ" } =>
-            Query(T("Check the hosts"), null, ApiScopes.Hosts, ChangeStep.Of("doctor")),
-        { Code: "not-enabled", Node: null } => OnAllNodes(T("Start at boot"), "cluster enable", ApiScopes.Hosts),
-        { Code: "not-enabled", Node: { } node, Severity: HealthSeverity.Warning } =>
-            Command(T("Start at boot"), "cluster enable", node, ApiScopes.Hosts),
-        { Area: HealthArea.Resilience, Node: { } node } => WhatIfLost(node),
-        _ => null,
-    };
 
     /// <summary>All acts on a node. Those that fit its state come first.</summary>
     public IEnumerable<Offer> For(MemberView node)
@@ -133,20 +82,6 @@ public sealed class Offers(Visitor visitor)
         }
 
         foreach (var offer in Reshapings(resource)) yield return offer;
-    }
-
-    /// <summary>Accepts a finding, or ends its acceptance; null for a finding that nobody should live with.</summary>
-    public Offer? Acceptance(HealthFinding finding)
-    {
-        var subject = visitor.Words.Of(finding.Summary);
-        if (finding.Accepted is not null)
-        {
-            var form = ChangeForm.Of(T("End the acceptance"), ChangeStep.Of("health unaccept", finding.Key));
-            return Form(form.Title, subject, ApiScopes.Configure, form);
-        }
-
-        if (finding.Severity is not (HealthSeverity.Warning or HealthSeverity.Notice)) return null;
-        return Form(T("Accept"), subject, ApiScopes.Configure, new SettingForms(visitor.Words, State).Accept(finding));
     }
 
     public Offer Standby(MemberView node) => node.IsStandby

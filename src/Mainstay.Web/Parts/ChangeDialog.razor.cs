@@ -105,7 +105,11 @@ public sealed partial class ChangeDialog
         }
     }
 
-    public void Dispose() => Visitor.Feed.Happened -= OnHappened;
+    protected override void Dispose(bool disposing)
+    {
+        Visitor.Feed.Happened -= OnHappened;
+        base.Dispose(disposing);
+    }
 
     protected override async Task OnInitializedAsync()
     {
