@@ -5,19 +5,19 @@ using Mainstay.Cli.Tools;
 namespace Mainstay.Cli.Tests.Health;
 
 /// <summary>
-/// Types the commands that findings and emergencies print, and checks that they help. The lab's script <c>ways-out.txt</c> does the same
-/// for those that need a running cluster.
+/// Types the commands that findings and emergencies print, and checks that they help. The lab's <c>ways-out.txt</c> and
+/// <c>health-standby.long</c> do the same for those that need a running cluster.
 /// </summary>
 public sealed class RemedyTests : IDisposable
 {
     private static readonly string[] s_playedInTheLab =
-        ["cluster start", "cluster enable", "resource cleanup", "stonith history cleanup", "stonith create", "cluster rolling restart"];
+        ["cluster start", "cluster enable", "resource cleanup", "stonith history cleanup", "cluster rolling restart"];
 
     /// <summary>These only show the cause, or they need values that only the administrator has.</summary>
     private static readonly string[] s_unplayable =
     [
         "doctor", "check resilience", "cluster rolling status", "cluster rolling run COMMAND", "quorum device status", "stonith describe",
-        "health check-devices", "pcsd certkey CERTIFICATE",
+        "health check-devices", "pcsd certkey CERTIFICATE", "stonith create NAME AGENT",
     ];
 
     private static readonly Dictionary<string, Action<SampleCluster>> s_otherDefects = new()
