@@ -90,7 +90,7 @@ public sealed class HealthRulesTests
         Assert.Equal("fencing-unproven", Assert.Single(report.Findings).Code);
         Assert.Equal(HealthSeverity.Ok, report.Verdict);
         Assert.Equal([true, true, true], report.Fencing.Select(node => node.CanBeFenced));
-        Assert.Contains("  n2: by power; not proven", HealthText.Lines(report, isFull: true));
+        Assert.Contains("  n2: by power; not proven", HealthText.Lines(report));
     }
 
     [Theory]

@@ -177,7 +177,7 @@ public sealed class ReadinessTests
         var report = Check();
 
         Assert.Equal((verdict, ReadinessState.Unknown), (report.Verdict, report.Readiness[1].State));
-        Assert.Contains(HealthText.Lines(report, isFull: true), line => line.Contains("Not checked: the readiness of n2", StringComparison.Ordinal));
+        Assert.Contains(HealthText.Lines(report), line => line.Contains("Not checked: the readiness of n2", StringComparison.Ordinal));
     }
 
     [Fact]

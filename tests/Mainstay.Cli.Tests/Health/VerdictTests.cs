@@ -37,11 +37,11 @@ public sealed class VerdictTests
     [Fact]
     public void A_healthy_report_has_one_line_for_each_service_and_then_only_the_exceptions()
     {
-        var lines = HealthText.Lines(_cluster.Check()).ToList();
+        var lines = HealthText.Lines(_cluster.Check(), HealthLayout.Brief).ToList();
 
         Assert.Equal(["", "Services:", "  web  runs on n1, and would survive"], lines[1..4]);
         Assert.DoesNotContain("Fencing:", lines);
-        Assert.Contains("Fencing:", HealthText.Lines(_cluster.Check(), isFull: true));
+        Assert.Contains("Fencing:", HealthText.Lines(_cluster.Check(), HealthLayout.Plain));
     }
 
     [Theory]
@@ -57,6 +57,21 @@ public sealed class VerdictTests
         Assert.Equal((runs, No), (Web.Runs.Answer, Web.Survives.Answer));
         Assert.Empty(Web.Blockers);
         Assert.Equal(HealthSeverity.Warning, _cluster.Check().Verdict);
+    }
+
+    [Fact]
+    public void One_missing_file_is_one_warning_on_a_terminal()
+    {
+        _cluster.Constrain("<rsc_location id='not-n3' rsc='web' node='n3' score='-INFINITY'/>");
+        foreach (var subject in new[] { "/etc/web.conf", "test" })
+        {
+            _cluster.Issues.Add(new ReadinessIssue(ReadinessIssueKind.Defect, "web", "n2", subject, Message.Verbatim("no file"), "ls"));
+        }
+
+        int Warnings(HealthLayout layout) => HealthText.Lines(_cluster.Check(), layout).Count(line => line.StartsWith("warning"));
+
+        Assert.Equal((1, 3), (Warnings(HealthLayout.Brief), Warnings(HealthLayout.Plain)));
+        Assert.Equal(No, Web.Survives.Answer);
     }
 
     [Fact]

@@ -2,6 +2,19 @@ using Mainstay.Api;
 
 namespace Mainstay.Cli.Text.Status;
 
+/// <summary>How much a health report says.</summary>
+internal enum HealthLayout
+{
+    /// <summary>The services, and then only the exceptions. A terminal gets this.</summary>
+    Brief,
+
+    /// <summary>All sections of the earlier releases, which scripts search. A pipe gets this.</summary>
+    Plain,
+
+    /// <summary>Also the keys of the findings, and all resources of a large cluster.</summary>
+    Full,
+}
+
 /// <summary>A health report for people and for monitoring systems.</summary>
 internal static class HealthText
 {
@@ -20,21 +33,22 @@ internal static class HealthText
     /// <summary>A severity as it is spelled in JSON and in metrics.</summary>
     public static string Name(HealthSeverity severity) => severity.ToString().ToLowerInvariant();
 
-    /// <summary>The verdict, the services and the exceptions. A monitoring system shows the first line.</summary>
-    public static IEnumerable<string> Lines(HealthReport report, bool isFull = false)
+    /// <summary>The whole report. A monitoring system shows its first line.</summary>
+    public static IEnumerable<string> Lines(HealthReport report, HealthLayout layout = HealthLayout.Plain)
     {
+        var isBrief = layout == HealthLayout.Brief;
         yield return $"{Name(report.Verdict).ToUpperInvariant()}: {Headline(report)}";
         foreach (var way in report.Emergency?.WaysOut ?? []) yield return $"  * {OneLine(way.Summary)}: {way.Command}";
-        foreach (var line in VerdictText.Lines(report, isFull)) yield return line;
-        foreach (var line in FindingLines(report, isFull)) yield return line;
-        foreach (var line in ReadinessLines(report, isFull)) yield return line;
+        foreach (var line in VerdictText.Lines(report, layout == HealthLayout.Full)) yield return line;
+        foreach (var line in FindingLines(report, layout)) yield return line;
+        foreach (var line in ReadinessLines(report, layout)) yield return line;
         if (report.Failover is { } failover)
         {
             yield return "";
-            foreach (var line in FailoverText.Lines(failover).Take(isFull ? int.MaxValue : 1)) yield return line;
+            foreach (var line in FailoverText.Lines(failover).Take(isBrief ? 1 : int.MaxValue)) yield return line;
         }
 
-        var fencing = report.Fencing.Where(node => isFull || node.CanBeFenced != true).ToList();
+        var fencing = report.Fencing.Where(node => !isBrief || node.CanBeFenced != true).ToList();
         if (fencing.Count == 0) yield break;
         yield return "";
         yield return "Fencing:";
@@ -83,19 +97,20 @@ internal static class HealthText
         _ => "All services run, and they would survive the loss of any one node.",
     };
 
-    /// <summary>One missing file fails several checks, and the simulation too. Without <c>--full</c>, that is one entry.</summary>
-    private static IEnumerable<string> FindingLines(HealthReport report, bool isFull)
+    /// <summary>One missing file fails several checks, and the simulation too. The brief layout has one entry for that.</summary>
+    private static IEnumerable<string> FindingLines(HealthReport report, HealthLayout layout)
     {
+        var isBrief = layout == HealthLayout.Brief;
         var unready = report.Findings.Where(IsUnready).ToList();
         var repeats = unready.GroupBy(finding => (finding.Node, finding.Resource)).ToDictionary(same => same.First(), same => same.Count() - 1);
         foreach (var finding in report.Findings)
         {
             var isRepeat = IsUnready(finding) && !repeats.ContainsKey(finding);
             var isInServiceLine = finding.Code == "loss-stops-services" && unready.Count > 0;
-            if (!isFull && (isRepeat || isInServiceLine)) continue;
+            if (isBrief && (isRepeat || isInServiceLine)) continue;
             yield return "";
-            foreach (var line in Lines(finding, isFull)) yield return line;
-            if (!isFull && repeats.GetValueOrDefault(finding) is > 0 and var count)
+            foreach (var line in Lines(finding, layout == HealthLayout.Full)) yield return line;
+            if (isBrief && repeats.GetValueOrDefault(finding) is > 0 and var count)
             {
                 yield return $"{Indent}--full shows {count} more for this resource and node.";
             }
@@ -122,16 +137,16 @@ internal static class HealthText
     private static string NotChecked(HealthReport report) =>
         report.NotChecked.Count == 0 ? "" : $"Not checked: {string.Join("; ", report.NotChecked.Select(OneLine))}.";
 
-    private static IEnumerable<string> ReadinessLines(HealthReport report, bool isFull)
+    private static IEnumerable<string> ReadinessLines(HealthReport report, HealthLayout layout)
     {
         var resources = report.Readiness.GroupBy(view => view.Resource, StringComparer.Ordinal)
-            .Where(views => isFull || views.Any(view => view.State == ReadinessState.NotReady))
+            .Where(views => layout != HealthLayout.Brief || views.Any(view => view.State == ReadinessState.NotReady))
             .OrderBy(views => views.All(view => view.State == ReadinessState.Ready))
             .ToList();
         if (resources.Count == 0) yield break;
         yield return "";
         yield return "Readiness:";
-        var shown = isFull ? resources.Count : ResourcesShown;
+        var shown = layout == HealthLayout.Full ? resources.Count : ResourcesShown;
         foreach (var views in resources.Take(shown))
         {
             yield return $"  {views.Key}: {string.Join("; ", views.Select(Describe))}";

@@ -7,7 +7,7 @@ namespace Mainstay.Cli.Commands.Pcs.Declarations;
 /// <summary>The health of the cluster.</summary>
 internal static class HealthDeclarations
 {
-    private static PcsCommand Default => new("health", "[--output-format text|json]", HealthCommands.Check)
+    private static PcsCommand Default => new("health", "[--brief] [--output-format text|json]", HealthCommands.Check)
     {
         Summary = "Say whether the cluster would survive a failure",
         Permission = CommandPermission.Read,
@@ -17,13 +17,15 @@ internal static class HealthDeclarations
             Says for each service whether it runs, and whether it would survive the loss of its node. For this, the command
             checks the votes, links and fencing, inspects the host of each member, and simulates the loss of each node.
             Each finding has its evidence, the time since which it holds, and a command to run. What cannot be checked is
-            reported as unknown. `--full` adds the key of each finding, the readiness and the fencing of all nodes, and the
-            parts of the failover time.
+            reported as unknown.
+
+            A terminal gets one line for each service, and then only the exceptions. A pipe also gets the readiness and the
+            fencing of all nodes, and the parts of the failover time. `--full` shows those too, and adds the key of each finding.
 
             The exit status is that of a monitoring plug-in: 0 ok, 1 warning, 2 critical, 3 unknown. Run the command
             as root, because other users cannot inspect the hosts.
             """,
-        Options = [TextOrJson],
+        Options = [Brief with { Description = "Print only the services and the exceptions, also into a pipe." }, TextOrJson],
         Examples = [new("health"), new("health --output-format json")],
     };
 

@@ -82,6 +82,12 @@ internal static class HealthCommands
     private static HealthReport Judge(PcsSession session) =>
         session.IsLive ? ClusterHealth.Check(session.Context) : ClusterHealth.OfFile(session.Context, session.Options.CibFile);
 
+    private static HealthLayout LayoutOf(PcsSession session)
+    {
+        if (session.Options.Has("full")) return HealthLayout.Full;
+        return session.ShowsTables || session.Options.Has("brief") ? HealthLayout.Brief : HealthLayout.Plain;
+    }
+
     private static int Print(PcsSession session, Func<HealthReport> check)
     {
         var wantsJson = session.WantsJson;
@@ -96,7 +102,7 @@ internal static class HealthCommands
             report = HealthRules.OfFailedCheck(failure.Reason);
         }
 
-        session.Print(wantsJson ? [Json.Print(StatusJson.Health(report)!)] : HealthText.Lines(report, session.Options.Has("full")));
+        session.Print(wantsJson ? [Json.Print(StatusJson.Health(report)!)] : HealthText.Lines(report, LayoutOf(session)));
         return HealthText.ExitCode(report.Verdict);
     }
 }
