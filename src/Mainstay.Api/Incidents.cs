@@ -24,7 +24,18 @@ public sealed record IncidentView(
     [property: Description("The attempts to fence.")] IReadOnlyList<IncidentFencing> Fencing,
     [property: Description("The resources that were interrupted.")] IReadOnlyList<ServiceOutage> Outages,
     [property: Description("Further failures during the recovery. Each is listed once.")]
-    IReadOnlyList<Message> Setbacks);
+    IReadOnlyList<Message> Setbacks)
+{
+    /// <summary>The failures of a resource that has failed repeatedly. The other members describe the latest.</summary>
+    [Description("The failures of a resource that has failed repeatedly; otherwise null. The other members describe the latest.")]
+    public IncidentRepeats? Repeats { get; init; }
+}
+
+/// <summary>The failures of one resource that have followed each other within an hour.</summary>
+public sealed record IncidentRepeats(
+    [property: Description("How often the resource has failed.")] int Count,
+    [property: Description("When the cluster noticed the first failure, in milliseconds since 1970.")] long FirstDetected,
+    [property: Description("Each failure by itself, the newest first.")] IReadOnlyList<IncidentView> Failures);
 
 /// <summary>An attempt to fence a node.</summary>
 public sealed record IncidentFencing(

@@ -42,12 +42,13 @@ public sealed class IncidentCache(LiveFeed feed, TimeProvider clock)
     private async Task<IncidentList> RefreshAsync(long now)
     {
         var oldest = now - (IncidentAcknowledgement.LifetimeDays * TimeSpan.MillisecondsPerDay);
-        var settled = _known?.Incidents ?? [];
+        var settled = IncidentSeries.Unfold(_known?.Incidents ?? []);
         var open = settled.Where(incident => incident.State == IncidentStates.Open).Select(incident => incident.Detected);
         var from = _known is null || _reading?.IsCompletedSuccessfully != true ? oldest : open.Append(_readAt - OverlapMs).Min();
         _readAt = now;
         var fresh = await feed.Api.GetAsync<IncidentList>($"/incidents?from={from}");
         var earlier = settled.Where(incident => incident.Detected < from && incident.Detected >= oldest);
-        return _known = fresh with { Incidents = [.. fresh.Incidents, .. earlier], Since = _known?.Since ?? fresh.Since };
+        var incidents = IncidentSeries.Fold([.. IncidentSeries.Unfold(fresh.Incidents), .. earlier]);
+        return _known = fresh with { Incidents = incidents, Since = _known?.Since ?? fresh.Since };
     }
 }

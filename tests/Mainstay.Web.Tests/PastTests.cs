@@ -19,7 +19,7 @@ public sealed class PastTests
         FencingView[] history = [new("", "n2", "reboot", "failed", "", "n1", "power", "", 1, 2)];
         Assert.Equal(
             ["Fencing of n2 by power failed 16 times: no route.", "ann confirmed at 11:22 that n2 was off."],
-            new FencingStory(s_words, _ => "11:22").Of(incident, history));
+            new IncidentStory(incident, _ => "11:22") { FencingHistory = history }.Lines.Select(s_words.Of));
     }
 
     [Fact]

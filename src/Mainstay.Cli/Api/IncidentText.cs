@@ -17,6 +17,11 @@ internal static class IncidentText
     private static IEnumerable<string> Lines(IncidentView incident)
     {
         yield return $"{RevisionText.Time(incident.Detected)}  {incident.Kind}  {incident.Node}  {incident.State}";
+        if (incident.Repeats is { } repeats)
+        {
+            yield return $"    repeats    {repeats.Count} failures since {RevisionText.Time(repeats.FirstDetected)}; this is the latest";
+        }
+
         yield return $"    cause      {incident.Cause}";
         if (incident.Kind != IncidentKinds.Fencing) yield return $"    detection  {Detection(incident)}";
         if (incident.Fencing.Count == 0) yield return "    fencing    none recorded";

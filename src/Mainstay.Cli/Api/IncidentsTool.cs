@@ -7,7 +7,7 @@ namespace Mainstay.Cli.Api;
 internal sealed class IncidentsTool(Toolbox toolbox) : ITool
 {
     private static readonly HistoryArguments s_arguments =
-        new("incidents", OperandsMax: 0, [Option.Valued("from"), Option.Valued("to"), Option.Valued("otlp")]);
+        new("incidents", OperandsMax: 0, [Option.Valued("from"), Option.Valued("to"), Option.Valued("otlp"), Option.Flag("each")]);
 
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args) =>
@@ -22,12 +22,14 @@ internal sealed class IncidentsTool(Toolbox toolbox) : ITool
         DateTimeOffset? from = given["from"] is { } beginning ? MomentText.Parse(beginning, context.Now) : null;
         DateTimeOffset? to = given["to"] is { } end ? MomentText.ParseEnd(end, from, context.Now) : null;
         var list = cluster.Incidents(Printed(from), Printed(to));
+        var failures = list with { Incidents = IncidentSeries.Unfold(list.Incidents) };
+        if (given.Has("each")) list = failures;
         if (HistoryArguments.WantsJson(given)) context.Out.WriteLine(ContractJson.Write(list));
         else context.Out.Write(IncidentText.Of(list));
         ReportText.Print(context, list.Reports);
         if (collector is null) return 0;
-        collector.SendAsync(list, context.Cancellation).GetAwaiter().GetResult();
-        context.Error.WriteLine($"Traces sent: {list.Incidents.Count}");
+        collector.SendAsync(failures, context.Cancellation).GetAwaiter().GetResult();
+        context.Error.WriteLine($"Traces sent: {failures.Incidents.Count}");
         return 0;
     }
 }

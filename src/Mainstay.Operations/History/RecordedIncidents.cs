@@ -23,7 +23,7 @@ public static class RecordedIncidents
             coverage.Cluster,
             coverage.Node,
             Math.Max(begin, coverage.Since),
-            [.. incidents.Reverse()],
+            IncidentSeries.Fold(incidents.Reverse()),
             [.. problems.Distinct().Select(problem => ApiReport.Of("warning", "remark", problem))]);
     }
 

@@ -34,14 +34,7 @@ public sealed class Words(string language)
     }
 
     /// <summary>A duration in the unit that suits it.</summary>
-    public string Duration(long milliseconds) => milliseconds switch
-    {
-        < 1000 => T("{0} ms", milliseconds),
-        < 120_000 => T("{0} s", Math.Round(milliseconds / 1000.0, 1)),
-        < 7_200_000 => T("{0} minutes", milliseconds / 60_000),
-        < 172_800_000 => T("{0} hours", milliseconds / 3_600_000),
-        _ => T("{0} days", milliseconds / 86_400_000),
-    };
+    public string Duration(long milliseconds) => Of(IncidentStory.Duration(milliseconds));
 
     /// <summary>A message in this language.</summary>
     public string Of(Message message) =>

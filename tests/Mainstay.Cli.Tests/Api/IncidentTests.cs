@@ -87,6 +87,40 @@ public sealed class IncidentTests
     }
 
     [Fact]
+    public void Repeated_failures_of_one_resource_are_one_incident_with_a_count()
+    {
+        for (var failure = 0; failure < 74; failure++) FailAndRestart("web n2");
+        FailAndRestart("app n1");
+        var each = _tracker.Incidents.Reverse().ToList();
+        var folded = IncidentSeries.Fold(each);
+
+        Assert.Equal(["app failed on n1.", "web failed 74 times on n2."], folded.Select(one => new IncidentStory(one, _ => "").Title.Text));
+        Assert.Equal((1000, each[1].Detected, IncidentStates.Recovered), (folded[1].Repeats!.FirstDetected, folded[1].Detected, folded[1].State));
+        Assert.Equal(each, IncidentSeries.Unfold(folded));
+
+        using var api = new ApiConsole();
+        var state = api.Variable("MAINSTAY_STATE_DIR")!;
+        var coverage = new IncidentEntry(IncidentEntry.CoverageKey) { Coverage = new IncidentCoverage("run", "c", "n1", 0, _time) };
+        var entries = _tracker.Incidents.Select((incident, index) => new IncidentEntry($"i{index}") { Incident = incident });
+        Directory.CreateDirectory($"{state}/incidents");
+        File.WriteAllBytes(IncidentFile.PathIn(state), IncidentFile.Encode(entries.Prepend(coverage)));
+        Assert.Matches(@"(?s): 2\n.*repeats    74 failures since", api.Do("incidents"));
+        Assert.Contains(": 75\n", api.Do("incidents", "--each"));
+        Assert.Equal(74, api.Get<IncidentList>("incidents").Incidents[1].Repeats!.Count);
+    }
+
+    [Fact]
+    public void A_pause_of_an_hour_or_a_fencing_makes_an_incident_of_its_own()
+    {
+        FailAndRestart("web n2");
+        _time += IncidentSeries.GapMs;
+        FailAndRestart("web n2");
+        Result("stop web n2 error");
+        OnN2("fencing-requested", "fencing-succeeded");
+        Assert.Equal(3, IncidentSeries.Fold(_tracker.Incidents.Reverse()).Count);
+    }
+
+    [Fact]
     public void A_start_after_a_gap_gives_no_duration()
     {
         OnN2("node-lost");
@@ -171,6 +205,12 @@ public sealed class IncidentTests
         Assert.Contains("no readable recording", api.Error);
     }
 
+    private void FailAndRestart(string place)
+    {
+        Result($"monitor {place} error", $"stop {place} ok", $"start {place} ok");
+        _tracker.Rest();
+    }
+
     private void OnN2(params string[] codes)
     {
         foreach (var code in codes)
@@ -185,7 +225,7 @@ public sealed class IncidentTests
         foreach (var words in lines.Select(line => line.Split(' ')))
         {
             var result = new Message("op-result-" + words[3], words[3], []);
-            var detail = Message.Of("event-operation-result", $"{words[0]:operation}: {result:result}");
+            var detail = Message.Of("event-operation-result", $"{words[0]:operation} {words[1]:resource}: {result:result}");
             var level = words[3] == "ok" ? TraceLevel.Information : TraceLevel.Warning;
             Take(new Trace(TraceTopic.Resource, detail, words[2], words[1]) { Level = level });
         }

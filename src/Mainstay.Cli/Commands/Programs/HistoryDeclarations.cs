@@ -63,7 +63,8 @@ internal static class HistoryDeclarations
         Description = """
             Reads the stored incidents of this node, and prints the newest incident first. The time without service
             counts from the detection of the failure, so clients have waited longer. A warning names each time in
-            which this node recorded nothing. Ask another node about that time.
+            which this node recorded nothing. Ask another node about that time. The failures of one resource are one
+            incident with a count, unless an hour lies between them.
 
             TIME is `YYYY-MM-DD hh:mm`, `hh:mm` for today, or `30M`, `12H` or `3d` for so long ago.
             """,
@@ -71,6 +72,7 @@ internal static class HistoryDeclarations
         [
             Valued("from", "TIME", "Leave out the incidents that were detected earlier."),
             Valued("to", "TIME", "Leave out the incidents that were detected later."),
+            Flag("each", "List each of the repeated failures of a resource."),
             Valued("otlp", "URL", "Also send the incidents as traces to this OpenTelemetry collector, over HTTP."),
             Format,
         ],
