@@ -28,6 +28,7 @@ packages=(
     sqlite3 libcbor0.8 libconfig9 libhoel1.4 libiddawc1.1 liboath0 libulfius2.7    # what the OpenID Connect provider loads
     podman crun containernetworking-plugins iptables libgnutls30                   # bundles, and the TLS of remote nodes
     e2fsprogs mount psmisc libatomic1                                              # the nemesis's shared disk, and what Redis loads
+    libsasl2-modules ssl-cert                                                      # what Postfix needs for a login and TLS
     strace                                                                         # failing system calls
     spin                                                                           # the model checker of eng/spin.sh
     shellcheck flake8 mypy                                                         # eng/lint.sh
@@ -37,7 +38,7 @@ missing=()
 for package in "${packages[@]}" "$@"; do
     [ "$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing+=("$package")
 done
-[ ${#missing[@]} -gt 0 ] || [ ! -e /opt/mainstay-lab/packages/redis-server.deb ] ||
+[ ${#missing[@]} -gt 0 ] || [ ! -e /opt/mainstay-lab/packages/postfix.deb ] ||
     [ ! -e /opt/mainstay-lab/usr/bin/glewlwyd ] || exit 0
 
 # Debian starts services on installation unless this policy says no.
@@ -61,7 +62,7 @@ dpkg-deb --extract "$download"/glewlwyd_*.deb /opt/mainstay-lab
 
 # These would change what every lab host looks like, so only the tests that need them install them on their hosts.
 mkdir -p /opt/mainstay-lab/packages
-for package in booth booth-pacemaker dlm-controld sbd libjemalloc2 liblzf1 redis-tools redis-server; do
+for package in booth booth-pacemaker dlm-controld sbd libjemalloc2 liblzf1 redis-tools redis-server sasl2-bin postfix; do
     (cd "$download" && apt-get download -qq "$package")
     mv "$download/${package}"_*.deb "/opt/mainstay-lab/packages/$package.deb"
 done

@@ -62,6 +62,7 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         new("acknowledge", "POST", "/incidents/acknowledgements", ApiScopes.Operate, typeof(SharedChange),
             "Acknowledges an incident on all nodes")
             { IsChange = true, Body = typeof(IncidentAcknowledgement) },
+        Get<IReadOnlyList<DestinationView>>("notifications", "/notifications", "Where the cluster reports failures, and what waits"),
         Slow<ClusterLog>("logs", "/logs", "The newest lines in the logs of all nodes")
             with { Scope = ApiScopes.Configure, Query = ["search", "node", "from", "to", "severity"] },
         Get<IReadOnlyList<RoutineProgress>>("routines", "/routines", "The progress of the latest rolling work or drill"),

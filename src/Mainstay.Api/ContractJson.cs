@@ -42,6 +42,7 @@ namespace Mainstay.Api;
 [JsonSerializable(typeof(IReadOnlyList<AuditEntry>))]
 [JsonSerializable(typeof(IReadOnlyList<ClusterSummary>))]
 [JsonSerializable(typeof(IReadOnlyList<CommandView>))]
+[JsonSerializable(typeof(IReadOnlyList<DestinationView>))]
 [JsonSerializable(typeof(IReadOnlyList<HostCheckResult>))]
 [JsonSerializable(typeof(IReadOnlyList<HostView>))]
 [JsonSerializable(typeof(IReadOnlyList<IncidentAcknowledgement>))]

@@ -45,6 +45,9 @@ public sealed record HostPaths(string CorosyncConf, string StateDir, string RunD
     /// <summary>The manager's revisions.</summary>
     public string CibDir => Path.Combine(StateDir, "cib");
 
+    /// <summary>The manager's store of incidents.</summary>
+    public string IncidentDir => Path.Combine(StateDir, "incidents");
+
     /// <summary>The manager's socket.</summary>
     public string ManagerSocket => Path.Combine(RunDir, "manager.sock");
 

@@ -111,11 +111,13 @@ public sealed class LocalHost(HostPaths paths)
         if (HasCib) new AccessBook(paths, TimeProvider.System).Forget();
         if (keepsCopy && HasCib) SetAside();
         var state = Directory.Exists(paths.StateDir) && !keepsCopy ? Directory.GetFileSystemEntries(paths.StateDir) : [];
+        var notifications = new NotificationFiles(paths);
         string[] gone =
         [
             .. state.Where(entry => entry != paths.AgentDir && entry != paths.ArbiterDir && entry != paths.WatchdogDir),
             paths.RingKey, paths.RemoteKey, paths.OfAgent("disaster-recovery"), paths.MetricsToken,
             NssDatabase.OfClient(paths).Folder, paths.CorosyncConf, paths.Promises, LeftServices.FileIn(paths.RunDir),
+            notifications.Destinations, notifications.Ledger, notifications.RunFolder,
         ];
 
         // This is the manager's copy, or has options that automation has prepared. A file with a signature is a Pacemaker's.

@@ -14,7 +14,7 @@ public sealed class LayerTests
         ["Local", "Records"],
         ["Hosts", "Logins", "Cluster", "Ring", "Quorum", "Sites", "Nodes", "Resources", "Fencing", "Databases"],
         ["Predictions"],
-        ["Health", "Failover", "Diagnosis", "Explain"],
+        ["Health", "Failover", "Diagnosis", "Explain", "Notifications"],
         ["Sessions", "Views", "Objects", "Changes", "History"],
         ["Routines", "Backups", "Takeover", "Guided", "Protection"],
         ["Api"],

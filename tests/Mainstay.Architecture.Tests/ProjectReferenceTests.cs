@@ -69,7 +69,7 @@ public sealed class ProjectReferenceTests
     private static readonly string[] AllowedPackages =
     [
         "Microsoft.CodeAnalysis.PublicApiAnalyzers", "Microsoft.IdentityModel.JsonWebTokens", "Radzen.Blazor", "SharpZipLib",
-        "Spectre.Console", "Yarp.ReverseProxy", "MySqlConnector", "Npgsql",
+        "Spectre.Console", "Yarp.ReverseProxy", "MySqlConnector", "Npgsql", "MailKit",
     ];
 
     public static TheoryData<string> Projects() =>

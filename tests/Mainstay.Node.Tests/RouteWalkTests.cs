@@ -42,7 +42,7 @@ public sealed class RouteWalkTests : IAsyncLifetime
             GET /api/v1/rule-matches, GET /api/v1/network, GET /api/v1/history, GET /api/v1/history/difference,
             GET /api/v1/revisions, GET /api/v1/revisions/{name}, GET /api/v1/incidents, GET /api/v1/health,
             GET /api/v1/resources/{name}/activity, GET /api/v1/history/placements, GET /api/v1/routines,
-            GET /api/v1/incidents/acknowledgements, GET /api/v1/hosts, GET /api/v1/databases,
+            GET /api/v1/incidents/acknowledgements, GET /api/v1/hosts, GET /api/v1/databases, GET /api/v1/notifications,
             GET /api/v1/commands, GET /api/v1/clusters, POST /api/v1/previews, !POST /api/v1/tasks, GET /api/v1/tasks,
             GET /api/v1/tasks/{name}, !POST /api/v1/tasks/{name}/keep, !POST /api/v1/tasks/{name}/take-back,
             !POST /api/v1/tasks/{name}/answer
@@ -73,7 +73,7 @@ public sealed class RouteWalkTests : IAsyncLifetime
             !qdevice_net_sign_node_certificate, !qdevice_net_client_init_certificate_storage,
             !qdevice_net_client_import_certificate, !qdevice_net_client_destroy, !mainstay_run, !mainstay_put_path,
             mainstay_get_path, mainstay_get_report, mainstay_get_facts, mainstay_get_health, mainstay_get_ring,
-            mainstay_get_readiness, mainstay_get_survey,
+            mainstay_get_readiness, mainstay_get_survey, mainstay_notifications, mainstay_test_notifications,
             mainstay_probe, mainstay_get_vitals, !mainstay_set_metrics,
             !mainstay_trust_watchdog, !mainstay_forget_watchdog, !mainstay_test_watchdog,
             mainstay_get_image, mainstay_check_image, !mainstay_restore_clear, !mainstay_restore_files,

@@ -20,6 +20,11 @@ internal static class StepLines
         var declaration = CommandCatalog.DeclarationOf(step);
         if (masksSecrets && declaration is not PcsCommand { PassesArgumentsOn: false }) return $"{step.Name} ...";
         var operands = masksSecrets ? step.Arguments.Select(Masked) : step.Arguments;
+        if (declaration is PcsCommand { PublicOperands: { } isPublic })
+        {
+            operands = operands.Select(word => isPublic(word) ? word : Hidden(word));
+        }
+
         var name = step.Name.Split(' ');
 
         // Typed without its password, a command asks for it. That keeps it off the screen and out of the history.
@@ -35,6 +40,9 @@ internal static class StepLines
         };
         return ShellScript.Words(words);
     }
+
+    private static string Hidden(string word) =>
+        word.Split('=', 2) is [var name, _] && name.All(char.IsAsciiLetterLower) ? $"{name}={SecretMask.Mask}" : SecretMask.Mask;
 
     // What stands before the '=' of a URL is no name, and may hold a password itself.
     private static string Masked(string word)

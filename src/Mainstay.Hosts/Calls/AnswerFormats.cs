@@ -67,6 +67,8 @@ internal sealed record ShellAnswer(string Stdout, string Stderr, int Code);
 [JsonSerializable(typeof(AccessOffer))]
 [JsonSerializable(typeof(HostDescription))]
 [JsonSerializable(typeof(ImageGaps))]
+[JsonSerializable(typeof(LedgerOffer))]
+[JsonSerializable(typeof(LedgerAnswer))]
 [JsonSerializable(typeof(RingSummary))]
 [JsonSerializable(typeof(ShellAnswer))]
 [JsonSerializable(typeof(MachineSurvey))]

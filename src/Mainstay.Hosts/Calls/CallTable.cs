@@ -22,6 +22,7 @@ public sealed class CallTable
             .. new SharedFileCalls(host.Paths).All(), .. new DeviceCalls(host).All(), .. new AdministrationCalls(host).All(),
             .. new WatchdogCalls(host).All(),
             .. SetupCalls.All(clock),
+            .. NotificationCalls.All(host, clock),
             .. new BackupCalls(host, clock).All(),
             RelayedCommands.Kind(host),
             LogCall.Kind(host, clock),

@@ -98,6 +98,14 @@ public static class OwnCalls
     public static OwnCall<AccessOffer, AccessOffer> Access =>
         new("mainstay_access", RequestFormats.Access, AnswerFormats.Json<AccessOffer>());
 
+    /// <summary>Exchanges what two members know about notifications. Releases before 0.5.0 lack it.</summary>
+    public static OwnCall<LedgerOffer, LedgerAnswer> Notifications =>
+        new("mainstay_notifications", RequestFormats.Json<LedgerOffer>(), AnswerFormats.Json<LedgerAnswer>());
+
+    /// <summary>Sends a test to the named destination, or to all. The node agent passes the JSON of the results on.</summary>
+    public static OwnCall<string, string> TestNotifications =>
+        new("mainstay_test_notifications", RequestFormats.Optional("name"), AnswerFormats.Text);
+
     /// <summary>Returns the newest entries of the host's audit log.</summary>
     public static OwnCall<NoData, IReadOnlyList<AuditEntry>> Audit =>
         new("mainstay_get_audit", RequestFormats.None, AnswerFormats.Contract<IReadOnlyList<AuditEntry>>());

@@ -37,6 +37,17 @@ public sealed record JoinRequest(string Invitation, KnownHost Guest);
 /// <param name="Book">The entries. They stay JSON, because a host also passes on those of a later release.</param>
 public sealed record AccessOffer(string? Cluster = null, JsonObject? Book = null);
 
+/// <summary>What a member knows about the cluster's notifications.</summary>
+/// <param name="Cluster">The name of its cluster.</param>
+/// <param name="Node">The member.</param>
+/// <param name="Ledger">The JSON of its ledger.</param>
+public sealed record LedgerOffer(string Cluster, string Node, string Ledger);
+
+/// <summary>The answer to a <see cref="LedgerOffer"/>.</summary>
+/// <param name="Now">The host's clock, in milliseconds since 1970.</param>
+/// <param name="State">The JSON of its state; null if it has run no round since its boot.</param>
+public sealed record LedgerAnswer(long Now, string? State);
+
 /// <summary>What an image holds besides the cluster's own files.</summary>
 /// <param name="Programs">The agents and scripts that the cluster needs.</param>
 /// <param name="Included">The files and folders that the administrator has named.</param>

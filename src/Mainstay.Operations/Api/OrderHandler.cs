@@ -5,6 +5,7 @@ using Mainstay.Operations.Changes;
 using Mainstay.Operations.Databases;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.History;
+using Mainstay.Operations.Notifications;
 using Mainstay.Operations.Objects;
 using Mainstay.Operations.Sessions;
 using Mainstay.Operations.Views;
@@ -48,6 +49,7 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
         ["revision"] = Answering(handler => RevisionViews.One(handler.Session, handler.Name)),
         ["incidents"] = Answering(handler => RecordedIncidents.Read(handler.Session, handler["from"], handler["to"])),
         ["placements"] = Answering(handler => RecordedIncidents.ReadPlacements(handler.Session, handler["from"], handler["to"])),
+        ["notifications"] = Answering(handler => handler.Destinations()),
         ["logs"] = Answering(handler => MemberViews.Logs(handler.Session, handler.SearchOfLogs(), handler["node"])),
         ["hosts"] = Answering(handler => MemberViews.Vitals(handler.Session)),
         ["checkHosts"] = Answering(handler => MemberViews.Check(handler.Session, handler.Body<HostCheckRequest>())),
@@ -141,6 +143,12 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
 
     private IReadOnlyList<DatabaseView> Databases() =>
         Session.Source.IsLive ? DatabaseFacts.ReadAll(Session.Context).ConvertAll(facts => facts.View()) : [];
+
+    private IReadOnlyList<DestinationView> Destinations()
+    {
+        session.DemandNoAcls(Message.Of("notifications-subject", "the list of notifications"));
+        return new DestinationStore(session.Context).Views();
+    }
 
     private HealthReport Health() =>
         session.Source.IsLive ? ClusterHealth.Check(session.Context) : ClusterHealth.OfFile(session.Context, file: null);

@@ -190,6 +190,11 @@ public sealed class GuidedCreation(HostSession session, ClusterWish wish, ISetup
             session.Emit(Report.Info("self-fencing-on", "Self-fencing is on: a lost node is reset by its watchdog."));
         }
 
+        if (!new NotificationFiles(session.Paths).AreUsed)
+        {
+            session.Emit(Report.Info("create-notify", "To hear of failures by mail or chat: mainstay notify add --help"));
+        }
+
         session.Emit(Report.Info("guided-next-step", $"Next step: {command:command}"));
     }
 }

@@ -32,6 +32,9 @@ public sealed class ClusterFacts(CibDocument cib, long time)
     /// <summary>The replicated databases of a running cluster.</summary>
     public IReadOnlyList<DatabaseFacts> Databases { get; init; } = [];
 
+    /// <summary>Where the cluster sends notifications. It is null for a file, and for a user who may not read that.</summary>
+    public IReadOnlyList<Mainstay.Api.DestinationView>? Destinations { get; init; }
+
     /// <summary>The votes and the links.</summary>
     public RingFacts Ring { get; init; } = new(Votes: null, BrokenLinks: null, Problem: null);
 
@@ -98,6 +101,7 @@ public sealed class ClusterFacts(CibDocument cib, long time)
             Status = status,
             Fencing = fencing,
             Databases = DatabaseFacts.ReadAll(context, upgraded),
+            Destinations = new Notifications.DestinationStore(context).TryViews(),
             IsBrief = isBrief,
             Ring = RingFacts.Read(context),
             HasQuorumDevice = LiveVotes.IsDeviceConfigured(context),

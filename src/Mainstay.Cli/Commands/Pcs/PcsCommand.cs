@@ -34,6 +34,9 @@ internal sealed record PcsCommand(string Words, string Usage, Func<PcsSession, I
     /// <summary>When it uses a file of this host, so that it cannot be sent to another host's API.</summary>
     public FileUse Files { get; init; }
 
+    /// <summary>Says which operands may be shown. A command that has this hides the others even from an administrator.</summary>
+    public Func<string, bool>? PublicOperands { get; init; }
+
     /// <summary>Whether all that it does to a draft or a file is to change the configuration.</summary>
     public bool IsEdit => Effect is CommandEffect.EditsConfiguration or CommandEffect.DeletesResources;
 

@@ -53,6 +53,7 @@ public static class HealthRules
             .. UnfinishedWorkRules.Find(cluster, hosts),
             .. HostRules.Find(cluster, hosts),
             .. RevisionRules.Find(cluster),
+            .. NotificationRules.Find(cluster),
         ];
         findings.RemoveAll(partition.IsGuess);
         if (isCurrent) findings.AddRange([.. survey!.Operations ?? [], .. survey.Losses]);

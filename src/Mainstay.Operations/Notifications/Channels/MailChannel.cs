@@ -1,0 +1,109 @@
+using System.Net.Sockets;
+using MailKit.Net.Smtp;
+using MailKit.Security;
+using MimeKit;
+
+namespace Mainstay.Operations.Notifications.Channels;
+
+/// <summary>Hands a notification to an SMTP server.</summary>
+internal static class MailChannel
+{
+    public static async Task<DeliveryProblem?> SendAsync(
+        Destination destination, Notification message, ServerTrust trust, CancellationToken limit)
+    {
+        var mail = destination.Mail!;
+        using var socket = await TcpDialer.ConnectAsync(mail.Host, mail.Port, AddressFamily.Unspecified, limit);
+
+        // A cluster often cannot reach the lists of revoked certificates.
+        using var client = new TolerantClient(needsAll: message.Items[0].Kind == TopicKind.Test)
+        {
+            CheckCertificateRevocation = false,
+            ServerCertificateValidationCallback = trust.Accepts,
+        };
+        try
+        {
+            await client.ConnectAsync(socket, mail.Host, mail.Port, SecurityOf(mail.Tls), limit);
+        }
+        catch (NotSupportedException)
+        {
+            return new DeliveryProblem(Message.Of(
+                "notify-no-starttls", $"{mail.Host:server} does not offer STARTTLS: check the port, or add the destination with tls=none"));
+        }
+
+        try
+        {
+            if (mail.User is not null) await LogInAsync(client, mail.User, destination.Secret!, limit);
+            using var letter = Compose(mail, message);
+            await client.SendAsync(letter, limit);
+        }
+        catch (AuthenticationException refusal)
+        {
+            return new DeliveryProblem(Message.Of(
+                "notify-login-refused",
+                $"{mail.Host:server} has refused the login of {mail.User:user}: {Courier.Quote(refusal.Message, destination):reason}"));
+        }
+        catch (SmtpCommandException refusal)
+        {
+            var isAboutContent = refusal.ErrorCode == SmtpErrorCode.MessageNotAccepted && (int)refusal.StatusCode >= 500;
+            return new DeliveryProblem(Refused(destination, refusal), isAboutContent);
+        }
+
+        // The mail is delivered, whatever becomes of the farewell.
+        await client.DisconnectAsync(quit: true, limit).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return null;
+    }
+
+    internal static MimeMessage Compose(MailSettings mail, Notification message)
+    {
+        var node = string.Concat(message.Node.Where(char.IsAsciiLetterOrDigit));
+        var letter = new MimeMessage
+        {
+            Subject = message.Title,
+            Date = LocalTime.Of(message.Time / 1000),
+
+            // Many mail programs show a duplicate only once.
+            MessageId = $"{message.Time}.{node}.mainstay@{mail.From.Split('@')[^1]}",
+            Body = new TextPart("plain") { Text = $"{message.Title}\n\n{message.Body()}\n\n{message.Origin}\n" },
+        };
+        letter.From.Add(new MailboxAddress("Mainstay", mail.From));
+        letter.To.AddRange(mail.To.Select(address => new MailboxAddress(name: null, address)));
+        letter.Headers.Add("Auto-Submitted", "auto-generated");
+        return letter;
+    }
+
+    private static Message Refused(Destination destination, SmtpCommandException refusal) => Message.Of(
+        "notify-mail-refused",
+        $"{destination.Mail!.Host:server} has refused the mail: {(int)refusal.StatusCode:status} "
+        + $"{Courier.Quote(refusal.Message, destination):reason}");
+
+    private static SecureSocketOptions SecurityOf(MailEncryption encryption) => encryption switch
+    {
+        MailEncryption.Starttls => SecureSocketOptions.StartTls,
+        MailEncryption.Tls => SecureSocketOptions.SslOnConnect,
+        _ => SecureSocketOptions.None,
+    };
+
+    // The library would try a wrong password with each mechanism, which can lock the account.
+    private static Task LogInAsync(SmtpClient client, string user, string password, CancellationToken limit)
+    {
+        var offered = client.AuthenticationMechanisms;
+        if (offered.Contains("PLAIN")) return client.AuthenticateAsync(new SaslMechanismPlain(user, password), limit);
+        if (offered.Contains("LOGIN")) return client.AuthenticateAsync(new SaslMechanismLogin(user, password), limit);
+        return client.AuthenticateAsync(user, password, limit);
+    }
+
+    /// <summary>The address of a colleague who has left must not keep the mail from the others.</summary>
+    /// <param name="needsAll">Whether any refused address is a failure, as it is in a test.</param>
+    private sealed class TolerantClient(bool needsAll) : SmtpClient
+    {
+        private SmtpCommandException? _refusal;
+
+        protected override void OnRecipientNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
+        {
+            _refusal = new SmtpCommandException(SmtpErrorCode.RecipientNotAccepted, response.StatusCode, mailbox, response.Response);
+            if (needsAll || (int)response.StatusCode < 500) throw _refusal;
+        }
+
+        protected override void OnNoRecipientsAccepted(MimeMessage message) => throw _refusal!;
+    }
+}
