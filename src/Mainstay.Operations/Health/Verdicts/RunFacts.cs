@@ -81,9 +81,10 @@ internal sealed class RunFacts(ClusterFacts cluster, HealthSurvey? survey, IRead
             .ToList();
         if (places.Find(facts => Conclusions.AnswerOf(facts) == VerdictAnswer.Yes) is { } sound) return sound;
         if (AwaitedCopyOf(part) is { } copy) return [Activity(part, Missing, CopyWaits.Describe(copy), copy.Node)];
-        return places.Find(facts => Conclusions.AnswerOf(facts) == VerdictAnswer.Unknown)
-            ?? places.FirstOrDefault()
-            ?? [OfAbsence(part)];
+
+        // An instance that is only not watched says more than one on a lost node.
+        var doubtful = places.FindAll(facts => Conclusions.AnswerOf(facts) == VerdictAnswer.Unknown);
+        return doubtful.Find(facts => facts[0].State == Holds) ?? doubtful.FirstOrDefault() ?? places.FirstOrDefault() ?? [OfAbsence(part)];
     }
 
     private List<VerdictFact> OfInstance(ServicePart part, ClusterResource instance, ClusterNode node)
