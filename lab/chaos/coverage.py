@@ -36,7 +36,7 @@ EXCUSES = {
     "mainstay unprotect":
         "The nemesis keeps its services to the end. lab/guided.py plays and interrupts the command.",
     "mainstay notify add, mainstay notify remove, mainstay notify test":
-        "They change neither the configuration nor a service. The host script notifications.txt runs them under faults.",
+        "They change neither the CIB nor a service. The host script notifications.txt runs them under faults.",
     "mainstay agent-service":
         "Only a built-in agent starts it.",
     "mainstay demo, mainstay manual, fence_mainstay_process":
