@@ -19,6 +19,9 @@ public sealed record Surprise(string? Key, Message Reason)
         "node-fails-often", "planning-slow", "inodes-low",
     ];
 
+    // The work itself can take the mail server away, and an upgraded node finds blind monitors that were there all along.
+    private static readonly string[] s_unrelated = [UnfinishedWorkRules.RoutineStopped, "notification-fails", VerdictRules.Unwatched];
+
     // An upgrade causes these on its way, and a restart cures them.
     private static readonly string[] s_ofUpgrade = ["daemon-outdated", "version-differs", "agent-differs"];
 
@@ -39,7 +42,7 @@ public sealed record Surprise(string? Key, Message Reason)
     [
         .. findings
             .Where(finding => finding.Severity >= HealthSeverity.Warning)
-            .Where(finding => finding.Code != UnfinishedWorkRules.RoutineStopped)
+            .Where(finding => !s_unrelated.Contains(finding.Code, StringComparer.Ordinal))
             .Select(finding => new Surprise($"{finding.Key}/{finding.Severity}", Describe(finding))
             {
                 // Only another drill can end the finding of a failed one.

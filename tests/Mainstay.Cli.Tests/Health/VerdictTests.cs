@@ -131,6 +131,7 @@ public sealed class VerdictTests
         _cluster.Units.Add(new UnitWatch("postfix.service", "n1", ShowsCrash: false));
 
         Assert.Equal(Unknown, Web.Runs.Answer);
+        Assert.DoesNotContain(Operations.Routines.Surprise.Of(_cluster.Check().Findings), surprise => surprise.Key.Contains("unwatched"));
         Assert.StartsWith("UNKNOWN: The unit postfix.service stays active without a process", HealthText.Lines(_cluster.Check()).First());
     }
 
