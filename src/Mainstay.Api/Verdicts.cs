@@ -212,4 +212,7 @@ public sealed record ServiceVerdict(
     /// <summary>Since when it is known to have been down, in milliseconds since 1970.</summary>
     [Description("Since when it is known to have been down, in milliseconds since 1970.")]
     public long? DownSince { get; init; }
+
+    /// <summary>Whether an id is one of its <see cref="Resources"/>.</summary>
+    public bool Includes(string? resource) => Resources.Contains(resource, StringComparer.Ordinal);
 }

@@ -93,7 +93,8 @@ public sealed class OverviewTests : RenderingTests
 
         var facts = Render<ServiceFacts>(parameters => parameters.Add(part => part.Name, "g"));
 
-        Assert.Matches(@"A monitor checks b on n2 every 10 s, and last passed.\s*from the agent", facts.WaitForElement("[data-facts]").TextContent);
+        var text = facts.WaitForElement("[data-facts]").TextContent;
+        Assert.Matches(@"A monitor checks b on n2 every 10 s, and last passed.\s*from the agent", text);
     }
 
     [Fact]
@@ -112,9 +113,12 @@ public sealed class OverviewTests : RenderingTests
     public async Task Each_code_of_a_finding_has_a_button_or_a_stated_reason()
     {
         await BeginAsync();
-        var rules = string.Concat(Directory.GetFiles(Path.Combine(Repository.Root, "src/Mainstay.Operations/Health/Rules")).Select(File.ReadAllText));
+        var sources = Directory.GetFiles(Path.Combine(Repository.Root, "src/Mainstay.Operations/Health/Rules"));
+        var rules = string.Concat(sources.Select(File.ReadAllText));
         var manual = File.ReadLines(Path.Combine(Repository.Root, "docs/reference/findings.md")).Where(line => line.StartsWith("| `"));
-        var documented = manual.SelectMany(line => Regex.Matches(line.Split('|')[1], "`(.+?)`")).Select(match => match.Groups[1].Value).ToList();
+        var documented = manual.SelectMany(line => Regex.Matches(line.Split('|')[1], "`(.+?)`"))
+            .Select(match => match.Groups[1].Value)
+            .ToList();
         var raised = Regex.Matches(rules, @"(?:Finding|Repairable|Disk|Outage)\(\s*(?:[\w.?]+, )?""([a-z]+(?:-[a-z]+)+)""");
         Assert.InRange(raised.Count, 60, int.MaxValue);
         Assert.Empty(raised.Select(match => match.Groups[1].Value).Except(documented));
@@ -132,8 +136,11 @@ public sealed class OverviewTests : RenderingTests
         };
     }
 
-    private static ClusterView WithDatabase(ClusterView state, DatabaseCondition condition) =>
-        state with { Health = state.Health! with { Databases = [new("a", "MySQL", "synchronous", condition, Message.Verbatim($"{condition}"), [])] } };
+    private static ClusterView WithDatabase(ClusterView state, DatabaseCondition condition)
+    {
+        var database = new DatabaseView("a", "MySQL", "synchronous", condition, Message.Verbatim($"{condition}"), []);
+        return state with { Health = state.Health! with { Databases = [database] } };
+    }
 
     private static string TextOf(IRenderedComponent<DynamicComponent> page) =>
         Regex.Replace(page.Markup, @"<[^>]*>|\d+", " ");

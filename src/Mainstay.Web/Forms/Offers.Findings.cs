@@ -39,8 +39,8 @@ public sealed partial class Offers
     /// <summary>The stated reason why a finding has no button; null if it should have one.</summary>
     public static MissingButton? WhyNoButton(string code)
     {
-        if (s_needHost.Contains(code)) return MissingButton.NeedsHost;
-        return s_needDecision.Contains(code) ? MissingButton.NeedsDecision : null;
+        if (s_needHost.Contains(code, StringComparer.Ordinal)) return MissingButton.NeedsHost;
+        return s_needDecision.Contains(code, StringComparer.Ordinal) ? MissingButton.NeedsDecision : null;
     }
 
     /// <summary>The button for a way out; null if only its command can do it.</summary>
@@ -84,7 +84,8 @@ public sealed partial class Offers
             return Form(form.Title, subject, ApiScopes.Configure, form);
         }
 
-        if (finding.Severity is not (HealthSeverity.Warning or HealthSeverity.Unknown) || s_passing.Contains(finding.Code)) return null;
+        if (finding.Severity is not (HealthSeverity.Warning or HealthSeverity.Unknown)) return null;
+        if (s_passing.Contains(finding.Code, StringComparer.Ordinal)) return null;
         return Form(T("Accept"), subject, ApiScopes.Configure, new SettingForms(visitor.Words, State).Accept(finding));
     }
 
@@ -146,7 +147,8 @@ public sealed partial class Offers
         { Code: "node-maintenance" } => Command(T("End maintenance"), "node unmaintenance", finding.Node),
         { Code: "node-quarantined" } =>
             Command(T("End the quarantine"), "stonith history cleanup", finding.Node, ApiScopes.Fence, isDangerous: true),
-        { Code: "not-enabled", Severity: HealthSeverity.Warning } => Command(T("Start at boot"), "cluster enable", finding.Node, ApiScopes.Hosts),
+        { Code: "not-enabled", Severity: HealthSeverity.Warning } =>
+            Command(T("Start at boot"), "cluster enable", finding.Node, ApiScopes.Hosts),
         { Area: HealthArea.Resilience } => WhatIfLost(finding.Node),
         _ => null,
     };
@@ -169,11 +171,15 @@ public sealed partial class Offers
         "no-stickiness" => Command(T("Set a default stickiness"), "resource defaults update", "resource-stickiness=1", ApiScopes.Configure),
         "not-enabled" when finding.Node is null => OnAllNodes(T("Start at boot"), "cluster enable", ApiScopes.Hosts),
         "planning-fails" => For(ChangeStep.Of("cluster verify").With("full"), subject: null),
-        "host-unchecked" or "ring-files-differ" or "check-failed" => Query(T("Check the hosts"), null, ApiScopes.Hosts, ChangeStep.Of("doctor")),
+        "host-unchecked" or "ring-files-differ" or "check-failed" =>
+            Query(T("Check the hosts"), null, ApiScopes.Hosts, ChangeStep.Of("doctor")),
         "not-inspected" or "loss-unknown" => Query(T("Check now"), null, ApiScopes.Read, ChangeStep.Of("health")),
         "link-down" or "node-outside-ring" or "node-held-out" or "not-joined" or "ring-unknown" or "device-vote-missing" =>
             Visit(T("Show the network"), "network"),
         "routine-stopped" or "routine-driver-dead" or "version-differs" => Visit(T("Show rolling work"), "routines"),
+        "tells-nobody" => Form(T("Add a notification"), null, ApiScopes.Hosts, NotificationForms.Add(visitor.Words)),
+        "notification-fails" =>
+            Form(T("Send a test"), finding.Subject, ApiScopes.Operate, NotificationForms.Test(visitor.Words, finding.Subject)),
         "alert-fails" or "rollback-overdue" => ShowLogs(),
         _ => null,
     };

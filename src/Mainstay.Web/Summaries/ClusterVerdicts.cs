@@ -61,7 +61,7 @@ public sealed class ClusterVerdicts(ClusterView state, Words words, Func<long, s
 
     /// <summary>Whether the cluster takes a resource for started, although nothing would notice its failure.</summary>
     public static bool IsUnwatched(ClusterView state, string resource) => (state.Health?.Services ?? []).Any(service =>
-        service.Runs.Facts.Any(fact => IsGap(fact) && (fact.Resource == resource || service.Resources.Contains(resource))));
+        service.Runs.Facts.Any(fact => IsGap(fact) && (fact.Resource == resource || service.Includes(resource))));
 
     public static bool IsGap(VerdictFact fact) =>
         fact is { Kind: FactKind.Monitor or FactKind.Unit, State: not (FactState.Holds or FactState.Fails) };

@@ -91,7 +91,8 @@ internal static class HealthText
     {
         { Runs: { Answer: not VerdictAnswer.Yes } runs } => OneLine(runs.Reason),
         { Runs: { } runs, Survives: { Answer: not VerdictAnswer.Yes } survives } => $"{OneLine(runs.Reason)} {OneLine(survives.Reason)}",
-        _ when report.Findings.Any(finding => finding.Accepted is not null) => "The checks have found no fault besides the accepted findings.",
+        _ when report.Findings.Any(finding => finding.Accepted is not null) =>
+            "The checks have found no fault besides the accepted findings.",
         _ when report.Findings.Any(finding => finding.Code == "service-disabled") =>
             "Some services are disabled. The others run, and would survive the loss of any one node.",
         _ => "All services run, and they would survive the loss of any one node.",
@@ -102,7 +103,8 @@ internal static class HealthText
     {
         var isBrief = layout == HealthLayout.Brief;
         var unready = report.Findings.Where(IsUnready).ToList();
-        var repeats = unready.GroupBy(finding => (finding.Node, finding.Resource)).ToDictionary(same => same.First(), same => same.Count() - 1);
+        var repeats = unready.GroupBy(finding => (finding.Node, finding.Resource))
+            .ToDictionary(same => same.First(), same => same.Count() - 1);
         foreach (var finding in report.Findings)
         {
             var isRepeat = IsUnready(finding) && !repeats.ContainsKey(finding);

@@ -15,7 +15,11 @@ internal static partial class RemoteAnswers
     public static ReadinessAnswer Restrict(ReadinessAnswer answer) => new(
         answer.Services.Where(pair => pair.Value is not null).ToDictionary(
             pair => pair.Key,
-            pair => pair.Value with { Observations = Restrict(pair.Value.Observations), Ports = [.. pair.Value.Ports.OfType<ServicePort>()] },
+            pair => pair.Value with
+            {
+                Observations = Restrict(pair.Value.Observations),
+                Ports = [.. pair.Value.Ports.OfType<ServicePort>()],
+            },
             StringComparer.Ordinal),
         Restrict(answer.Host),
         answer.Listeners?.OfType<ListeningSocket>().ToList(),

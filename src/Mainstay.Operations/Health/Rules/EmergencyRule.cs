@@ -26,7 +26,8 @@ internal sealed class EmergencyRule(
         var causes = GeneralCauses().Concat(_down.Select(service => service.Blockers[0]));
         if (causes.Where(cause => cause.Kind != BlockerKind.Starting).MinBy(cause => cause.Kind) is not { } root) return Of(critical[0]);
 
-        var waiting = _down.FindAll(service => service.Blockers[0].Summary == root.Summary || service.Blockers[0].Kind == BlockerKind.Starting);
+        var waiting = _down.FindAll(service =>
+            service.Blockers[0].Summary == root.Summary || service.Blockers[0].Kind == BlockerKind.Starting);
         var others = _down.Except(waiting).GroupBy(service => service.Blockers[0].Summary).ToList();
         var blockers = waiting.SelectMany(service => service.Blockers)
             .Concat(others.Take(OtherCausesMax).SelectMany(group => group.First().Blockers))
@@ -63,7 +64,7 @@ internal sealed class EmergencyRule(
 
     private bool FollowsFrom(Blocker root, List<ServiceVerdict> waiting, HealthFinding finding)
     {
-        var isOfWaitingService = waiting.Exists(service => service.Resources.Contains(finding.Resource));
+        var isOfWaitingService = waiting.Exists(service => service.Includes(finding.Resource));
         var isOfRootNode = root.Kind is BlockerKind.Quorum or BlockerKind.Maintenance
             || general.Fencings.Exists(fencing => fencing.Blocker == root && (fencing.Node is null || fencing.Node.Name == finding.Node));
         return finding.Code switch

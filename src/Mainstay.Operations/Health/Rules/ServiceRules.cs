@@ -69,7 +69,8 @@ internal sealed class ServiceRules(ClusterFacts cluster)
     {
         var service = ResourceFamily.TopOf(primitive);
         if (!primitive.IsInMaintenance) return ChangeStep.Of("resource manage", service.Id);
-        return ChangeStep.Of("resource meta", service.IsInMaintenance ? service.Id : ResourceFamily.ConfiguredId(primitive), "maintenance=");
+        var owner = service.IsInMaintenance ? service.Id : ResourceFamily.ConfiguredId(primitive);
+        return ChangeStep.Of("resource meta", owner, "maintenance=");
     }
 
     private static Message ReasonOf(FailedOperation failure)

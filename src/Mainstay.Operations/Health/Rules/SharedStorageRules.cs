@@ -96,7 +96,8 @@ internal static class SharedStorageRules
             var summary = Message.Of(
                 "health-scsi-no-unfencing", $"{id:device} does not provide unfencing, so nothing registers the nodes with its disks.");
             var repair = ChangeStep.Of("stonith meta", id, "provides=unfencing");
-            yield return HealthRules.Repairable("scsi-without-unfencing", Critical, HealthArea.Fencing, summary, repair) with { Resource = id };
+            var finding = HealthRules.Repairable("scsi-without-unfencing", Critical, HealthArea.Fencing, summary, repair);
+            yield return finding with { Resource = id };
         }
     }
 

@@ -11,7 +11,8 @@ internal sealed class ClusterBlockers(ClusterFacts cluster, PartitionRules parti
     private ClusterState State => cluster.State;
 
     /// <summary>The causes that stop every recovery, so that no other cause matters yet. The root comes first.</summary>
-    public List<Blocker> OfAllServices => field ??= [.. new[] { OfQuorum(), OfPlanning(), OfMaintenance(), OfAllStopped() }.OfType<Blocker>()];
+    public List<Blocker> OfAllServices =>
+        field ??= [.. new[] { OfQuorum(), OfPlanning(), OfMaintenance(), OfAllStopped() }.OfType<Blocker>()];
 
     /// <summary>The fencings that starts wait for, by their nodes. A cluster without any means of fencing has no node here.</summary>
     public List<(ClusterNode? Node, Blocker Blocker)> Fencings => field ??= FindFencings();
@@ -19,7 +20,8 @@ internal sealed class ClusterBlockers(ClusterFacts cluster, PartitionRules parti
     /// <summary>Whether the cluster has lost a node that it has not fenced.</summary>
     public bool HasLostNode => LostNodes.Count > 0;
 
-    private List<ClusterNode> LostNodes => field ??= [.. State.Nodes.Where(node => node is { Unclean: true, Online: false, IsBundleNode: false })];
+    private List<ClusterNode> LostNodes =>
+        field ??= [.. State.Nodes.Where(node => node is { Unclean: true, Online: false, IsBundleNode: false })];
 
     private static WayOut AddDevice() =>
         new(WayOutKind.AddDevice, Message.Of("emergency-way-add", "Add a fence device"), "mainstay stonith create NAME AGENT");

@@ -10,7 +10,7 @@ internal static class Conclusions
     /// <param name="confirm">Gives the reason for a yes.</param>
     public static Conclusion Of(IReadOnlyList<VerdictFact> facts, Func<Message> confirm)
     {
-        ArgumentOutOfRangeException.ThrowIfZero(facts.Count);
+        if (facts.Count == 0) throw new ArgumentException("An answer needs at least one fact.", nameof(facts));
         var answer = AnswerOf(facts);
         return new Conclusion(answer, DecidingFact(facts)?.Summary ?? confirm()) { Facts = facts };
     }

@@ -114,14 +114,17 @@ internal sealed class RunFacts(ClusterFacts cluster, HealthSurvey? survey, IRead
     }
 
     private bool HasFailedStop(ClusterResource instance, ClusterNode node) => cluster.State.FailedOperations.Any(failure =>
-        failure.Task == "stop" && failure.Node == node && ResourceStatus.BaseId(failure.ResourceId) == ResourceFamily.ConfiguredId(instance));
+        failure.Task == "stop"
+        && failure.Node == node
+        && ResourceStatus.BaseId(failure.ResourceId) == ResourceFamily.ConfiguredId(instance));
 
     private VerdictFact OfAbsence(ServicePart part)
     {
         if (!cluster.State.HasQuorum)
         {
             return Activity(part, Missing, Message.Of(
-                "fact-absent-without-quorum", $"{part.Id:resource} is down in this partition, which has no quorum and cannot see the others."));
+                "fact-absent-without-quorum",
+                $"{part.Id:resource} is down in this partition, which has no quorum and cannot see the others."));
         }
 
         var isManaged = part.Instances.Any(instance => instance.IsManaged);

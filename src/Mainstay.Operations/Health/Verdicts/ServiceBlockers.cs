@@ -78,7 +78,8 @@ internal sealed class ServiceBlockers(ClusterFacts cluster, VerdictInputs inputs
         }
 
         if (stuck.Find(instance => ServiceRules.IsUnmanagedByChoice(cluster.State, instance)) is not { } unmanaged) yield break;
-        var cause = Message.Of("health-resource-unmanaged", $"The cluster does not manage {service.Name:resource}, so it is not recovered.");
+        var cause = Message.Of(
+            "health-resource-unmanaged", $"The cluster does not manage {service.Name:resource}, so it is not recovered.");
         var remedy = Message.Of("emergency-way-manage", $"Let the cluster manage {service.Name:resource} again");
         var way = Ways.Run(remedy, ServiceRules.StepToManage(unmanaged)) with { Resource = service.Name };
         yield return new Blocker(BlockerKind.Maintenance, cause, [way]);
@@ -89,7 +90,8 @@ internal sealed class ServiceBlockers(ClusterFacts cluster, VerdictInputs inputs
         !instance.IsManaged && (instance.CurrentRole == Role.Promoted || !part.Instances.Any(other => other.IsManaged));
 
     private IEnumerable<Blocker> OfBlockedParts(JudgedService service) =>
-        from id in service.Instances.Where(instance => instance.IsBlocked).Select(ResourceFamily.ConfiguredId).Distinct()
+        from id in service.Instances.Where(instance => instance.IsBlocked).Select(ResourceFamily.ConfiguredId)
+            .Distinct(StringComparer.Ordinal)
         select new Blocker(BlockerKind.Blocked, ServiceRules.DescribeBlocked(id), [Ways.Explain(id), Ways.StopByHand(id)]);
 
     private IEnumerable<Blocker> OfPossibleCopies(JudgedService service) =>

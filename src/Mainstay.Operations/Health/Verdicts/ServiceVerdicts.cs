@@ -21,8 +21,6 @@ internal sealed record VerdictInputs(
 /// <summary>Answers for each service, and for all together, whether it runs and whether it would survive.</summary>
 internal sealed class ServiceVerdicts
 {
-    private static readonly string[] s_addressAgents = ["Address", "IPaddr2", "IPaddr"];
-
     private readonly ClusterFacts _cluster;
     private readonly RunFacts _runFacts;
     private readonly SurvivalFacts _survivalFacts;
@@ -54,7 +52,7 @@ internal sealed class ServiceVerdicts
         new(VerdictAnswer.Unknown, Message.Of("verdict-no-services", "The cluster has no service that should run."));
 
     private ILookup<string, string> Addresses => field ??= EffectiveResource.Primitives(_cluster.Cib.Section("resources"))
-        .Where(definition => s_addressAgents.Contains(definition.Type) && definition.Parameter("ip") is not null)
+        .Where(definition => definition.Type is "Address" or "IPaddr2" or "IPaddr" && definition.Parameter("ip") is not null)
         .ToLookup(definition => definition.Id, definition => definition.Parameter("ip")!, StringComparer.Ordinal);
 
     /// <summary>The answers of a node that cannot see the cluster.</summary>
@@ -63,7 +61,8 @@ internal sealed class ServiceVerdicts
 
     private static VerdictFact Repeat(FactKind kind, ServiceVerdict service, Conclusion conclusion)
     {
-        var source = Conclusions.DecidingFact(conclusion.Facts)?.Source ?? (kind == FactKind.Runs ? FactSource.Agent : FactSource.Simulation);
+        var usualSource = kind == FactKind.Runs ? FactSource.Agent : FactSource.Simulation;
+        var source = Conclusions.DecidingFact(conclusion.Facts)?.Source ?? usualSource;
         return new VerdictFact(kind, Conclusions.StateOf(conclusion.Answer), source, conclusion.Reason) { Resource = service.Name };
     }
 
@@ -86,7 +85,10 @@ internal sealed class ServiceVerdicts
         if (services.Count == 0) return NothingToRun;
         List<VerdictFact> facts = [.. services.Select(service => Repeat(FactKind.Recovery, service, service.Survives)), .. ofOtherNodes];
         var all = Conclusions.Of(facts, () => Message.Of("verdict-all-survive", "All services would survive the loss of any one node."));
-        var names = facts.Where(fact => fact.State == Conclusions.StateOf(all.Answer)).Select(fact => fact.Resource!).Distinct().ToList();
+        var names = facts.Where(fact => fact.State == Conclusions.StateOf(all.Answer))
+            .Select(fact => fact.Resource!)
+            .Distinct(StringComparer.Ordinal)
+            .ToList();
         return all.Answer == VerdictAnswer.Yes ? all : WithOthers(all, names);
     }
 
@@ -94,7 +96,8 @@ internal sealed class ServiceVerdicts
     private static Conclusion WithOthers(Conclusion conclusion, List<string> names)
     {
         if (names.Count < 2) return conclusion;
-        var reason = Message.Of("verdict-with-others", $"{conclusion.Reason:reason} This answer holds for {HealthRules.Few(names):resources}.");
+        var reason = Message.Of(
+            "verdict-with-others", $"{conclusion.Reason:reason} This answer holds for {HealthRules.Few(names):resources}.");
         return conclusion with { Reason = reason };
     }
 
@@ -135,8 +138,10 @@ internal sealed class ServiceVerdicts
     {
         var hasPrimary = service.Parts.Exists(part => part.NeedsPromotion);
         var instances = ResourceStatus.Primitives(service.Main)
-            .Where(instance => hasPrimary ? instance.CurrentRole == Role.Promoted : !instance.IsImplicit || service.Instances.Contains(instance));
-        return [.. instances.SelectMany(JudgedService.HostsOf).Select(node => node.Name).Distinct().Order(StringComparer.Ordinal)];
+            .Where(instance => !instance.IsImplicit || service.Instances.Contains(instance))
+            .Where(instance => !hasPrimary || instance.CurrentRole == Role.Promoted);
+        var names = instances.SelectMany(JudgedService.HostsOf).Select(node => node.Name);
+        return [.. names.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
     }
 
     /// <summary>Whether a service needs a recovery. One that is merely not watched does not.</summary>

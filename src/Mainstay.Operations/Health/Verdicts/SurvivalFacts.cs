@@ -12,7 +12,8 @@ internal sealed class SurvivalFacts(ClusterFacts cluster, VerdictInputs inputs)
     private readonly Dictionary<string, HashSet<string>> _followers = new(StringComparer.Ordinal);
 
     private readonly Dictionary<string, SimulatedLoss> _losses = inputs.Survey?.Situation == cluster.Situation
-        ? (inputs.Survey.Outcomes ?? []).DistinctBy(loss => loss.Node).ToDictionary(loss => loss.Node, StringComparer.Ordinal)
+        ? (inputs.Survey.Outcomes ?? []).DistinctBy(loss => loss.Node, StringComparer.Ordinal)
+            .ToDictionary(loss => loss.Node, StringComparer.Ordinal)
         : new(StringComparer.Ordinal);
 
     private long? SurveyAgeMs => inputs.Survey?.AgeAt(cluster.Time);
@@ -97,7 +98,10 @@ internal sealed class SurvivalFacts(ClusterFacts cluster, VerdictInputs inputs)
         if (StopOf(service, loss) is { } stop) return [Recovery(Fails, service, node.Name, DescribeStop(service, node.Name, stop))];
 
         // The simulation leaves out containers, and the services that the cluster is about to stop.
-        var parts = service.Instances.Where(instance => instance.ActiveNodes.Contains(node)).Select(ResourceStatus.Name).Distinct().ToList();
+        var parts = service.Instances.Where(instance => instance.ActiveNodes.Contains(node))
+            .Select(ResourceStatus.Name)
+            .Distinct(StringComparer.Ordinal)
+            .ToList();
         if (!parts.TrueForAll(loss.Successors.ContainsKey)) return [NotSimulated(service, node)];
         var starts = parts.SelectMany(part => loss.Successors[part], (part, target) => (Part: part, Target: target)).ToList();
         var targets = starts.Select(start => start.Target).Distinct(StringComparer.Ordinal).ToList();
@@ -179,7 +183,7 @@ internal sealed class SurvivalFacts(ClusterFacts cluster, VerdictInputs inputs)
 
         // A device is asked less often than the hosts are.
         var checkedAt = (inputs.Survey?.Hosts ?? []).SelectMany(host => host.Inspection?.Devices ?? [])
-            .Where(check => view?.Means.Contains(check.Device) == true)
+            .Where(check => view?.Means.Contains(check.Device, StringComparer.Ordinal) == true)
             .Max(check => (long?)check.Time);
         return new VerdictFact(FactKind.Fencing, state, FactSource.Inspection, summary)
         {

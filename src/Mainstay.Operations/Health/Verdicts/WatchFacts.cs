@@ -38,7 +38,8 @@ internal sealed class WatchFacts(ClusterFacts cluster, HealthSurvey? survey)
         .SelectMany(instance => instance.ActiveNodes, (instance, node) => OfMonitor(database.Name, instance, node).AgeMs)
         .Max();
 
-    private static VerdictFact Monitor(FactState state, FactSource source, Message summary) => new(FactKind.Monitor, state, source, summary);
+    private static VerdictFact Monitor(FactState state, FactSource source, Message summary) =>
+        new(FactKind.Monitor, state, source, summary);
 
     private VerdictFact OfMonitor(string name, ClusterResource instance, ClusterNode node)
     {

@@ -22,15 +22,18 @@ internal static class HealthCommands
         if (args.Count > 1) throw new UsageFailure();
         var wantsJson = session.WantsJson;
         var report = Judge(session);
-        if (report.Runs?.Facts is [{ Kind: FactKind.View } unseen]) throw new CommandFailure(new Report(ReportSeverity.Error, unseen.Summary));
-        var services = report.Services.Where(service => args is not [var name] || service.Name == name || service.Resources.Contains(name)).ToList();
-        if (services.Count == 0 && args is [var unknown])
+        if (report.Runs?.Facts is [{ Kind: FactKind.View } unseen])
         {
-            throw CommandFailure.Of(
-                "service-not-found", $"there is no service '{unknown:id}': 'mainstay health' lists them", ReportCategory.NotFound);
+            throw new CommandFailure(new Report(ReportSeverity.Error, unseen.Summary));
         }
 
-        if (wantsJson) return session.Print([Json.Print(Json.Array(services.Select(service => JsonNode.Parse(ContractJson.Write(service)))))]);
+        var services = args is [var name] ? [FindService(report, name)] : report.Services;
+        if (wantsJson)
+        {
+            var documents = services.Select(service => JsonNode.Parse(ContractJson.Write(service)));
+            return session.Print([Json.Print(Json.Array(documents))]);
+        }
+
         if (services.Count == 0) return session.Print(["The cluster has no services."]);
         return session.Print(services.SelectMany(service => VerdictText.Facts(service).Prepend("")).Skip(1));
     }
@@ -81,6 +84,11 @@ internal static class HealthCommands
 
     private static HealthReport Judge(PcsSession session) =>
         session.IsLive ? ClusterHealth.Check(session.Context) : ClusterHealth.OfFile(session.Context, session.Options.CibFile);
+
+    private static ServiceVerdict FindService(HealthReport report, string name) =>
+        report.Services.FirstOrDefault(service => service.Name == name || service.Includes(name))
+        ?? throw CommandFailure.Of(
+            "service-not-found", $"there is no service '{name:id}': 'mainstay health' lists them", ReportCategory.NotFound);
 
     private static HealthLayout LayoutOf(PcsSession session)
     {
