@@ -4,6 +4,7 @@ using System.Text;
 using Mainstay.Hosts;
 using Mainstay.Hosts.Setup;
 using Mainstay.Operations.Guided;
+using Mainstay.Platform.Watchdog;
 
 namespace Mainstay.Cli.Tests.Guided;
 
@@ -13,6 +14,17 @@ public sealed class HostFactTests : IDisposable
     private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory();
 
     public void Dispose() => _root.Delete(recursive: true);
+
+    [Theory]
+    [InlineData(WatchdogStanding.KnownDriver)]
+    [InlineData(WatchdogStanding.Unusable)]
+    public void Two_nodes_get_the_command_that_adds_an_arbiter(WatchdogStanding standing)
+    {
+        SurveyedHost[] hosts = [new("n1", Machine: null!, new WatchdogReport("/dev/watchdog", standing, "softdog", 5000, 5000))];
+
+        Assert.Contains("mainstay quorum device add", new FencingChoices(hosts, isTwoNode: true).OfWatchdogs().Reason.Text);
+        Assert.DoesNotContain("arbiter", new FencingChoices(hosts, isTwoNode: false).OfWatchdogs().Reason.Text);
+    }
 
     [Theory]
     [InlineData("Dell Inc.", "PowerEdge R650", "", MachineKind.Unknown)]

@@ -33,7 +33,7 @@ def dashboard(file: str, cluster: str) -> None:
     """A panel that may be empty has a text for that case."""
     panels = json.loads(Path(file).read_text())["panels"]
     panels = [panel for panel in panels if "noValue" not in panel["fieldConfig"]["defaults"]]
-    holds(*(target["expr"].replace("$cluster", cluster).removesuffix(" or vector(0)") for one in panels for target in one["targets"]))
+    holds(*(target["expr"].replace("$cluster", cluster) for one in panels for target in one["targets"]))
 
 
 def tiles(file: str, cluster: str) -> None:
