@@ -132,7 +132,7 @@ class Evidence:
         lives = [[(each.end or self.now) - each.first_seen for each in self.instances
                   if (each.service, each.role) == (service.name, service.leading_role)
                   and each.first_seen <= end and begin <= (each.end or self.now)] for service in client.chain]
-        return all(lives) and min(map(max, lives)) < client.patience + MARGIN_SECONDS
+        return all(lives) and min(max(spans) for spans in lives) < client.patience + MARGIN_SECONDS
 
     def hosts_throughout(self, service: Service, begin: float, end: float) -> set[str]:
         return {each.host for each in self.instances

@@ -115,7 +115,8 @@ public sealed class OverviewTests : RenderingTests
         await BeginAsync();
         var sources = Directory.GetFiles(Path.Combine(Repository.Root, "src/Mainstay.Operations/Health/Rules"));
         var rules = string.Concat(sources.Select(File.ReadAllText));
-        var manual = File.ReadLines(Path.Combine(Repository.Root, "docs/reference/findings.md")).Where(line => line.StartsWith("| `"));
+        var manual = File.ReadLines(Path.Combine(Repository.Root, "docs/reference/findings.md"))
+            .Where(line => line.StartsWith("| `", StringComparison.Ordinal));
         var documented = manual.SelectMany(line => Regex.Matches(line.Split('|')[1], "`(.+?)`"))
             .Select(match => match.Groups[1].Value)
             .ToList();
@@ -132,7 +133,7 @@ public sealed class OverviewTests : RenderingTests
         static HealthFinding Sample(string code) => Finding(code, HealthSeverity.Warning, Message.Verbatim("")) with
         {
             Resource = "a",
-            Area = code.StartsWith("loss-") ? HealthArea.Resilience : HealthArea.Cluster,
+            Area = code.StartsWith("loss-", StringComparison.Ordinal) ? HealthArea.Resilience : HealthArea.Cluster,
         };
     }
 

@@ -115,20 +115,21 @@ public sealed class RemedyTests : IDisposable
     {
         defect(_cluster);
         var command = _cluster.Check().Findings.Single(finding => finding.Key == key).Command;
-        var isElsewhere = s_playedInTheLab.Concat(s_unplayable).Any(words => command.StartsWith($"mainstay {words}"));
-        if (isElsewhere || !command.StartsWith("mainstay ")) return;
+        if (!Begins(command, "") || s_playedInTheLab.Concat(s_unplayable).Any(words => Begins(command, words))) return;
 
         Follow(command);
 
         Assert.DoesNotContain(_cluster.Check().Findings, finding => finding.Key == key);
     }
 
+    private static bool Begins(string command, string words) => command.StartsWith($"mainstay {words}", StringComparison.Ordinal);
+
     /// <summary>Runs a printed command on the CIB, and then all actions that the cluster would take.</summary>
     private void Follow(string command)
     {
         // The tools of this test know no agent.
         _cluster.Cib.Save(CibPath);
-        var needsAgent = command.StartsWith("mainstay resource update") || command.StartsWith("mainstay stonith update");
+        var needsAgent = Begins(command, "resource update") || Begins(command, "stonith update");
         Run([.. command.Split(' ')[1..], .. needsAgent ? ["--force"] : Array.Empty<string>()]);
         Run(["crm_simulate", "-x", CibPath, "-S", "-O", CibPath]);
         _cluster.Cib.ReplaceNodes(XElement.Load(CibPath).Nodes());

@@ -68,7 +68,8 @@ public sealed class VerdictTests
             _cluster.Issues.Add(new ReadinessIssue(ReadinessIssueKind.Defect, "web", "n2", subject, Message.Verbatim("no file"), "ls"));
         }
 
-        int Warnings(HealthLayout layout) => HealthText.Lines(_cluster.Check(), layout).Count(line => line.StartsWith("warning"));
+        int Warnings(HealthLayout layout) =>
+            HealthText.Lines(_cluster.Check(), layout).Count(line => line.StartsWith("warning", StringComparison.Ordinal));
 
         Assert.Equal((1, 3), (Warnings(HealthLayout.Brief), Warnings(HealthLayout.Plain)));
         Assert.Equal(No, Web.Survives.Answer);
@@ -131,7 +132,8 @@ public sealed class VerdictTests
         _cluster.Units.Add(new UnitWatch("postfix.service", "n1", ShowsCrash: false));
 
         Assert.Equal(Unknown, Web.Runs.Answer);
-        Assert.DoesNotContain(Operations.Routines.Surprise.Of(_cluster.Check().Findings), surprise => surprise.Key.Contains("unwatched"));
+        var surprises = Operations.Routines.Surprise.Of(_cluster.Check().Findings);
+        Assert.DoesNotContain(surprises, surprise => surprise.Key?.Contains("unwatched", StringComparison.Ordinal) == true);
         Assert.StartsWith("UNKNOWN: The unit postfix.service stays active without a process", HealthText.Lines(_cluster.Check()).First());
     }
 
@@ -224,7 +226,8 @@ public sealed class VerdictTests
         var memory = HealthMemory.Empty.With(_cluster.Check(), _cluster.Now);
         _cluster.Now += 600_000;
 
-        var withoutFindings = memory with { FirstSeen = memory.FirstSeen.Where(seen => seen.Key.StartsWith("outage")).ToDictionary() };
+        var outages = memory.FirstSeen.Where(seen => seen.Key.StartsWith("outage", StringComparison.Ordinal));
+        var withoutFindings = memory with { FirstSeen = outages.ToDictionary() };
 
         Assert.Equal(SampleCluster.Start, HealthRules.Evaluate(_cluster.Facts, withoutFindings).Services[0].DownSince);
     }
