@@ -41,7 +41,7 @@ internal sealed class SecondCopies(HostSession session, string host)
     {
         if (_missingUnits.Count == 0) return;
         session.Emit(Report.Warning(
-            "new-node-lacks-units",
+            "second-copy-possible",
             $"{host:node} cannot take over all services, because it lacks {Message.Join(ListStyle.And, _missingUnits):units}: "
             + $"install the software there, and then run 'systemctl disable --now {ShellScript.Words(_missingUnits):names}', "
             + $"because an installation can start a second copy"));
