@@ -154,4 +154,8 @@ public sealed record ClusterSummary(
     /// <summary>The verdict of its health check. It is null if the cluster is down or of an earlier release.</summary>
     [Description("The verdict of its health check. It is null if the cluster is down or of an earlier release.")]
     public HealthSeverity? Verdict { get; init; }
+
+    /// <summary>Whether all its services would survive the loss of a node. It is null if it has none, or does not say.</summary>
+    [Description("Whether all its services would survive the loss of a node. It is null if it has none, or does not say.")]
+    public VerdictAnswer? Survives { get; init; }
 }

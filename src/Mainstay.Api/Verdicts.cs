@@ -198,7 +198,7 @@ public sealed record ServiceVerdict(
     public bool IsSwitchedOff { get; init; }
 
     /// <summary>The nodes that serve its clients: those of the promoted instances, or else of all.</summary>
-    [Description("The nodes that serve its clients: those of the promoted instances, or else of all.")]
+    [Description("The nodes that serve its clients: those of the promoted instances, or else of all. A yes names only watched ones.")]
     public IReadOnlyList<string> Nodes { get; set; } = [];
 
     /// <summary>The IP addresses that move with it.</summary>

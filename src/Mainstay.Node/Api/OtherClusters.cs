@@ -75,6 +75,7 @@ internal sealed class OtherClusters(HostPaths paths, WorkerPool workers, TimePro
         view.Problems)
     {
         Verdict = view.Health?.Verdict,
+        Survives = view.Health?.Services.Any(service => !service.IsSwitchedOff) == true ? view.Health.Survives?.Answer : null,
     };
 
     // If a node reports that its cluster is down, the next node is asked, because the cluster may run there.

@@ -1,6 +1,7 @@
 using Mainstay.Api;
 using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 
@@ -25,7 +26,10 @@ internal static class FinalHealthCheck
 
             var word = health.Verdict.ToString().ToLowerInvariant();
             var verdict = Message.Of("restore-health", $"Health: {word:verdict}");
-            if (health.Verdict == HealthSeverity.Critical)
+
+            // A backup that was made during a maintenance comes back in maintenance, and starts nothing.
+            var critical = health.Findings.Where(finding => finding.Severity == HealthSeverity.Critical);
+            if (critical.Any(finding => !ServiceRules.IsLeftDown(finding, health.Findings)))
             {
                 throw new CommandFailure(new Report(ReportSeverity.Error, verdict));
             }

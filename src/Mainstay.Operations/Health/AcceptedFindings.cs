@@ -74,6 +74,9 @@ public sealed class AcceptedFindings(XElement? properties, long now)
             ? new FindingAcceptance(accepted.Reason, accepted.Until)
             : null;
 
+    /// <summary>Whether the finding with a key is accepted.</summary>
+    public bool Covers(string key) => _inForce.Contains(key);
+
     /// <summary>Turns an accepted finding into a notice.</summary>
     public HealthFinding Apply(HealthFinding finding) =>
         Find(finding) is { } accepted ? finding with { Severity = HealthSeverity.Notice, Accepted = accepted } : finding;

@@ -38,7 +38,7 @@ public sealed record Surprise(string? Key, Message Reason)
     public string? UnfitNode { get; init; }
 
     /// <summary>The health findings that count. A finding that gets worse has a new key.</summary>
-    public static IReadOnlyList<Surprise> Of(IEnumerable<HealthFinding> findings) =>
+    public static IReadOnlyList<Surprise> Of(IReadOnlyList<HealthFinding> findings) =>
     [
         .. findings
             .Where(finding => finding.Severity >= HealthSeverity.Warning)
@@ -46,7 +46,9 @@ public sealed record Surprise(string? Key, Message Reason)
             .Select(finding => new Surprise($"{finding.Key}/{finding.Severity}", Describe(finding))
             {
                 // Only another drill can end the finding of a failed one.
-                IsMinor = finding.Severity != HealthSeverity.Critical || finding.Code == ProofRules.DrillFailed,
+                IsMinor = finding.Severity != HealthSeverity.Critical
+                    || finding.Code == ProofRules.DrillFailed
+                    || ServiceRules.IsLeftDown(finding, findings),
                 UnfitNode = finding.Code is ReadinessRules.NotReady or "agent-missing" ? finding.Node : null,
                 NeedsBaseline = s_ofServiceChecks.Contains(finding.Code, StringComparer.Ordinal),
                 IsOfUpgrade = s_ofUpgrade.Contains(finding.Code, StringComparer.Ordinal) || IsOfOldAgents(finding),

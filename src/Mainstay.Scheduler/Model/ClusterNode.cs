@@ -91,6 +91,9 @@ public sealed class ClusterNode
     /// <summary>The resource that connects a remote or guest node, if there is one.</summary>
     public ClusterResource? Connection { get; internal set; }
 
+    /// <summary>The nodes that run the machine or the container of a guest node.</summary>
+    public IReadOnlyList<ClusterNode> Carriers => Connection?.Launcher?.ActiveNodes ?? [];
+
     /// <summary>Primitives active on the node, in the order in which history showed them.</summary>
     public IReadOnlyList<ClusterResource> ActiveResources => Running;
 

@@ -47,6 +47,8 @@ public sealed record ServiceRow(ResourceView Resource, ServiceVerdict? Verdict, 
             _ when IsIn(Resource.Promoted) => new("promoted", "primary", "star", ToneOfServer),
             _ when copy is { IsCandidate: false } => new("lagging", "not in sync", "warning", "warning"),
             { Kind: "promotable" } => new("running", "standby copy", "check", ToneOfStandby),
+            _ when Verdict is { Runs.Answer: VerdictAnswer.Yes } && Resource.Kind == "clone" && !IsIn(Verdict.Nodes) =>
+                new("unwatched", "not watched", "visibility_off", "info"),
             _ => new("running", "running", "check", ToneOfServer),
         };
     }

@@ -51,6 +51,22 @@ public sealed class DatabaseVerdictTests
         Expect(Facts(s_record, null, s_unfit, null), DatabaseCondition.Waiting, "for the last primary n1, or for n3.");
     }
 
+    [Fact]
+    public void A_strict_database_survives_only_with_two_standbys()
+    {
+        static FactState StateOf(DatabaseFacts facts)
+        {
+            var policy = DatabasePolicy.Default with { Mode = ReplicationMode.Strict };
+            var strict = facts with { Database = facts.Database with { Policy = policy } };
+            Assert.Equal(DatabaseCondition.Protected, strict.View().Condition);
+            return Operations.Health.Verdicts.DataFacts.Of(strict, strict.View()).State;
+        }
+
+        var withOneStandby = Facts(s_record with { Members = ["n2"] }, s_primary with { Standbys = [new("n2", 0, true)] }, s_standby, null);
+
+        Assert.Equal((FactState.Holds, FactState.Fails), (StateOf(Whole), StateOf(withOneStandby)));
+    }
+
     private static void Expect(DatabaseFacts facts, DatabaseCondition condition, string part)
     {
         Assert.Equal(condition, facts.View().Condition);

@@ -131,6 +131,17 @@ internal sealed class SampleCluster
             """));
     }
 
+    /// <summary>Lets the monitor of "web" fail as the manager records that: its last success stays beside the failure.</summary>
+    public void FailMonitor()
+    {
+        var failure = new XElement(Find("web_monitor_10000"));
+        failure.SetAttributeValue("id", "web_last_failure_0");
+        failure.SetAttributeValue("rc-code", 7);
+        failure.SetAttributeValue("transition-magic", "0:7;2:1:0:aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa");
+        failure.SetAttributeValue("last-rc-change", (Start / 1000) - 30);
+        Find("web_monitor_10000").AddAfterSelf(failure);
+    }
+
     /// <summary>Takes a node out of the cluster without notice. A node that has been fenced keeps no history.</summary>
     public void Lose(string node, bool isFenced = false)
     {

@@ -96,10 +96,84 @@ public sealed class VerdictTests
     public void A_failure_that_the_cluster_ignores_is_still_a_no()
     {
         _cluster.Find("web-monitor").SetAttributeValue("on-fail", "ignore");
-        _cluster.Monitor(result: 7);
+        _cluster.FailMonitor();
 
         Assert.Equal(No, Web.Runs.Answer);
         Assert.NotEqual(HealthSeverity.Ok, _cluster.Check().Verdict);
+
+        _cluster.Find("web_monitor_10000").SetAttributeValue("last-rc-change", SampleCluster.Start / 1000);
+
+        Assert.Equal(Yes, Web.Runs.Answer);
+    }
+
+    [Fact]
+    public void A_clone_does_not_count_on_an_instance_that_nothing_watches()
+    {
+        var web = _cluster.Find("web");
+        web.ReplaceWith(new XElement("clone", new XAttribute("id", "web-clone"), web));
+        _cluster.Cib.Descendants("lrm_resources").ElementAt(1).Add(_cluster.Cib.Descendants("lrm_resource").First());
+        _cluster.Set("n3-set", "standby", "on");
+        Assert.Equal((Yes, Yes), (Web.Runs.Answer, Web.Survives.Answer));
+
+        _cluster.Set("n2-set", "maintenance", "true");
+
+        Assert.Equal((Yes, Unknown), (Web.Runs.Answer, Web.Survives.Answer));
+        Assert.Equal(["n1"], Web.Nodes);
+    }
+
+    [Fact]
+    public void A_group_with_a_disabled_member_is_not_known_to_run()
+    {
+        var web = _cluster.Find("web");
+        var server = XElement.Parse(
+            "<primitive id='server' class='ocf' provider='heartbeat' type='Dummy'><meta_attributes id='server-meta'/></primitive>");
+        web.ReplaceWith(new XElement("group", new XAttribute("id", "shop"), web, server));
+        _cluster.Set("server-meta", "target-role", "Stopped");
+
+        Assert.Equal("shop runs only in part, because the configuration holds back server.", Web.Runs.Reason.Text);
+        Assert.Equal(Unknown, Web.Runs.Answer);
+        Assert.Empty(Web.Blockers);
+    }
+
+    [Fact]
+    public void A_start_that_is_under_way_is_no_emergency_because_of_an_old_failure()
+    {
+        _cluster.Record("start", result: 1);
+        _cluster.Cib.Descendants("lrm_resources").ElementAt(1).Add(_cluster.Cib.Descendants("lrm_resource").First());
+        var stop = XElement.Parse(_cluster.Find("web_last_0").ToString().Replace("start", "stop", StringComparison.Ordinal));
+        stop.SetAttributeValue("call-id", 8);
+        stop.SetAttributeValue("rc-code", 0);
+        _cluster.Find("web_last_0").SetAttributeValue("id", "web_last_failure_0");
+        _cluster.Find("web_last_failure_0").AddAfterSelf(stop);
+        var pending = _cluster.Cib.Descendants("lrm_rsc_op").Last();
+        pending.SetAttributeValue("op-status", -1);
+        pending.SetAttributeValue("call-id", -1);
+        pending.SetAttributeValue("rc-code", 193);
+
+        Assert.Equal(No, Web.Runs.Answer);
+        Assert.Null(_cluster.Check().Emergency);
+    }
+
+    [Fact]
+    public void A_stopped_service_that_is_left_alone_does_not_refuse_rolling_work()
+    {
+        _cluster.Record("stop", result: 0);
+        Assert.Contains(Operations.Routines.Surprise.Of(_cluster.Check().Findings), surprise => !surprise.IsMinor);
+
+        _cluster.Set("web-meta", "is-managed", "false");
+
+        Assert.All(Operations.Routines.Surprise.Of(_cluster.Check().Findings), surprise => Assert.True(surprise.IsMinor));
+    }
+
+    [Fact]
+    public void A_second_copy_comes_before_the_end_of_a_maintenance()
+    {
+        AddRunningCopyOfWeb("mail");
+        _cluster.Cib.Descendants("lrm_resource").Single(history => (string?)history.Attribute("id") == "mail").Remove();
+        _cluster.Cib.Descendants("lrm_resources").ElementAt(1).Add(_cluster.Cib.Descendants("lrm_resource").First());
+        _cluster.Set("options", "maintenance-mode", "true");
+
+        Assert.Equal("mainstay explain web", Assert.Single(_cluster.Check().Emergency!.WaysOut).Command);
     }
 
     [Fact]
@@ -135,12 +209,21 @@ public sealed class VerdictTests
         var surprises = Operations.Routines.Surprise.Of(_cluster.Check().Findings);
         Assert.DoesNotContain(surprises, surprise => surprise.Key?.Contains("unwatched", StringComparison.Ordinal) == true);
         Assert.StartsWith("UNKNOWN: The unit postfix.service stays active without a process", HealthText.Lines(_cluster.Check()).First());
+
+        var document = new XDocument(_cluster.Cib);
+        var now = DateTimeOffset.FromUnixTimeMilliseconds(_cluster.Now);
+        var blind = _cluster.Check().Findings.Single(finding => finding.Code == VerdictRules.Unwatched);
+        AcceptedFindings.Accept(document, blind, "The kernel serves.", now.AddDays(1), now);
+
+        Assert.Equal(Yes, Web.Runs.Answer);
+        Assert.NotNull(_cluster.Check().Findings.Single(finding => finding.Key == blind.Key).Accepted);
     }
 
     [Theory]
     [InlineData("Type=oneshot\nRemainAfterExit=yes\nExecStart=/bin/true", true)]
     [InlineData("Type=forking\nGuessMainPID=no\nRemainAfterExit=yes", true)]
     [InlineData("Type=forking\nPIDFile=/run/%i.pid\nRemainAfterExit=yes", false)]
+    [InlineData("RemainAfterExit=yes\nExecStart=/bin/true", true)]
     [InlineData("Type=forking", false)]
     [InlineData("ExecStart=/usr/bin/server", false)]
     public void A_unit_that_remains_after_its_processes_hides_a_crash(string settings, bool hidesCrash) =>

@@ -23,6 +23,9 @@ internal sealed class EmergencyRule(
     {
         var critical = findings.Where(finding => finding.Severity == HealthSeverity.Critical).ToList();
         if (critical.Count == 0) return null;
+
+        // The way out of a maintenance would let the cluster choose between the two copies.
+        if (critical.Find(finding => finding.Code == "runs-twice") is { } twice) return Of(twice);
         var causes = GeneralCauses().Concat(_down.Select(service => service.Blockers[0]));
         if (causes.Where(cause => cause.Kind != BlockerKind.Starting).MinBy(cause => cause.Kind) is not { } root) return Of(critical[0]);
 

@@ -50,9 +50,18 @@ internal sealed class ServiceRules(ClusterFacts cluster)
     public static bool Runs(ClusterResource primitive) =>
         primitive is { IsFailed: false, PendingTask: not "start" } && primitive.ActiveNodes.Any(node => node.Online);
 
+    /// <summary>Whether the start of an instance is under way on a node that is online.</summary>
+    public static bool IsStarting(ClusterResource primitive) =>
+        primitive is { IsFailed: false, PendingTask: "start" } && primitive.ActiveNodes.Any(node => node.Online);
+
     /// <summary>Whether a finding says that its resource is down.</summary>
     public static bool IsOutage(HealthFinding finding) =>
         finding.Code is "service-down" or "service-unpromoted" or CopyRules.Code or DatabaseRules.Waits or DatabaseRules.Blocked;
+
+    /// <summary>Whether a finding is the outage of a service that the administrator has told the cluster to leave alone.</summary>
+    public static bool IsLeftDown(HealthFinding finding, IEnumerable<HealthFinding> all) =>
+        finding.Code is "service-down" or "service-unpromoted"
+        && all.Any(other => other.Code == "maintenance-mode" || (other.Code == "resource-unmanaged" && other.Resource == finding.Resource));
 
     public static Message DescribeBlocked(string resource) => Message.Of(
         "problem-resource-blocked", $"{resource:resource} is blocked: make sure that it has stopped, then clean it up.");
@@ -234,7 +243,7 @@ internal sealed class ServiceRules(ClusterFacts cluster)
         var failures = ids.SelectMany(id => _failures[id]).Select(Describe).ToList();
 
         // Every start and every move has a moment without the service, which must not wake anybody.
-        var mayBeStarting = failures.Count == 0 && cluster.IsBusy;
+        var mayBeStarting = (failures.Count == 0 && cluster.IsBusy) || affected.Exists(IsStarting);
         return Finding(service.Id, code, mayBeStarting ? Warning : Critical, "mainstay explain", summary) with
         {
             Evidence = failures,

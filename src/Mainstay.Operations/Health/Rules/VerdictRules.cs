@@ -9,6 +9,8 @@ internal static class VerdictRules
 {
     public const string Unwatched = "service-unwatched";
 
+    private const string UnitSubject = "unit";
+
     public static IEnumerable<HealthFinding> Find(ClusterFacts cluster, IEnumerable<ServiceVerdict> services) =>
         from service in services
         from fact in service.Runs.Facts
@@ -17,10 +19,14 @@ internal static class VerdictRules
         select new HealthFinding(Unwatched, HealthSeverity.Unknown, HealthArea.Service, fact.Summary)
         {
             Resource = fact.Resource,
-            Subject = fact.Kind == FactKind.Unit ? "unit" : "monitor",
+            Subject = fact.Kind == FactKind.Unit ? UnitSubject : "monitor",
             Evidence = fact.Kind == FactKind.Unit ? [UnitAdvice] : [],
             Command = command,
         };
+
+    /// <summary>Whether an administrator has accepted that a resource's unit has no process, as with the kernel's NFS server.</summary>
+    public static bool HasNoProcess(ClusterFacts cluster, string resource) =>
+        cluster.Acceptances.Covers($"{Unwatched}//{resource}/{UnitSubject}");
 
     /// <summary>Adds to the services that are down the time at which that began.</summary>
     public static ServiceVerdict Date(ServiceVerdict service, ILookup<string?, HealthFinding> findings, HealthMemory memory)
@@ -35,7 +41,9 @@ internal static class VerdictRules
 
     private static string? CommandFor(ClusterFacts cluster, VerdictFact fact) => fact switch
     {
-        { Kind: FactKind.Unit, State: FactState.Unwatched } => HealthRules.Command("systemctl list-dependencies", UnitOf(cluster, fact)),
+        // An accepted finding stays in the list, as a notice.
+        { Kind: FactKind.Unit } and ({ State: FactState.Unwatched } or { Source: FactSource.Configuration }) =>
+            HealthRules.Command("systemctl list-dependencies", UnitOf(cluster, fact)),
         { Kind: FactKind.Monitor, State: FactState.Outdated } =>
             HealthRules.Command("mainstay resource op add", ResourceStatus.BaseId(fact.Resource!)) + " monitor interval=30s"
             + (IsPromoted(cluster, fact) ? " role=Promoted" : "") + " --force",

@@ -21,6 +21,16 @@ internal sealed record JudgedService(string Name, IReadOnlyList<ClusterResource>
     /// <summary>The parts that are not disabled.</summary>
     public List<ServicePart> Parts => field ??= [.. Tops.SelectMany(PartsOf)];
 
+    /// <summary>The primitives that are disabled, or kept from their promotion.</summary>
+    public List<string> HeldBack => field ??=
+    [
+        .. Tops.SelectMany(ResourceStatus.Primitives)
+            .Where(primitive => primitive is { IsRemoved: false, IsImplicit: false, AgentClass: not "stonith" })
+            .Where(ResourceStatus.IsHeldBack)
+            .Select(ResourceFamily.ConfiguredId)
+            .Distinct(StringComparer.Ordinal),
+    ];
+
     /// <summary>The instances of all parts.</summary>
     public List<ClusterResource> Instances => field ??= [.. Parts.SelectMany(part => part.Instances).Distinct()];
 

@@ -23,11 +23,11 @@ internal sealed class MonitorRecords(ClusterFacts cluster)
     /// <summary>The monitors that have reported on an instance in its present role since its start.</summary>
     public List<MonitorRecord> Of(ClusterResource instance, ClusterNode node)
     {
-        var entries = _histories[(node.Name, ResourceFamily.ConfiguredId(instance))]
+        var byKind = _histories[(node.Name, ResourceFamily.ConfiguredId(instance))]
             .Where(history => !instance.IsUnique || history.Id() == instance.Id)
             .Elements("lrm_rsc_op")
-            .Where(entry => !entry.Id().EndsWith("_last_failure_0", StringComparison.Ordinal))
-            .ToList();
+            .ToLookup(entry => entry.Id().EndsWith("_last_failure_0", StringComparison.Ordinal));
+        var entries = byKind[false].ToList();
 
         // A stop ends the monitors, but leaves their entries.
         var begun = entries.Where(entry => entry.Text("operation") is "start" or "migrate_from" or "stop")
@@ -37,16 +37,33 @@ internal sealed class MonitorRecords(ClusterFacts cluster)
         var isPromoted = instance.CurrentRole == Role.Promoted;
         var goodCodes = isPromoted ? s_promotedCodes : s_runningCodes;
         var otherRoleCodes = isPromoted ? s_runningCodes : s_promotedCodes;
+
+        // The failure of a monitor leaves its last success in the history.
+        var failures = byKind[true].Where(failure => !goodCodes.Contains(CodeOf(failure)) && StillHolds(failure, entries));
         return
         [
+            .. failures.Select(failure => new MonitorRecord(Number(failure, "interval"), IsGood: false, ChangedAt: null)),
             .. from entry in entries
                where entry.Text("operation") == "monitor" && Number(entry, "interval") > 0 && Number(entry, "call-id") > begun
                where entry.Text("op-status") is not ("-1" or "1")
-               let code = entry.Text("op-status") == "0" ? entry.Text("rc-code") : null
+               let code = CodeOf(entry)
                where !otherRoleCodes.Contains(code)
                let seconds = Number(entry, "last-rc-change")
                select new MonitorRecord(Number(entry, "interval"), goodCodes.Contains(code), seconds > 0 ? seconds * 1000L : null),
         ];
+    }
+
+    private static string? CodeOf(XElement entry) => entry.Text("op-status") == "0" ? entry.Text("rc-code") : null;
+
+    /// <summary>Whether a recurring monitor has failed, and neither its own success nor a recovery has followed.</summary>
+    private static bool StillHolds(XElement failure, List<XElement> entries)
+    {
+        var intervalMs = Number(failure, "interval");
+        bool IsLater(XElement entry) => Number(entry, "call-id") == Number(failure, "call-id")
+            ? Number(entry, "last-rc-change") > Number(failure, "last-rc-change")
+            : Number(entry, "call-id") > Number(failure, "call-id");
+        bool CanEndIt(XElement entry) => Number(entry, "interval") == 0 || Number(entry, "interval") == intervalMs;
+        return intervalMs > 0 && !entries.Exists(entry => CanEndIt(entry) && IsLater(entry));
     }
 
     private static uint Number(XElement entry, string name) => uint.TryParse(entry.Text(name), out var number) ? number : 0;

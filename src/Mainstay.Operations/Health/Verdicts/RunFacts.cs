@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Resources;
 using Mainstay.Scheduler;
 using static Mainstay.Api.FactState;
@@ -20,8 +21,15 @@ internal sealed class RunFacts(ClusterFacts cluster, HealthSurvey? survey, IRead
     public List<VerdictFact> Of(JudgedService service)
     {
         if (View.State != Holds) return [View];
-        return [View, .. OfPrimary(service), .. service.Parts.SelectMany(OfPart)];
+        return [View, .. OfPrimary(service), .. service.Parts.SelectMany(OfPart), .. OfHeldBack(service)];
     }
+
+    /// <summary>The nodes on which an instance of a part is active without evidence that it works.</summary>
+    public IEnumerable<ClusterNode> DoubtfulNodes(ServicePart part) =>
+        from instance in part.Instances
+        from node in instance.ActiveNodes
+        where Conclusions.AnswerOf(OfInstance(part, instance, node)) != VerdictAnswer.Yes
+        select node;
 
     /// <summary>Whether a node has stopped reporting. The ring knows that a moment before the CIB does.</summary>
     public bool IsOutOfSight(ClusterNode node) => !node.Online || _missingFromRing.Contains(node.Name);
@@ -47,6 +55,16 @@ internal sealed class RunFacts(ClusterFacts cluster, HealthSurvey? survey, IRead
 
     private static VerdictFact Activity(ServicePart part, FactState state, Message summary, ClusterNode? node = null) =>
         new(FactKind.Active, state, FactSource.Agent, summary) { Resource = part.Id, Node = node?.Name };
+
+    // Only the administrator knows whether the rest of a service is of any use to its clients.
+    private static IEnumerable<VerdictFact> OfHeldBack(JudgedService service)
+    {
+        if (service.HeldBack.Count == 0) yield break;
+        var names = HealthRules.Few(service.HeldBack);
+        var summary = Message.Of(
+            "fact-held-back", $"{service.Name:resource} runs only in part, because the configuration holds back {names:resources}.");
+        yield return new VerdictFact(FactKind.Active, Missing, FactSource.Configuration, summary) { Resource = service.Name, AgeMs = 0 };
+    }
 
     // The cluster calls an instance started while it recovers, copies or waits. Only the server knows whether it takes writes.
     private IEnumerable<VerdictFact> OfPrimary(JudgedService service)

@@ -48,6 +48,10 @@ internal sealed class ServiceBlockers(ClusterFacts cluster, VerdictInputs inputs
         if (_own.TryGetValue(service.Name, out var known)) return known;
         var fencings = inputs.Blockers.Fencings.Where(fencing => fencing.Node is null || service.Hosts.Contains(fencing.Node));
         var idle = service.Parts.FindAll(part => !part.Instances.Any(instance => Works(part, instance)));
+
+        // A start that is under way shows that a node has taken the service, whatever has failed before.
+        var isStarting = idle.Exists(part => part.Instances.Any(ServiceRules.IsStarting));
+        var unplaced = idle.FindAll(part => !isStarting && !part.Instances.Any(IsHeldInPlace));
         List<Blocker> found =
         [
             .. OfManagement(service, idle),
@@ -55,7 +59,7 @@ internal sealed class ServiceBlockers(ClusterFacts cluster, VerdictInputs inputs
             .. OfBlockedParts(service),
             .. OfPossibleCopies(service),
             .. OfDatabase(service),
-            .. Placement.Of(service, idle.FindAll(part => !part.Instances.Any(IsHeldInPlace))),
+            .. Placement.Of(service, unplaced),
         ];
         _own[service.Name] = [.. found.DistinctBy(blocker => blocker.Summary).OrderBy(blocker => blocker.Kind)];
         return _own[service.Name];

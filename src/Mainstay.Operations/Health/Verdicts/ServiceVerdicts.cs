@@ -29,7 +29,7 @@ internal sealed class ServiceVerdicts
     {
         _cluster = cluster;
         _runFacts = new RunFacts(cluster, inputs.Survey, inputs.Databases);
-        _survivalFacts = new SurvivalFacts(cluster, inputs);
+        _survivalFacts = new SurvivalFacts(cluster, inputs, _runFacts);
         var services = JudgedService.AllOf(cluster);
         var verdicts = services.ConvertAll(Judge);
         var down = services.Where((service, index) => IsDown(service, verdicts[index])).ToList();
@@ -119,6 +119,7 @@ internal sealed class ServiceVerdicts
             return new ServiceVerdict(name, resources, off, off) { IsSwitchedOff = true, Nodes = nodes, Addresses = addresses };
         }
 
+        if (Conclusions.AnswerOf(facts) == VerdictAnswer.Yes) nodes = Proven(service, nodes);
         var runs = Conclusions.Of(facts, () => Message.Of("verdict-runs", $"{name:resource} runs on {HealthRules.Few(nodes):nodes}."));
         var survives = Conclusions.Of(
             _survivalFacts.Of(service, runs),
@@ -142,6 +143,14 @@ internal sealed class ServiceVerdicts
             .Where(instance => !hasPrimary || instance.CurrentRole == Role.Promoted);
         var names = instances.SelectMany(JudgedService.HostsOf).Select(node => node.Name);
         return [.. names.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+    }
+
+    /// <summary>One working instance makes a yes, which says nothing of the others.</summary>
+    private List<string> Proven(JudgedService service, List<string> nodes)
+    {
+        if (nodes.Count < 2) return nodes;
+        var doubtful = service.Parts.SelectMany(_runFacts.DoubtfulNodes).Select(node => node.Name);
+        return nodes.Except(doubtful, StringComparer.Ordinal).ToList() is [_, ..] proven ? proven : nodes;
     }
 
     /// <summary>Whether a service needs a recovery. One that is merely not watched does not.</summary>

@@ -7,9 +7,10 @@ using static Mainstay.Api.FactState;
 namespace Mainstay.Operations.Health.Verdicts;
 
 /// <summary>Gathers the facts that decide whether a service would survive the loss of its node, with its data.</summary>
-internal sealed class SurvivalFacts(ClusterFacts cluster, VerdictInputs inputs)
+internal sealed class SurvivalFacts(ClusterFacts cluster, VerdictInputs inputs, RunFacts runFacts)
 {
     private readonly Dictionary<string, HashSet<string>> _followers = new(StringComparer.Ordinal);
+    private readonly Dictionary<ServicePart, HashSet<string>> _doubtfulNodes = [];
 
     private readonly Dictionary<string, SimulatedLoss> _losses = inputs.Survey?.Situation == cluster.Situation
         ? (inputs.Survey.Outcomes ?? []).DistinctBy(loss => loss.Node, StringComparer.Ordinal)
@@ -30,13 +31,15 @@ internal sealed class SurvivalFacts(ClusterFacts cluster, VerdictInputs inputs)
         if (runs.Answer == VerdictAnswer.No || runs.Facts[0].State != Holds) return [running];
         var hosts = service.Hosts.FindAll(node => node.Online);
         if (hosts.Count == 0) return [running];
+        var carriers = hosts.SelectMany(node => node.Carriers).Except(hosts).ToList();
         return
         [
             running,
             OfManagement(service),
             .. OfData(service),
             .. hosts.SelectMany(node => OfRecovery(service, node)),
-            .. hosts.Where(node => !node.IsGuest).Select(OfFencing),
+            .. carriers.SelectMany(node => OfCarrier(service, node)),
+            .. hosts.Concat(carriers).Where(node => !node.IsGuest).Select(OfFencing),
         ];
     }
 
@@ -79,17 +82,16 @@ internal sealed class SurvivalFacts(ClusterFacts cluster, VerdictInputs inputs)
     private static bool IsServing(JudgedService service, ClusterResource instance) =>
         instance.ActiveNodes.Count > 0 && (!service.Main.IsPromotable || instance.CurrentRole == Role.Promoted);
 
-    private IEnumerable<VerdictFact> OfData(JudgedService service)
+    private IEnumerable<VerdictFact> OfData(JudgedService service) =>
+        cluster.Databases.Zip(inputs.Databases)
+            .Where(database => service.IsDatabase && database.Second.Name == service.Name)
+            .Select(database => DataFacts.Of(database.First, database.Second));
+
+    /// <summary>The loss of a node ends its guests too. The fact of each guest says who takes over.</summary>
+    private IEnumerable<VerdictFact> OfCarrier(JudgedService service, ClusterNode node)
     {
-        if (!service.IsDatabase || inputs.Databases.FirstOrDefault(view => view.Name == service.Name) is not { } database) yield break;
-        var isAsynchronous = cluster.Databases.First(facts => facts.Database.Name == service.Name).Record?.IsAsynchronous == true;
-        var state = database.Condition switch
-        {
-            DatabaseCondition.Protected when !isAsynchronous => Holds,
-            DatabaseCondition.Protected or DatabaseCondition.Degraded => Fails,
-            _ => Missing,
-        };
-        yield return new VerdictFact(FactKind.Data, state, FactSource.Database, database.Verdict) { Resource = service.Name, AgeMs = 0 };
+        if (!_losses.TryGetValue(node.Name, out var loss)) return [NotSimulated(service, node)];
+        return StopOf(service, loss) is { } stop ? [Recovery(Fails, service, node.Name, DescribeStop(service, node.Name, stop))] : [];
     }
 
     private IEnumerable<VerdictFact> OfRecovery(JudgedService service, ClusterNode node)
@@ -110,6 +112,10 @@ internal sealed class SurvivalFacts(ClusterFacts cluster, VerdictInputs inputs)
             { } doubt => (Missing, Message.Of(
                 "fact-loss-doubtful",
                 $"It is unknown whether {service.Name:resource} would recover from the loss of {node:node}: {doubt.Reason:reason}.")),
+            _ when UnwatchedHeirs(service, node, loss) is [_, ..] heirs => (Missing, Message.Of(
+                "fact-heir-unwatched",
+                $"After the loss of {node:node}, {service.Name:resource} would depend on {HealthRules.Few(heirs):nodes}, "
+                + $"where no monitor shows that it works.")),
             _ when targets.Count == 0 => (Holds, Message.Of(
                 "fact-loss-goes-on", $"In a simulated loss of {node:node}, {service.Name:resource} goes on running on the other nodes.")),
             _ => (Holds, Message.Of(
@@ -119,6 +125,28 @@ internal sealed class SurvivalFacts(ClusterFacts cluster, VerdictInputs inputs)
         var readiness = starts.GroupBy(start => start.Target, start => ResourceStatus.BaseId(start.Part), StringComparer.Ordinal)
             .Select(target => OfReadiness(service, target.Key, [.. target]));
         return [Recovery(state, service, node.Name, summary), .. readiness];
+    }
+
+    /// <summary>The nodes whose instances would have to carry on, if none of them is known to work. The simulation trusts them.</summary>
+    private List<string> UnwatchedHeirs(JudgedService service, ClusterNode lost, SimulatedLoss loss)
+    {
+        foreach (var part in service.Parts.Where(part => part.Instances.Count > 1))
+        {
+            if (part.Instances.FirstOrDefault(instance => instance.ActiveNodes.Contains(lost)) is not { } ended) continue;
+            var others = part.Instances.SelectMany(instance => instance.ActiveNodes).Where(node => node != lost).Select(node => node.Name);
+            var heirs = loss.Successors[ResourceStatus.Name(ended)] is [_, ..] successors ? [.. successors] : others.ToList();
+            var doubtful = DoubtfulNodes(part);
+            if (heirs.Count > 0 && heirs.TrueForAll(doubtful.Contains)) return heirs;
+        }
+
+        return [];
+    }
+
+    private HashSet<string> DoubtfulNodes(ServicePart part)
+    {
+        if (_doubtfulNodes.TryGetValue(part, out var known)) return known;
+        _doubtfulNodes[part] = runFacts.DoubtfulNodes(part).Select(node => node.Name).ToHashSet(StringComparer.Ordinal);
+        return _doubtfulNodes[part];
     }
 
     private VerdictFact NotSimulated(JudgedService service, ClusterNode node)

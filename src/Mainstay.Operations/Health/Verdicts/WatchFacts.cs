@@ -27,7 +27,7 @@ internal sealed class WatchFacts(ClusterFacts cluster, HealthSurvey? survey)
     {
         List<VerdictFact> facts = [OfMonitor(name, instance, node)];
         var unit = UnitDefinition.NameOf(instance.AgentType ?? "");
-        var isUnit = instance.AgentClass == "systemd" || (instance.AgentClass == "service" && _units.Contains(unit));
+        var isUnit = instance.AgentClass == "systemd" || (instance.AgentClass == "service" && (survey is null || _units.Contains(unit)));
         if (isUnit) facts.Add(OfUnit(name, unit, node));
         return facts.ConvertAll(fact => fact with { Resource = name, Node = node.Name });
     }
@@ -103,6 +103,12 @@ internal sealed class WatchFacts(ClusterFacts cluster, HealthSurvey? survey)
     private VerdictFact OfUnit(string name, string unit, ClusterNode node)
     {
         var known = _units[unit].FirstOrDefault(watch => watch.Node == node.Name) ?? _units[unit].FirstOrDefault();
+        if (known is { ShowsCrash: false } && VerdictRules.HasNoProcess(cluster, name))
+        {
+            return new VerdictFact(FactKind.Unit, Holds, FactSource.Configuration, Message.Of(
+                "fact-unit-accepted", $"An administrator has confirmed that {unit:unit} has no process that could crash.")) { AgeMs = 0 };
+        }
+
         var (state, summary) = known switch
         {
             null => (Missing, Message.Of(

@@ -26,8 +26,7 @@ internal sealed partial class UnitDefinition
     public IEnumerable<string> Keys => _settings.Keys;
 
     /// <summary>Whether the unit stays active after a crash. systemd makes the units of init scripts like that.</summary>
-    public bool OutlivesItsProcesses => IsOn("RemainAfterExit")
-        && (Last("Type") == "oneshot" || (Last("Type") == "forking" && Raw("PIDFile").Count == 0));
+    public bool OutlivesItsProcesses => IsOn("RemainAfterExit") && (Last("Type") != "forking" || Raw("PIDFile").Count == 0);
 
     [GeneratedRegex(@"\$\{(?<name>\w+)\}", RegexOptions.NonBacktracking)]
     private static partial Regex Variable { get; }
