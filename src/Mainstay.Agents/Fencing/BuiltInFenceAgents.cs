@@ -5,6 +5,9 @@ namespace Mainstay.Agents.Fencing;
 /// <summary>Built-in fence agents for callers outside a manager: the executable of the same name.</summary>
 public static class BuiltInFenceAgents
 {
+    /// <summary>Whether the manager has an agent built in, so that it needs no program on the host.</summary>
+    public static bool Contains(string type) => BuiltInAgents.FindFence(type) is not null;
+
     /// <summary>Runs a built-in fence agent with the lines that it would read from standard input.</summary>
     /// <param name="type">Agent type, for example <c>fence_mainstay_process</c>.</param>
     /// <param name="lines">Names and values.</param>

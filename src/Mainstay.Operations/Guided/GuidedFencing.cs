@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
+using Mainstay.Agents.Fencing;
 using Mainstay.Api;
 using Mainstay.Cib.Secrets;
 using Mainstay.Hosts.Calls;
@@ -207,7 +208,7 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
                 "fencing-agent-unfit", $"{name:agent} does not cut a host's power: set it up with 'mainstay stonith create'");
         }
 
-        RequirePrograms(hosts, name);
+        if (!BuiltInFenceAgents.Contains(name)) RequirePrograms(hosts, name);
         var present = _cluster.Means.Devices.Where(device => device.Agent == name).Select(WithSecrets).ToList();
         var chosen = hosts.FindAll(host => wish.Nodes.Count == 0 || wish.Nodes.Contains(host.Name, StringComparer.Ordinal));
         var ids = new IdPool(CibSource.Of(_context).Read());
