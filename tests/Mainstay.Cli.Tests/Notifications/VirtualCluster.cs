@@ -110,6 +110,17 @@ internal sealed class VirtualCluster
 
     public void Fail(string resource = "web") => Record(IncidentKinds.ResourceFailed, "n2", Nodes, resource);
 
+    /// <summary>Adds a fencing to the latest incident, as the tracker does after a failed stop.</summary>
+    public void Fence(string target, string outcome = "succeeded")
+    {
+        foreach (var node in Nodes.Where(node => node.IsOn))
+        {
+            var attempt = new IncidentFencing(node.Now, node.Now, outcome, Message.Of("event", $"Fencing of {target:node}"));
+            node.Incidents[^1] = node.Incidents[^1] with { Fencing = [.. node.Incidents[^1].Fencing, attempt] };
+            node.Wake();
+        }
+    }
+
     /// <summary>Ends the open incidents of the nodes that have quorum.</summary>
     public void Recover()
     {

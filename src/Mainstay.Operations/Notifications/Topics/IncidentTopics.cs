@@ -2,7 +2,7 @@ using Mainstay.Api;
 
 namespace Mainstay.Operations.Notifications.Topics;
 
-/// <summary>Tells the latest incident of each node and resource, and its end.</summary>
+/// <summary>Tells the latest incident of each node and resource, the latest fencing of each node, and their ends.</summary>
 internal sealed class IncidentTopics(TopicBook book, OwnPartition partition, ClusterNews news)
 {
     private const long WindowMs = TimeSpan.MillisecondsPerDay;
@@ -28,41 +28,41 @@ internal sealed class IncidentTopics(TopicBook book, OwnPartition partition, Clu
     {
         // A node that has not seen the end was cut off or restarted, so the failure that it has recorded may be its own.
         var latest = news.Incidents.Where(incident => incident.State != IncidentStates.Unknown)
-            .DistinctBy(SubjectOf, StringComparer.Ordinal)
-            .ToDictionary(SubjectOf, StringComparer.Ordinal);
-        foreach (var subject in latest.Keys.Union(book.Open(TopicKind.Incident).Select(topic => topic.Subject), StringComparer.Ordinal))
+            .SelectMany(Occurrence.In)
+            .DistinctBy(occurrence => occurrence.Subject, StringComparer.Ordinal)
+            .ToDictionary(occurrence => occurrence.Subject, StringComparer.Ordinal);
+        var subjects = latest.Keys.Union(book.Open(TopicKind.Incident).Select(topic => topic.Subject), StringComparer.Ordinal);
+
+        // The first item gives a message its title.
+        foreach (var subject in subjects.OrderBy(subject => latest.GetValueOrDefault(subject)?.FencingTitle is null))
         {
             var topic = book.Find(TopicKind.Incident, subject);
-            var incident = latest.GetValueOrDefault(subject);
-            if (incident is not null && IsNew(incident, topic, firstAdded)) TakeNew(incident, topic);
-            else if (topic.IsOpen) AwaitEnd(incident, topic);
+            var occurrence = latest.GetValueOrDefault(subject);
+            if (occurrence is { IsToldByFencing: false } && IsNew(occurrence, topic, firstAdded)) TakeNew(occurrence, topic);
+            else if (topic.IsOpen) AwaitEnd(occurrence, topic);
         }
     }
-
-    private static string SubjectOf(IncidentView incident) => incident.Kind switch
-    {
-        IncidentKinds.ResourceFailed => $"resource/{incident.Cause.ValueOf("resource")}",
-        IncidentKinds.QuorumLost => $"quorum/{incident.Node}",
-        _ => $"node/{incident.Node}",
-    };
 
     private static int CountOf(IncidentView incident) => incident.Repeats?.Count ?? 1;
 
     private long ToleranceOf(ToldTopic topic) => topic.Observer == partition.Node ? 0 : OtherObserverToleranceMs;
 
-    private bool IsNew(IncidentView incident, ToldTopic topic, long firstAdded)
+    private bool IsNew(Occurrence occurrence, ToldTopic topic, long firstAdded)
     {
-        if (incident.Detected < Math.Max(firstAdded, book.Now - WindowMs)) return false;
-        if (incident.Kind == IncidentKinds.QuorumLost && book.Find(TopicKind.Quorum, incident.Node).Time >= incident.Detected) return false;
+        var (_, detected, incident) = occurrence;
+        if (detected < Math.Max(firstAdded, book.Now - WindowMs)) return false;
+        var isLossOfQuorum = occurrence.Origin is null && incident.Kind == IncidentKinds.QuorumLost;
+        if (isLossOfQuorum && book.Find(TopicKind.Quorum, incident.Node).Time >= detected) return false;
 
         // A time from a clock that was ahead must not silence the incidents until then.
         var isFromFuture = topic.Detected > book.Now + OtherObserverToleranceMs;
-        return isFromFuture ? incident.Detected != topic.Detected : incident.Detected > topic.Detected + ToleranceOf(topic);
+        return isFromFuture ? detected != topic.Detected : detected > topic.Detected + ToleranceOf(topic);
     }
 
-    private void TakeNew(IncidentView incident, ToldTopic topic)
+    private void TakeNew(Occurrence occurrence, ToldTopic topic)
     {
-        var seen = topic with { Detected = incident.Detected, Observer = partition.Node };
+        var incident = occurrence.Incident;
+        var seen = topic with { Detected = occurrence.Detected, Observer = partition.Node };
         var isRepeat = topic.IsOpen && incident.Repeats is not null;
         if (isRepeat && (CountOf(incident) < topic.Count * ReminderFactor || book.Now - topic.Time < ReminderPauseMs))
         {
@@ -72,19 +72,19 @@ internal sealed class IncidentTopics(TopicBook book, OwnPartition partition, Clu
             return;
         }
 
-        var began = Math.Min(incident.Repeats?.FirstDetected ?? incident.Detected, book.Now);
+        var began = Math.Min(incident.Repeats?.FirstDetected ?? occurrence.Detected, book.Now);
         if (incident.State == IncidentStates.Open && !book.HasPassed(began + DelayMs)) return;
         var severity = incident.State == IncidentStates.Open ? HealthSeverity.Critical : HealthSeverity.Warning;
-        var story = StoryOf(incident);
-        book.Tell(seen with { Count = CountOf(incident) }, severity, story.Title.Text, LinesOf(incident));
+        book.Tell(seen with { Count = CountOf(incident) }, severity, TitleOf(occurrence), LinesOf(occurrence));
         book.HasPassed(book.Now + DelayMs);
     }
 
-    private void AwaitEnd(IncidentView? incident, ToldTopic topic)
+    private void AwaitEnd(Occurrence? occurrence, ToldTopic topic)
     {
-        if (incident is not null && incident.Detected >= topic.Detected - ToleranceOf(topic))
+        if (occurrence is not null && occurrence.Detected >= topic.Detected - ToleranceOf(topic))
         {
-            if (incident.State != IncidentStates.Open) book.End(topic, StoryOf(incident).Title.Text, [.. LinesOf(incident), .. Present()]);
+            if (occurrence.Incident.State == IncidentStates.Open) return;
+            book.End(topic, TitleOf(occurrence), [.. LinesOf(occurrence), .. Present()]);
         }
         else if (IsCalm())
         {
@@ -98,10 +98,14 @@ internal sealed class IncidentTopics(TopicBook book, OwnPartition partition, Clu
     private IncidentStory StoryOf(IncidentView incident) =>
         new(incident, Notification.TimeText) { ServiceOf = news.ServiceOf, FencingHistory = news.Fencing };
 
-    private List<string> LinesOf(IncidentView incident)
+    private string TitleOf(Occurrence occurrence) => occurrence.FencingTitle ?? StoryOf(occurrence.Incident).Title.Text;
+
+    private List<string> LinesOf(Occurrence occurrence)
     {
+        var incident = occurrence.Incident;
         var story = StoryOf(incident);
         List<string> lines = [.. story.Lines.Concat(story.Details.Take(DetailsMax)).Select(line => line.Text)];
+        if (occurrence.Origin is { } origin) lines.Insert(0, StoryOf(origin).Title.Text);
         if (story.Details.Count > DetailsMax) lines.Add($"'mainstay incidents' shows {story.Details.Count - DetailsMax} more.");
         if (incident.Repeats is null) lines.Add($"The cluster noticed it at {Notification.TimeText(incident.Detected)}.");
         return lines;
