@@ -35,8 +35,24 @@ public sealed record PeerState(string Node, long Now, NotifierState State);
 
 /// <summary>Why a destination has not taken a message.</summary>
 /// <param name="Reason">The reason, without secrets.</param>
-/// <param name="IsAboutContent">Whether it has refused just this message, so that the next may pass.</param>
-public sealed record DeliveryProblem(Message Reason, bool IsAboutContent = false);
+/// <param name="Fate">What has become of the message.</param>
+public sealed record DeliveryProblem(Message Reason, MessageFate Fate = MessageFate.NotTaken);
+
+/// <summary>What has become of a message whose delivery has failed.</summary>
+public enum MessageFate
+{
+    /// <summary>It has not arrived, and no other would.</summary>
+    NotTaken,
+
+    /// <summary>The destination has refused just this message, so the next may pass.</summary>
+    ContentRefused,
+
+    /// <summary>It was sent, but not confirmed. Another attempt may be a duplicate.</summary>
+    Unconfirmed,
+
+    /// <summary>Only some of the recipients have got it.</summary>
+    PartlyDelivered,
+}
 
 /// <summary>All that a <see cref="Notifier"/> sees and does. Tests provide a whole cluster in virtual time.</summary>
 public interface INotifierHost

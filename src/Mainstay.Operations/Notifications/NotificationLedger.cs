@@ -39,10 +39,21 @@ public sealed record ToldTopic(TopicKind Kind, string Subject)
 }
 
 /// <summary>A message, with the destinations that have not got it. Afterwards its id remains, so that it is not sent again.</summary>
-public sealed record QueuedMessage(string Id, long Time, IReadOnlyList<string> Waiting, Notification? Content);
+public sealed record QueuedMessage(string Id, long Time, IReadOnlyList<string> Waiting, Notification? Content)
+{
+    /// <summary>The destinations that may have got it without saying so.</summary>
+    public IReadOnlyList<UnconfirmedAttempts> Unconfirmed { get; set; } = [];
+}
+
+/// <summary>How often a message was sent to a destination without a confirmation, and when last.</summary>
+public sealed record UnconfirmedAttempts(string Destination, int Count, long Time);
 
 /// <summary>How the last delivery to a destination has ended.</summary>
-public sealed record DeliveryState(string Destination, long Revision, FailedDelivery? Failure);
+public sealed record DeliveryState(string Destination, long Revision, FailedDelivery? Failure)
+{
+    /// <summary>Whether some recipients have got the message in spite of the failure.</summary>
+    public bool IsPartial { get; init; }
+}
 
 /// <summary>
 /// What the cluster has told, and what waits to be delivered. Every member has a copy. Copies can be merged in any order
@@ -58,6 +69,9 @@ public sealed record NotificationLedger(
 
     // A node that was off for less than this does not bring back a problem that has ended.
     private const long TopicLifetimeMs = 30 * TimeSpan.MillisecondsPerDay;
+
+    // A server that hangs looks like one that answers late. These pauses outlast the first, and spare the second.
+    private static readonly int[] s_repeatPausesInMinutes = [1, 5, 15, 45, 120];
 
     /// <summary>The ledger of a new cluster.</summary>
     public static NotificationLedger Empty { get; } = new([], [], []);
@@ -102,6 +116,24 @@ public sealed record NotificationLedger(
             .OfType<Notification>(),
     ];
 
+    /// <summary>The waiting messages that may be sent now. After a failure, those that may have arrived pause, and come last.</summary>
+    public List<Notification> DueFor(Destination destination, long now)
+    {
+        if (BlockageOf(destination) is null) return WaitingFor(destination);
+        return
+        [
+            .. from message in WaitingFor(destination)
+               let attempts = AttemptsOf(message, destination)
+               where attempts is null || Math.Abs(now - attempts.Time) >= PauseAfter(attempts)
+               orderby attempts is not null
+               select message,
+        ];
+    }
+
+    /// <summary>The last attempt, if it has failed for all recipients.</summary>
+    public FailedDelivery? BlockageOf(Destination destination) =>
+        StateOf(destination) is { IsPartial: true } ? null : FailureOf(destination);
+
     /// <summary>The last attempt, if it has failed with the present settings.</summary>
     public FailedDelivery? FailureOf(Destination destination) =>
         StateOf(destination)?.Failure is { } failure && failure.Time >= destination.Added ? failure : null;
@@ -117,24 +149,48 @@ public sealed record NotificationLedger(
         ],
     };
 
+    /// <summary>Notes that a destination may have got a message. After the last repeat, the message waits no longer.</summary>
+    public NotificationLedger WithUnconfirmed(Notification content, Destination destination, long now)
+    {
+        var count = AttemptsOf(content, destination)?.Count + 1 ?? 1;
+        if (count > s_repeatPausesInMinutes.Length) return WithDelivered(content, destination);
+        var noted = Messages.Where(message => message.Id == content.Id)
+            .Select(message => message with { Unconfirmed = [new UnconfirmedAttempts(destination.Name, count, now)] });
+        return Merge(Empty with { Messages = [.. noted] });
+    }
+
     /// <summary>Notes how an attempt has ended. A success has no reason.</summary>
-    public NotificationLedger WithOutcome(Destination destination, string node, long now, Message? reason)
+    public NotificationLedger WithOutcome(Destination destination, string node, long now, Message? reason, bool isPartial = false)
     {
         var earlier = StateOf(destination);
         if (reason is null && earlier?.Failure is null) return this;
         var failure = reason is null ? null : new FailedDelivery(node, FailureOf(destination)?.Since ?? now, now, reason);
-        return Merge(Empty with { Deliveries = [new DeliveryState(destination.Name, Math.Max(now, earlier?.Revision + 1 ?? 0), failure)] });
+        var state = new DeliveryState(destination.Name, Math.Max(now, earlier?.Revision + 1 ?? 0), failure) { IsPartial = isPartial };
+        return Merge(Empty with { Deliveries = [state] });
     }
 
     // Of two versions of the same millisecond, all members have to choose the same.
     private static T Latest<T>(IEnumerable<T> versions, Func<T, long> revisionOf) =>
         versions.Distinct().OrderBy(revisionOf).ThenBy(version => $"{version}", StringComparer.Ordinal).Last();
 
-    private static QueuedMessage Intersect(QueuedMessage one, QueuedMessage other) =>
-        WithWaiting(one, [.. one.Waiting.Intersect(other.Waiting, StringComparer.Ordinal)]);
+    private static QueuedMessage Intersect(QueuedMessage one, QueuedMessage other)
+    {
+        var unconfirmed = one.Unconfirmed.Concat(other.Unconfirmed)
+            .GroupBy(attempts => attempts.Destination, (_, versions) => Latest(versions, version => version.Count), StringComparer.Ordinal)
+            .OrderBy(attempts => attempts.Destination, StringComparer.Ordinal);
+        return WithWaiting(one with { Unconfirmed = [.. unconfirmed] }, [.. one.Waiting.Intersect(other.Waiting, StringComparer.Ordinal)]);
+    }
+
+    private static long PauseAfter(UnconfirmedAttempts attempts) =>
+        s_repeatPausesInMinutes.ElementAtOrDefault(attempts.Count - 1) * TimeSpan.MillisecondsPerMinute;
 
     private static QueuedMessage WithWaiting(QueuedMessage message, IReadOnlyList<string> waiting) =>
         message with { Waiting = waiting, Content = waiting.Count > 0 ? message.Content : null };
+
+    private UnconfirmedAttempts? AttemptsOf(Notification content, Destination destination) => Messages
+        .Where(message => message.Id == content.Id)
+        .SelectMany(message => message.Unconfirmed)
+        .FirstOrDefault(attempts => attempts.Destination == destination.Name);
 
     private DeliveryState? StateOf(Destination destination) => Deliveries.FirstOrDefault(state => state.Destination == destination.Name);
 }

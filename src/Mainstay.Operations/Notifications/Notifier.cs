@@ -21,6 +21,7 @@ public sealed class Notifier(INotifierHost host)
     private const long QuickRetriesMs = 600_000;
     private const long TurnMaxMs = 300_000;
     private const long BeatPauseMs = 50_000;
+    private const long MutenessMaxMs = 300_000;
 
     // DingTalk and WeCom block a robot that sends more than 20 messages in a minute.
     private const int BurstMax = 5;
@@ -51,7 +52,7 @@ public sealed class Notifier(INotifierHost host)
         var isWriter = !_order.TakeWhile(node => node != _node).Any(node => Exchange([node]).Count > 0);
         if (isWriter) Write(partition, sightings);
         Deliver(isWriter);
-        if (isWriter && partition.HasQuorum) Beat();
+        if (isWriter && partition.HasQuorum && !IsMute()) Beat();
         _state = _state with { LastRound = host.Now };
         Save();
         return _pause;
@@ -123,24 +124,30 @@ public sealed class Notifier(INotifierHost host)
 
     private void Deliver(bool isWriter)
     {
-        if (!host.Destinations.Any(one => _ledger.WaitingFor(one).Count > 0 && (isWriter || _ledger.FailureOf(one) is not null))) return;
+        if (!host.Destinations.Any(one => _ledger.WaitingFor(one).Count > 0 && (isWriter || _ledger.BlockageOf(one) is not null))) return;
         if (_able is null) ExchangeWithAll();
         var queues = host.Destinations.Where(destination => IsDue(destination, isWriter))
-            .ToDictionary(destination => destination, destination => new Queue<Notification>(_ledger.WaitingFor(destination)));
-        var problems = new Dictionary<Destination, Message>();
+            .ToDictionary(destination => destination, destination => new Queue<Notification>(_ledger.DueFor(destination, host.Now)));
+        var problems = new Dictionary<Destination, DeliveryProblem>();
         for (var count = 0; count < BurstMax && queues.Values.Any(queue => queue.Count > 0); count++)
         {
             List<(Destination Destination, Notification? Message)> batch =
                 [.. queues.Where(pair => pair.Value.Count > 0).Select(pair => (pair.Key, (Notification?)pair.Value.Dequeue()))];
             foreach (var ((destination, message), problem) in batch.Zip(host.Deliver(batch)))
             {
-                if (problem is null) _ledger = _ledger.WithDelivered(message!, destination);
-                else problems[destination] = problem.Reason;
-                _ledger = _ledger.WithOutcome(destination, _node, host.Now, problems.GetValueOrDefault(destination));
-                if (problem is null) continue;
+                if (problem is not null) problems[destination] = problem;
+                var last = problems.GetValueOrDefault(destination);
+                _ledger = _ledger.WithOutcome(destination, _node, host.Now, last?.Reason, last?.Fate == MessageFate.PartlyDelivered);
+                if (problem is null or { Fate: MessageFate.PartlyDelivered })
+                {
+                    _ledger = _ledger.WithDelivered(message!, destination);
+                    continue;
+                }
+
+                if (problem.Fate == MessageFate.Unconfirmed) _ledger = _ledger.WithUnconfirmed(message!, destination, host.Now);
 
                 // A message that a filter refuses must not hold up the later ones.
-                var next = queues[destination].TakeLast(problem.IsAboutContent ? BurstMax - count - 1 : 0);
+                var next = queues[destination].TakeLast(problem.Fate == MessageFate.ContentRefused ? BurstMax - count - 1 : 0);
                 queues[destination] = new Queue<Notification>(next);
             }
 
@@ -153,13 +160,24 @@ public sealed class Notifier(INotifierHost host)
     // Only one member has the turn at a time, so a server that comes back gets each message once.
     private bool IsDue(Destination destination, bool isWriter)
     {
-        if (_ledger.FailureOf(destination) is not { } failure) return isWriter;
+        if (_ledger.BlockageOf(destination) is not { } failure) return isWriter;
         var next = _able![(_able.IndexOf(failure.Node) + 1) % _able.Count];
         var pause = failure.Time - failure.Since < QuickRetriesMs ? RetryPauseMs : SlowRetryPauseMs;
         var waited = Math.Abs(host.Now - failure.Time);
 
         // Members that disagree about who answers may each leave the turn to another.
         return next == _node ? waited >= pause : isWriter && waited >= TurnMaxMs;
+    }
+
+    // Only the silence of the heartbeat can then tell that something has happened.
+    private bool IsMute()
+    {
+        var destinations = host.Destinations.Where(one => one.Kind != DestinationKind.Heartbeat).ToList();
+        return destinations.Count > 0 && destinations.TrueForAll(IsStuck);
+
+        bool IsStuck(Destination destination) => _ledger.BlockageOf(destination) is { } failure
+            && _ledger.WaitingFor(destination) is [var oldest, ..]
+            && host.Now - Math.Max(failure.Since, oldest.Time) >= MutenessMaxMs;
     }
 
     private void Beat()

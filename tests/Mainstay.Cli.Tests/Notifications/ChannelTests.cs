@@ -118,6 +118,63 @@ public sealed class ChannelTests : IDisposable
     }
 
     [Theory]
+    [InlineData(302, MessageFate.Unconfirmed)]
+    [InlineData(400, MessageFate.ContentRefused)]
+    [InlineData(429, MessageFate.NotTaken)]
+    [InlineData(500, MessageFate.Unconfirmed)]
+    [InlineData(502, MessageFate.NotTaken)]
+    [InlineData(503, MessageFate.NotTaken)]
+    [InlineData(504, MessageFate.Unconfirmed)]
+    public async Task The_status_says_whether_the_message_may_have_arrived(int status, MessageFate fate)
+    {
+        var answering = _receiver.AnswerAsync(status, "");
+        Assert.Equal(fate, (await Courier.DeliverAsync(To(DestinationKind.Webhook), s_message, TimeProvider.System))!.Fate);
+        await answering;
+    }
+
+    [Theory]
+    [InlineData("http", MessageFate.Unconfirmed)]
+    [InlineData("https", MessageFate.NotTaken)]
+    public async Task An_exchange_that_breaks_off_may_have_delivered_unless_it_was_about_a_tunnel(string scheme, MessageFate fate)
+    {
+        var destination = To(DestinationKind.Webhook) with { Url = $"{scheme}://hook.invalid/a", Proxy = $"http://127.0.0.1:{_receiver.Port}" };
+        var sending = Courier.DeliverAsync(destination, s_message, TimeProvider.System);
+        using var client = await _receiver.AcceptAsync();
+        client.Client.Send("no answer of HTTP\r\n\r\n"u8);
+        Assert.Equal(fate, (await sending)!.Fate);
+    }
+
+    [Theory]
+    [InlineData("450 full", "250 ok", MessageFate.PartlyDelivered)]
+    [InlineData("550 gone", "250 ok", MessageFate.PartlyDelivered)]
+    [InlineData("450 full", "450 full", MessageFate.NotTaken)]
+    public async Task A_refused_recipient_is_a_failure_and_the_others_get_the_mail(string first, string second, MessageFate fate)
+    {
+        var mail = new MailSettings(["a@example.com", "b@example.com"], "c@example.com", "127.0.0.1", _receiver.Port, MailEncryption.None, null);
+        var sending = Courier.DeliverAsync(new("m", DestinationKind.Mail, 0) { Mail = mail }, s_message, TimeProvider.System);
+        using var client = await _receiver.AcceptAsync();
+        using var reader = new StreamReader(client.GetStream());
+        client.Client.Send("220 plain\r\n"u8);
+        var hasMail = false;
+        while (await reader.ReadLineAsync(TestContext.Current.CancellationToken) is { } line)
+        {
+            hasMail |= line == ".";
+            var answer = line.Split(' ')[0] switch
+            {
+                "RCPT" => line.Contains("<a@", StringComparison.Ordinal) ? first : second,
+                "DATA" => "354 go on",
+                "EHLO" or "MAIL" or "RSET" or "QUIT" or "." => "250 ok",
+                _ => null,
+            };
+            if (answer is not null) client.Client.Send(Encoding.ASCII.GetBytes(answer + "\r\n"));
+        }
+
+        var problem = (await sending)!;
+        Assert.Equal((fate, fate == MessageFate.PartlyDelivered), (problem.Fate, hasMail));
+        Assert.Contains(first, problem.Reason.Text);
+    }
+
+    [Theory]
     [InlineData("127.0.0.1", "own", null)]
     [InlineData("127.0.0.1", "other", "notify-certificate-untrusted")]
     [InlineData("127.0.0.1", "host", "notify-certificate-untrusted")]

@@ -98,11 +98,79 @@ public sealed class NotifierTests
     [Fact]
     public void A_message_that_a_filter_refuses_does_not_hold_up_the_next()
     {
-        _cluster.Refusal = (_, _, message) => message!.Severity == HealthSeverity.Ok ? null : s_down with { IsAboutContent = true };
+        _cluster.Refusal = (_, _, message) => message!.Severity == HealthSeverity.Ok ? null : s_down with { Fate = MessageFate.ContentRefused };
         FailAndRecover();
         _cluster.Run(5 * Minute);
         Assert.Equal(["Resolved: web failed on n2."], _cluster.Titles);
         Assert.NotNull(_cluster["n1"].Ledger.FailureOf(_cluster.Destinations[0]));
+    }
+
+    [Fact]
+    public void A_receiver_that_never_confirms_gets_each_message_soon_and_six_times_in_all()
+    {
+        var taken = new List<string>();
+        _cluster.Refusal = (_, _, message) =>
+        {
+            taken.Add(message!.Items[0].Title);
+            return s_down with { Fate = MessageFate.Unconfirmed };
+        };
+        FailAndRecover();
+        _cluster.Run(3 * Minute);
+        Assert.Equal(s_failure, taken.Distinct());
+        _cluster.Run(5 * Hour);
+        Assert.Equal([6, 6], taken.CountBy(title => title).Select(count => count.Value));
+        Assert.NotNull(_cluster["n1"].Ledger.FailureOf(_cluster.Destinations[0]));
+    }
+
+    [Theory]
+    [InlineData(10)]
+    [InlineData(60)]
+    [InlineData(170)]
+    public void Messages_outlast_a_server_that_hangs(int minutes)
+    {
+        _cluster.Refusal = (_, _, _) => s_down with { Fate = MessageFate.Unconfirmed };
+        FailAndRecover();
+        _cluster.Run(minutes * Minute);
+        _cluster.Refusal = (_, _, _) => null;
+        _cluster.Run(30 * Minute);
+        Assert.Equal(s_failure, _cluster.Titles);
+    }
+
+    [Fact]
+    public void A_refused_recipient_is_a_failure_that_neither_repeats_nor_delays_a_message()
+    {
+        var senders = new List<string>();
+        _cluster.Refusal = (node, _, _) =>
+        {
+            senders.Add(node);
+            return s_down with { Fate = MessageFate.PartlyDelivered };
+        };
+        FailAndRecover();
+        _cluster.Run(Hour);
+        Assert.Equal(["n1", "n1"], senders);
+        Assert.NotNull(_cluster["n2"].Ledger.FailureOf(_cluster.Destinations[0]));
+    }
+
+    [Theory]
+    [InlineData("mail", 10)]
+    [InlineData("mail chat", 0)]
+    public void The_heartbeat_stops_while_no_destination_takes_the_waiting_messages(string broken, int beats)
+    {
+        _cluster.Destinations.AddRange([new("chat", DestinationKind.Slack, _cluster.Now), new("beat", DestinationKind.Heartbeat, _cluster.Now)]);
+        _cluster.Refusal = (_, destination, _) => broken.Contains(destination.Name, StringComparison.Ordinal) ? s_down : null;
+        FailAndRecover();
+        Assert.InRange(BeatsIn(4 * Minute), 3, 5);
+        _cluster.Run(2 * Minute);
+        Assert.InRange(BeatsIn(10 * Minute), beats, beats * 12 / 10);
+        _cluster.Refusal = (_, _, _) => null;
+        Assert.NotEqual(0, BeatsIn(4 * Minute));
+
+        int BeatsIn(long duration)
+        {
+            _cluster.Received.Clear();
+            _cluster.Run(duration);
+            return _cluster.Received.Count(one => one.Destination == "beat");
+        }
     }
 
     [Fact]

@@ -22,17 +22,20 @@ public static class Courier
     {
         using var limit = new CancellationTokenSource(s_limit, clock);
         var trust = new ServerTrust(destination.Authority);
+        var fate = MessageFate.NotTaken;
         try
         {
             return destination.Kind == DestinationKind.Mail
-                ? await MailChannel.SendAsync(destination, message!, trust, limit.Token)
-                : await WebhookChannel.SendAsync(destination, message, trust, clock.GetUtcNow(), limit.Token);
+                ? await MailChannel.SendAsync(destination, message!, trust, NoteSending, limit.Token)
+                : await WebhookChannel.SendAsync(destination, message, trust, NoteSending, clock.GetUtcNow(), limit.Token);
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
             // The libraries throw many types, and none of them may end the deliveries to the other destinations.
-            return new DeliveryProblem(trust.Refusal ?? Describe(error, destination));
+            return new DeliveryProblem(trust.Refusal ?? Describe(error, destination), fate);
         }
+
+        void NoteSending() => fate = MessageFate.Unconfirmed;
     }
 
     /// <summary>The words of a server or a library, which may repeat a part of the request.</summary>

@@ -9,13 +9,13 @@ namespace Mainstay.Operations.Notifications.Channels;
 internal static class MailChannel
 {
     public static async Task<DeliveryProblem?> SendAsync(
-        Destination destination, Notification message, ServerTrust trust, CancellationToken limit)
+        Destination destination, Notification message, ServerTrust trust, Action noteSending, CancellationToken limit)
     {
         var mail = destination.Mail!;
         using var socket = await TcpDialer.ConnectAsync(mail.Host, mail.Port, AddressFamily.Unspecified, limit);
 
         // A cluster often cannot reach the lists of revoked certificates.
-        using var client = new TolerantClient(needsAll: message.Items[0].Kind == TopicKind.Test)
+        using var client = new TolerantClient(noteSending)
         {
             CheckCertificateRevocation = false,
             ServerCertificateValidationCallback = trust.Accepts,
@@ -45,12 +45,17 @@ internal static class MailChannel
         catch (SmtpCommandException refusal)
         {
             var isAboutContent = refusal.ErrorCode == SmtpErrorCode.MessageNotAccepted && (int)refusal.StatusCode >= 500;
-            return new DeliveryProblem(Refused(destination, refusal), isAboutContent);
+            return new DeliveryProblem(Refused(destination, refusal), isAboutContent ? MessageFate.ContentRefused : MessageFate.NotTaken);
         }
 
         // The mail is delivered, whatever becomes of the farewell.
         await client.DisconnectAsync(quit: true, limit).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return null;
+        if (client.Refusal is not { } partial) return null;
+        var reason = Message.Of(
+            "notify-recipient-refused",
+            $"{mail.Host:server} has refused the recipient {partial.Mailbox?.Address:address}, but not all: "
+            + $"{(int)partial.StatusCode:status} {Courier.Quote(partial.Message, destination):reason}");
+        return new DeliveryProblem(reason, MessageFate.PartlyDelivered);
     }
 
     internal static MimeMessage Compose(MailSettings mail, Notification message)
@@ -92,18 +97,17 @@ internal static class MailChannel
         return client.AuthenticateAsync(user, password, limit);
     }
 
-    /// <summary>The address of a colleague who has left must not keep the mail from the others.</summary>
-    /// <param name="needsAll">Whether any refused address is a failure, as it is in a test.</param>
-    private sealed class TolerantClient(bool needsAll) : SmtpClient
+    /// <summary>A full mailbox, or the address of a colleague who has left, must not keep the mail from the others.</summary>
+    /// <param name="noteSending">Is called when the server is ready to take the mail.</param>
+    private sealed class TolerantClient(Action noteSending) : SmtpClient
     {
-        private SmtpCommandException? _refusal;
+        public SmtpCommandException? Refusal { get; private set; }
 
-        protected override void OnRecipientNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
-        {
-            _refusal = new SmtpCommandException(SmtpErrorCode.RecipientNotAccepted, response.StatusCode, mailbox, response.Response);
-            if (needsAll || (int)response.StatusCode < 500) throw _refusal;
-        }
+        protected override void OnRecipientAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) => noteSending();
 
-        protected override void OnNoRecipientsAccepted(MimeMessage message) => throw _refusal!;
+        protected override void OnRecipientNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) =>
+            Refusal = new SmtpCommandException(SmtpErrorCode.RecipientNotAccepted, response.StatusCode, mailbox, response.Response);
+
+        protected override void OnNoRecipientsAccepted(MimeMessage message) => throw Refusal!;
     }
 }

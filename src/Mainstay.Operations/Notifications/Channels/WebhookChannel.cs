@@ -13,7 +13,7 @@ internal static class WebhookChannel
     private const int WordLengthMax = 40;
 
     public static async Task<DeliveryProblem?> SendAsync(
-        Destination destination, Notification? message, ServerTrust trust, DateTimeOffset now, CancellationToken limit)
+        Destination destination, Notification? message, ServerTrust trust, Action noteSending, DateTimeOffset now, CancellationToken limit)
     {
         // A redirection could carry the secret to another host. The proxy of the environment would differ between the
         // administrator's test and the node agent.
@@ -24,6 +24,12 @@ internal static class WebhookChannel
             UseProxy = destination.Proxy is not null,
             Proxy = destination.Proxy is null ? null : new WebProxy(destination.Proxy),
             ConnectCallback = DialAsync,
+            PlaintextStreamFilter = (connection, _) =>
+            {
+                // The request for a proxy's tunnel does not carry the message.
+                if (connection.InitialRequestMessage.Method != HttpMethod.Connect) noteSending();
+                return ValueTask.FromResult(connection.PlaintextStream);
+            },
         };
         handler.SslOptions.RemoteCertificateValidationCallback = trust.Accepts;
         using var http = new HttpClient(handler) { Timeout = Timeout.InfiniteTimeSpan };
@@ -56,7 +62,15 @@ internal static class WebhookChannel
         var detail = isWord ? Courier.Quote(body, destination) : Message.Verbatim(status.ToString());
         var reason = Message.Of(
             "notify-http-refused", $"{destination.Target():server} has answered {(int)status:status} ({detail:reason})");
-        return new DeliveryProblem(reason, IsAboutContent: (int)status is 400 or 413 or 422);
+        var fate = (int)status switch
+        {
+            400 or 413 or 422 => MessageFate.ContentRefused,
+            (>= 400 and < 500) or 502 or 503 => MessageFate.NotTaken,
+
+            // A script often does its work, and then redirects or fails.
+            _ => MessageFate.Unconfirmed,
+        };
+        return new DeliveryProblem(reason, fate);
     }
 
     // DingTalk and WeCom answer 200 to a wrong token too.
@@ -67,8 +81,9 @@ internal static class WebhookChannel
         if (code == "0") return null;
         if (code is null)
         {
-            return new DeliveryProblem(Message.Of(
-                "notify-answer-strange", $"{destination.Target():server} does not answer like a robot of this kind: check the URL"));
+            var doubt = Message.Of(
+                "notify-answer-strange", $"{destination.Target():server} does not answer like a robot of this kind: check the URL");
+            return new DeliveryProblem(doubt, MessageFate.Unconfirmed);
         }
 
         var reason = Courier.Quote($"{code} {result!["errmsg"]}", destination);
