@@ -18,6 +18,9 @@ public sealed record NotifierState(NotificationLedger Ledger, IReadOnlyDictionar
 /// <summary>The state of this node in its <see cref="NotificationFiles"/>.</summary>
 internal sealed class LedgerStore(HostPaths paths)
 {
+    // No round lasts this long.
+    private static readonly TimeSpan s_roundMax = TimeSpan.FromHours(1);
+
     private readonly NotificationFiles _files = new(paths);
 
     /// <summary>Reads the state, with what other members have sent since. A damaged file counts as missing.</summary>
@@ -26,7 +29,10 @@ internal sealed class LedgerStore(HostPaths paths)
         var state = NotificationJson.TryRead<NotifierState>(TryRead(_files.State)) ?? NotifierState.Empty;
         string[] received = Directory.Exists(_files.Inbox) ? Directory.GetFiles(_files.Inbox) : [];
         var ledger = NotificationLedger.Empty.Merge(state.Ledger);
-        foreach (var file in received.Append(_files.Ledger))
+
+        // A round has merged the older files. They would bring back a problem whose end the ledger has forgotten.
+        var unmerged = received.Where(file => File.GetLastWriteTimeUtc(_files.State) - File.GetLastWriteTimeUtc(file) < s_roundMax);
+        foreach (var file in unmerged.Append(_files.Ledger))
         {
             ledger = ledger.Merge(NotificationJson.TryRead<NotificationLedger>(TryRead(file)));
         }
