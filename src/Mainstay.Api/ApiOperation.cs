@@ -57,7 +57,7 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
         Slow<PlacementHistory>("placements", "/history/placements", "Where each resource ran; by default in the last day", "from", "to"),
         Slow<IReadOnlyList<RevisionView>>("revisions", "/revisions", "Who changed what, the newest first", "limit"),
         Slow<RevisionView>("revision", "/revisions/{name}", "One change of the configuration, with its difference"),
-        Slow<IncidentList>("incidents", "/incidents", "The failures that this node has recorded", "from", "to"),
+        Slow<IncidentList>("incidents", "/incidents", "The failures that this node has recorded", "from", "to", "repeats"),
         Own<IReadOnlyList<IncidentAcknowledgement>>("acknowledgements", "/incidents/acknowledgements", "The acknowledged incidents"),
         new("acknowledge", "POST", "/incidents/acknowledgements", ApiScopes.Operate, typeof(SharedChange),
             "Acknowledges an incident on all nodes")

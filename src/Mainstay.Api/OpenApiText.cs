@@ -150,6 +150,7 @@ public static class OpenApiText
             "wait" => "Seconds to wait for a running task, up to 300",
             "search" => "Words that a line must all contain",
             "severity" => "The lowest severity of a line: info, warning or error",
+            "repeats" => "With fold, the repeated failures of a resource are one incident",
             "rule" => "An expression in the syntax of pcs",
             WriteOptions.DryRun => "Reports the difference and the moves, and changes nothing",
             WriteOptions.Force => "Goes on in spite of reports with canForce",

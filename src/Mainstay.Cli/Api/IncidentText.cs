@@ -7,14 +7,16 @@ namespace Mainstay.Cli.Api;
 internal static class IncidentText
 {
     /// <summary>A heading, and a paragraph for each incident.</summary>
-    public static string Of(IncidentList list)
+    /// <param name="list">The incidents.</param>
+    /// <param name="numberOf">The number that <c>logs --incident</c> takes, if it is not the place in the list.</param>
+    public static string Of(IncidentList list, Func<IncidentView, int?>? numberOf = null)
     {
         var heading = $"Incidents that {list.Node} has recorded since {RevisionText.Time(list.Since)}: ";
-        var paragraphs = list.Incidents.Select(incident => $"\n{string.Join('\n', Lines(incident))}\n");
+        var paragraphs = list.Incidents.Select(incident => $"\n{string.Join('\n', Lines(incident, numberOf?.Invoke(incident)))}\n");
         return $"{heading}{list.Incidents.Count}\n{string.Concat(paragraphs)}";
     }
 
-    private static IEnumerable<string> Lines(IncidentView incident)
+    private static IEnumerable<string> Lines(IncidentView incident, int? number)
     {
         yield return $"{RevisionText.Time(incident.Detected)}  {incident.Kind}  {incident.Node}  {incident.State}";
         if (incident.Repeats is { } repeats)
@@ -33,6 +35,7 @@ internal static class IncidentText
         foreach (var setback in incident.Setbacks) yield return $"    then       {setback}";
         if (incident.Outages.Count == 0) yield return "    resources  no interruption recorded";
         foreach (var outage in incident.Outages) yield return $"    resource   {Outage(outage, incident.State)}";
+        if (number is not null) yield return $"    logs       mainstay logs --incident {number}";
     }
 
     private static string Detection(IncidentView incident) => incident.LastHeard is { } heard

@@ -15,6 +15,18 @@ internal sealed class IncidentsTool(Toolbox toolbox) : ITool
 
     private static string? Printed(DateTimeOffset? moment) => moment is { } given ? MomentText.Print(given) : null;
 
+    // 'logs --incident' counts each failure, so the places in a folded list do not tell the numbers.
+    private static string Folded(IncidentList list, IHistorySource cluster, bool hasNewest)
+    {
+        var folded = IncidentSeries.Fold(list.Incidents);
+        if (folded.Count == list.Incidents.Count) return IncidentText.Of(list);
+        var all = hasNewest ? list : cluster.Incidents(from: null, to: null);
+        var places = all.Incidents.Index().ToLookup(entry => KeyOf(entry.Item), entry => (int?)entry.Index);
+        return IncidentText.Of(list with { Incidents = folded }, incident => places[KeyOf(incident)].FirstOrDefault() + 1);
+
+        static (long, string, string) KeyOf(IncidentView incident) => (incident.Detected, incident.Node, incident.Cause.Text);
+    }
+
     private int Print(ToolContext context, GivenOptions given)
     {
         var collector = given["otlp"] is { } address ? new TraceCollector(address) : null;
@@ -22,14 +34,12 @@ internal sealed class IncidentsTool(Toolbox toolbox) : ITool
         DateTimeOffset? from = given["from"] is { } beginning ? MomentText.Parse(beginning, context.Now) : null;
         DateTimeOffset? to = given["to"] is { } end ? MomentText.ParseEnd(end, from, context.Now) : null;
         var list = cluster.Incidents(Printed(from), Printed(to));
-        var failures = list with { Incidents = IncidentSeries.Unfold(list.Incidents) };
-        if (given.Has("each")) list = failures;
         if (HistoryArguments.WantsJson(given)) context.Out.WriteLine(ContractJson.Write(list));
-        else context.Out.Write(IncidentText.Of(list));
+        else context.Out.Write(given.Has("each") ? IncidentText.Of(list) : Folded(list, cluster, hasNewest: to is null));
         ReportText.Print(context, list.Reports);
         if (collector is null) return 0;
-        collector.SendAsync(failures, context.Cancellation).GetAwaiter().GetResult();
-        context.Error.WriteLine($"Traces sent: {failures.Incidents.Count}");
+        collector.SendAsync(list, context.Cancellation).GetAwaiter().GetResult();
+        context.Error.WriteLine($"Traces sent: {list.Incidents.Count}");
         return 0;
     }
 }

@@ -17,7 +17,7 @@ internal sealed class LogsTool(Toolbox toolbox) : ITool
         OperandsMax: 1,
         [
             new('f', "follow"), Option.Valued("incident"), Option.Valued("node"), Option.Valued("from"), Option.Valued("to"),
-            Option.Valued("severity"), Option.Valued("limit", 'n'),
+            Option.Valued("severity"), Option.Valued("limit", 'n'), Option.Flag("each"),
         ]);
 
     /// <inheritdoc/>
@@ -30,7 +30,16 @@ internal sealed class LogsTool(Toolbox toolbox) : ITool
             .Concat(incident.Fencing.Select(fencing => fencing.Ended))
             .Max() ?? incident.Detected;
         var margin = incident.State == IncidentStates.Recovered ? IncidentMarginMs : UnrecoveredMs;
-        return (incident.Detected - IncidentMarginMs, end + margin);
+        return ((incident.Repeats?.FirstDetected ?? incident.Detected) - IncidentMarginMs, end + margin);
+    }
+
+    /// <summary>The failure with a number. Folded, it has the earlier failures of its series.</summary>
+    internal static IncidentView Find(IReadOnlyList<IncidentView> incidents, int number, bool folds)
+    {
+        var failure = incidents.ElementAtOrDefault(number - 1) ?? throw CommandFailure.Of(
+            "logs-incident-unknown",
+            $"there is no incident {number:number}: 'mainstay incidents --each' lists {incidents.Count:count}, and 1 is the newest");
+        return folds ? IncidentSeries.Fold(incidents.Skip(number - 1))[0] : failure;
     }
 
     private static int? Number(GivenOptions given, string option)
@@ -56,10 +65,8 @@ internal sealed class LogsTool(Toolbox toolbox) : ITool
 
         var search = new LogSearch("", Moment("from"), Moment("to"), given["severity"]);
         if (Number(given, "incident") is not { } number) return search;
-        var incidents = cluster.Incidents(from: null, to: null).Incidents;
-        var incident = incidents.ElementAtOrDefault(number - 1) ?? throw CommandFailure.Of(
-            "logs-incident-unknown",
-            $"there is no incident {number:number}: 'mainstay incidents' lists {incidents.Count:count}, and 1 is the newest");
+        var folds = !given.Has("each") && !HistoryArguments.WantsJson(given);
+        var incident = Find(cluster.Incidents(from: null, to: null).Incidents, number, folds);
         context.Emit(Report.Info("logs-incident", $"Incident of {RevisionText.Time(incident.Detected):time}: {incident.Cause:cause}"));
         var (from, to) = PeriodOf(incident);
         return search with { From = search.From ?? from, To = given.Has("follow") ? null : search.To ?? to };

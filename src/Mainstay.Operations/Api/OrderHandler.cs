@@ -47,7 +47,8 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
             Answering(handler => DifferenceViews.Between(handler.Session, handler["from"], handler["to"])),
         ["revisions"] = Answering(handler => RevisionViews.List(handler.Session, handler["limit"])),
         ["revision"] = Answering(handler => RevisionViews.One(handler.Session, handler.Name)),
-        ["incidents"] = Answering(handler => RecordedIncidents.Read(handler.Session, handler["from"], handler["to"])),
+        ["incidents"] = Answering(
+            handler => RecordedIncidents.Read(handler.Session, handler["from"], handler["to"], folds: handler["repeats"] == "fold")),
         ["placements"] = Answering(handler => RecordedIncidents.ReadPlacements(handler.Session, handler["from"], handler["to"])),
         ["notifications"] = Answering(handler => handler.Destinations()),
         ["logs"] = Answering(handler => MemberViews.Logs(handler.Session, handler.SearchOfLogs(), handler["node"])),

@@ -9,8 +9,8 @@ public static class RecordedIncidents
 {
     private const int SilenceMaxMs = 3 * IncidentCoverage.RenewalMs;
 
-    /// <summary>The incidents that were detected between two moments; by default all.</summary>
-    public static IncidentList Read(ApiSession session, string? from, string? to)
+    /// <summary>The incidents that were detected between two moments; by default all, and each failure by itself.</summary>
+    public static IncidentList Read(ApiSession session, string? from, string? to, bool folds = false)
     {
         session.DemandNoAcls(Message.Of("incidents-subject", "the list of incidents"));
         var (begin, end) = Period(session, from, to, usualBegin: 0);
@@ -23,7 +23,7 @@ public static class RecordedIncidents
             coverage.Cluster,
             coverage.Node,
             Math.Max(begin, coverage.Since),
-            IncidentSeries.Fold(incidents.Reverse()),
+            folds ? IncidentSeries.Fold(incidents.Reverse()) : [.. incidents.Reverse()],
             [.. problems.Distinct().Select(problem => ApiReport.Of("warning", "remark", problem))]);
     }
 

@@ -1,5 +1,7 @@
 using System.Globalization;
+using System.Text.Json.Nodes;
 using Mainstay.Api;
+using Mainstay.Cli.Api;
 using Mainstay.Incidents;
 using Mainstay.Manager.Core;
 using Mainstay.Testing;
@@ -99,14 +101,26 @@ public sealed class IncidentTests
         Assert.Equal(each, IncidentSeries.Unfold(folded));
 
         using var api = new ApiConsole();
-        var state = api.Variable("MAINSTAY_STATE_DIR")!;
-        var coverage = new IncidentEntry(IncidentEntry.CoverageKey) { Coverage = new IncidentCoverage("run", "c", "n1", 0, _time) };
-        var entries = _tracker.Incidents.Select((incident, index) => new IncidentEntry($"i{index}") { Incident = incident });
-        Directory.CreateDirectory($"{state}/incidents");
-        File.WriteAllBytes(IncidentFile.PathIn(state), IncidentFile.Encode(entries.Prepend(coverage)));
+        Store(api);
         Assert.Matches(@"(?s): 2\n.*repeats    74 failures since", api.Do("incidents"));
         Assert.Contains(": 75\n", api.Do("incidents", "--each"));
-        Assert.Equal(74, api.Get<IncidentList>("incidents").Incidents[1].Repeats!.Count);
+        Assert.Equal(each.Select(one => one.Detected), api.Get<IncidentList>("incidents").Incidents.Select(one => one.Detected));
+        Assert.Equal(75, JsonNode.Parse(api.Do("incidents", "--output-format", "json"))!["incidents"]!.AsArray().Count);
+    }
+
+    [Fact]
+    public void A_folded_list_shows_the_numbers_of_the_logs_and_those_of_a_series_begin_at_its_first_failure()
+    {
+        FailAndRestart("app n1");
+        for (var failure = 0; failure < 3; failure++) FailAndRestart("web n2");
+        using var api = new ApiConsole();
+        Store(api);
+        Assert.Matches(@"(?s)monitor web.*logs --incident 1\n.*monitor app.*logs --incident 4\n", api.Do("incidents"));
+
+        var each = api.Get<IncidentList>("incidents").Incidents;
+        Assert.Equal("app", LogsTool.Find(each, 4, folds: true).Cause.ValueOf("resource"));
+        Assert.Equal(each[2].Detected - 30_000, LogsTool.PeriodOf(LogsTool.Find(each, 1, folds: true)).From);
+        Assert.Equal(each[0].Detected - 30_000, LogsTool.PeriodOf(LogsTool.Find(each, 1, folds: false)).From);
     }
 
     [Fact]
@@ -203,6 +217,15 @@ public sealed class IncidentTests
         using var api = new ApiConsole();
         Assert.Equal(1, api.Run(["incidents"]));
         Assert.Contains("no readable recording", api.Error);
+    }
+
+    private void Store(ApiConsole api)
+    {
+        var state = api.Variable("MAINSTAY_STATE_DIR")!;
+        var coverage = new IncidentEntry(IncidentEntry.CoverageKey) { Coverage = new IncidentCoverage("run", "c", "n1", 0, _time) };
+        var entries = _tracker.Incidents.Select((incident, index) => new IncidentEntry($"i{index}") { Incident = incident });
+        Directory.CreateDirectory($"{state}/incidents");
+        File.WriteAllBytes(IncidentFile.PathIn(state), IncidentFile.Encode(entries.Prepend(coverage)));
     }
 
     private void FailAndRestart(string place)

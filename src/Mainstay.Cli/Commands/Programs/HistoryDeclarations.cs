@@ -63,8 +63,8 @@ internal static class HistoryDeclarations
         Description = """
             Reads the stored incidents of this node, and prints the newest incident first. The time without service
             counts from the detection of the failure, so clients have waited longer. A warning names each time in
-            which this node recorded nothing. Ask another node about that time. The failures of one resource are one
-            incident with a count, unless an hour lies between them.
+            which this node recorded nothing. Ask another node about that time. In the text, the failures of one resource
+            are one incident with a count, unless an hour lies between them. JSON has each failure by itself.
 
             TIME is `YYYY-MM-DD hh:mm`, `hh:mm` for today, or `30M`, `12H` or `3d` for so long ago.
             """,
@@ -98,7 +98,8 @@ internal static class HistoryDeclarations
         Options =
         [
             Flag("follow", "Keep printing new lines until you press Ctrl-C.") with { Letter = 'f' },
-            Valued("incident", "NUMBER", "Show the time around this entry of `mainstay incidents`. 1 is the newest."),
+            Valued("incident", "NUMBER", "Show the time around this entry of `mainstay incidents --each`. 1 is the newest."),
+            Flag("each", "With `--incident`, leave out the earlier failures of the same series, as JSON does."),
             Valued("node", "NODE", "Ask only this node. You can repeat the option."),
             Valued("from", "TIME", "Leave out earlier lines."),
             Valued("to", "TIME", "Leave out later lines."),
