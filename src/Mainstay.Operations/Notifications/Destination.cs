@@ -29,13 +29,21 @@ public sealed record Destination(string Name, DestinationKind Kind, long Added)
     public MailSettings? Mail { get; init; }
 
     /// <summary>Where it leads, without a secret.</summary>
-    public string Target() => Mail is { } mail ? string.Join(", ", mail.To) : new Uri(Url!).Authority;
+    public string Target() => Mail is { } mail ? string.Join(", ", mail.To) : ShownServerOf(new Uri(Url!));
 
     /// <summary>A kind as it is typed.</summary>
     public static string WordOf(DestinationKind kind) => JsonNamingPolicy.KebabCaseLower.ConvertName(kind.ToString());
 
     /// <summary>The name, so that no secret gets into a text.</summary>
     public override string ToString() => Name;
+
+    /// <summary>The first labels of a host, such as <c>a1b2.m.</c> in <c>a1b2.m.pipedream.net</c>. They can be the whole secret.</summary>
+    internal static string HiddenPartOf(Uri url) => url.HostNameType is UriHostNameType.IPv4 or UriHostNameType.IPv6
+        ? ""
+        : string.Concat(url.Host.TrimEnd('.').Split('.').SkipLast(2).Select(label => label + "."));
+
+    private static string ShownServerOf(Uri url) =>
+        HiddenPartOf(url) is { Length: > 0 } hidden ? $"*.{url.Authority[hidden.Length..]}" : url.Authority;
 }
 
 /// <summary>How a mail is handed over.</summary>

@@ -118,6 +118,21 @@ public sealed class ChannelTests : IDisposable
     }
 
     [Theory]
+    [InlineData("planted1.m.hooks.invalid", "*.hooks.invalid")]
+    [InlineData("PLANTED1.lambda-url.on.invalid.:8443", "*.on.invalid.:8443")]
+    [InlineData("chat.invalid", "chat.invalid")]
+    [InlineData("n4:8000", "n4:8000")]
+    [InlineData("192.0.2.1", "192.0.2.1")]
+    [InlineData("[2001:db8::1]:81", "[2001:db8::1]:81")]
+    public void Only_the_last_labels_of_a_host_are_shown(string host, string shown)
+    {
+        var destination = To(DestinationKind.Heartbeat) with { Url = $"https://{host}/" };
+        var reason = Courier.Describe(new IOException($"no way to {new Uri(destination.Url).Host}"), destination);
+        Assert.Equal((shown, shown), (destination.Target(), reason.ValueOf("server")));
+        Assert.DoesNotContain("planted", NotificationJson.Write(reason), StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Theory]
     [InlineData(302, MessageFate.Unconfirmed)]
     [InlineData(400, MessageFate.ContentRefused)]
     [InlineData(429, MessageFate.NotTaken)]

@@ -43,7 +43,9 @@ public static class Courier
     {
         var url = destination.Url is null ? null : new Uri(destination.Url);
         var parts = $"{url?.UserInfo}/{url?.PathAndQuery}".Split(['/', '?', '&', '=', ':'], StringSplitOptions.RemoveEmptyEntries);
+        string[] labels = url is null ? [] : Destination.HiddenPartOf(url).Split('.');
         var secrets = parts.Concat(parts.Select(Uri.UnescapeDataString))
+            .Concat(labels)
             .Where(part => part.Length >= SecretLengthMin)
             .Append(destination.Secret)
             .OfType<string>();
@@ -55,9 +57,15 @@ public static class Courier
         return Message.Verbatim(Notification.OneLine(text).Trim());
     }
 
-    private static Message Describe(Exception error, Destination destination)
+    /// <summary>Why an exchange has failed, without a secret.</summary>
+    internal static Message Describe(Exception error, Destination destination)
     {
-        var server = destination.Mail is { } mail ? $"{mail.Host}:{mail.Port}" : new Uri(destination.Proxy ?? destination.Url!).Authority;
+        var server = destination switch
+        {
+            { Mail: { } mail } => $"{mail.Host}:{mail.Port}",
+            { Proxy: { } proxy } => new Uri(proxy).Authority,
+            _ => destination.Target(),
+        };
         if (error is OperationCanceledException)
         {
             return Message.Of("notify-timed-out", $"{server:server} has not answered within {s_limit.TotalSeconds:seconds} s");
