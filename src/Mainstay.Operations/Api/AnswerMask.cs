@@ -33,24 +33,46 @@ public sealed class AnswerMask(ApiSession session, WorkOrder order)
             _masks = null;
         }
 
-        var masks = _masks ??= Learn();
+        _masks ??= Learn();
         using var document = JsonDocument.Parse(json);
-        var quotes = QuotesIn(document.RootElement).Distinct(StringComparer.Ordinal)
+        var buffer = new ArrayBufferWriter<byte>(json.Length);
+        using var writer = new Utf8JsonWriter(buffer);
+        Copy(document.RootElement, writer, HiderOf(document.RootElement, _masks));
+        writer.Flush();
+        return Encoding.UTF8.GetString(buffer.WrittenSpan);
+    }
+
+    /// <summary>Masks the texts that are made from some answers, as the API would mask those answers.</summary>
+    internal static Func<string, string> ForTextsFrom(XDocument cib, IEnumerable<string> answersAsJson)
+    {
+        var known = new SecretMask();
+        known.Learn(cib);
+        using var document = JsonDocument.Parse($"[{string.Join(',', answersAsJson)}]");
+        return HiderOf(document.RootElement, MasksOf(known, cib));
+    }
+
+    private static Func<string, string> HiderOf(JsonElement answer, Masks masks)
+    {
+        // A sentence around a quote may drop its full stop.
+        var quotes = QuotesIn(answer).SelectMany(quote => new[] { quote, quote.TrimEnd('.') }).Distinct(StringComparer.Ordinal)
             .Select(quote => (Original: quote, Shown: masks.ForQuotes.ApplyToReason(quote)))
             .Where(quote => quote.Shown != quote.Original)
             .OrderByDescending(quote => quote.Original.Length)
             .ToList();
-        var buffer = new ArrayBufferWriter<byte>(json.Length);
-        using var writer = new Utf8JsonWriter(buffer);
-        Copy(document.RootElement, writer, Hide);
-        writer.Flush();
-        return Encoding.UTF8.GetString(buffer.WrittenSpan);
-
-        string Hide(string text)
+        return text =>
         {
             foreach (var (original, shown) in quotes) text = text.Replace(original, shown, StringComparison.Ordinal);
             return masks.ForAllTexts.Apply(text);
-        }
+        };
+    }
+
+    private static Masks MasksOf(SecretMask known, XDocument? cib)
+    {
+        // A password such as 'node1' or 'started' is also a name or a state. A mask would spoil those, and betray it.
+        var naming = cib?.Descendants().Attributes().Where(part => part.Name.LocalName is "id" or "uname" or "type");
+        var names = string.Join('\n', naming?.Select(attribute => attribute.Value) ?? []);
+        var unique = known.Only(value => !IsPlainWordOrNumber(value) && !names.Contains(value, StringComparison.Ordinal));
+        return new Masks(ForQuotes: known, ForAllTexts: unique);
     }
 
     /// <summary>The sentences from outside Mainstay in an answer's messages. A single word is a name.</summary>
@@ -127,13 +149,7 @@ public sealed class AnswerMask(ApiSession session, WorkOrder order)
         var request = ContractJson.Write(order with { User = "", Scopes = [] });
         var unnamed = _known.Only(
             value => !request.Contains(JsonEncodedText.Encode(value).Value, StringComparison.Ordinal));
-
-        // A password such as 'node1' or 'started' is also a name or a state. A mask would spoil those, and betray it.
-        var naming = cib?.Descendants().Attributes().Where(part => part.Name.LocalName is "id" or "uname" or "type");
-        var names = string.Join('\n', naming?.Select(attribute => attribute.Value) ?? []);
-        var unique = unnamed.Only(
-            value => !IsPlainWordOrNumber(value) && !names.Contains(value, StringComparison.Ordinal));
-        return new Masks(ForQuotes: unnamed, ForAllTexts: unique);
+        return MasksOf(unnamed, cib);
     }
 
     private sealed record Masks(SecretMask ForQuotes, SecretMask ForAllTexts);

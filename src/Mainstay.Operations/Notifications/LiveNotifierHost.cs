@@ -1,9 +1,9 @@
 using System.Xml.Linq;
 using Mainstay.Api;
-using Mainstay.Cib.Secrets;
 using Mainstay.Client;
 using Mainstay.Hosts.Calls;
 using Mainstay.Incidents;
+using Mainstay.Operations.Api;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
@@ -61,12 +61,13 @@ public sealed class LiveNotifierHost : INotifierHost
     public ClusterNews? ReadNews(long since)
     {
         if (TryAsk(() => ClusterFacts.ReadLive(_context, isBrief: true, _manager)) is not { } cluster) return null;
-        var mask = new Lazy<SecretMask>(() => MaskOf(cluster));
-        return new ClusterNews(ReadIncidents(since), ClusterHealth.Read(_context, cluster))
+        var news = new ClusterNews(ReadIncidents(since), ClusterHealth.Read(_context, cluster));
+        var mask = new Lazy<Func<string, string>>(() => MaskOf(cluster.Cib.Xml, news));
+        return news with
         {
             ServiceOf = id => ResourceStatus.Find(cluster.State, id) is [var found, ..] ? ResourceFamily.TopOf(found).Id : id,
             Fencing = [.. cluster.Fencing.Select(ViewOf)],
-            Hide = text => mask.Value.Apply(text),
+            Hide = text => mask.Value(text),
         };
     }
 
@@ -116,6 +117,13 @@ public sealed class LiveNotifierHost : INotifierHost
         return problems;
     }
 
+    /// <summary>Masks the texts that are made from the news.</summary>
+    internal static Func<string, string> MaskOf(XDocument cib, ClusterNews news)
+    {
+        var incidents = new IncidentList(Cluster: "", Node: "", Since: 0, news.Incidents, Reports: []);
+        return AnswerMask.ForTextsFrom(cib, [ContractJson.Write(incidents), ContractJson.Write(news.Health)]);
+    }
+
     private static T? TryAsk<T>(Func<T> ask)
         where T : class
     {
@@ -127,16 +135,6 @@ public sealed class LiveNotifierHost : INotifierHost
         {
             return null;
         }
-    }
-
-    // A password that is also a name would be betrayed by its mask.
-    private static SecretMask MaskOf(ClusterFacts cluster)
-    {
-        var mask = new SecretMask();
-        mask.Learn(cluster.Cib.Xml);
-        var naming = cluster.Cib.Xml.Descendants().Attributes().Where(part => part.Name.LocalName is "id" or "uname");
-        var names = string.Join('\n', naming.Select(attribute => attribute.Value));
-        return mask.Only(value => !names.Contains(value, StringComparison.Ordinal));
     }
 
     private static FencingView ViewOf(FencingEvent entry) => new(

@@ -83,6 +83,23 @@ public sealed class NotifyCommandTests
         Assert.Contains("no destination 'other'", api.Error);
     }
 
+    [Theory]
+    [InlineData("the directory refuses bindpw=other1", "the directory refuses bindpw=******")]
+    [InlineData("401 for Authorization: Bearer other1.", "401 for Authorization: Bearer ******")]
+    [InlineData("the login with shop failed", "the login with ****** failed")]
+    public void A_message_masks_the_words_of_an_agent_as_the_api_does_and_keeps_its_own(string reason, string shown)
+    {
+        var cib = XDocument.Parse("<cib><primitive id='shop'><nvpair id='p' name='password' value='shop'/></primitive></cib>");
+        var quote = Message.Of("event", $"failed: {Message.Verbatim(reason):reason}");
+        var incident = new IncidentView(IncidentKinds.ResourceFailed, IncidentStates.Open, "n1", quote, 0, null, [], [], []);
+        var finding = new HealthFinding("failed", HealthSeverity.Warning, HealthArea.Cluster, quote);
+        var health = new HealthReport(HealthSeverity.Ok, [], [], null);
+        foreach (var news in new ClusterNews[] { new([incident], health), new([], health with { Findings = [finding] }) })
+        {
+            Assert.Equal($"shop: {shown}", LiveNotifierHost.MaskOf(cib, news)($"shop: {reason.TrimEnd('.')}"));
+        }
+    }
+
     [Fact]
     public void Health_notes_a_cluster_that_tells_nobody_and_warns_of_a_failed_delivery()
     {
