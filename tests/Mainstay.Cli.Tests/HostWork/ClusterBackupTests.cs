@@ -8,6 +8,7 @@ using Mainstay.Hosts;
 using Mainstay.Hosts.Backups;
 using Mainstay.Hosts.Trust;
 using Mainstay.Operations.Backups;
+using Mainstay.Operations.Notifications;
 using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.HostWork;
@@ -59,6 +60,21 @@ public sealed class ClusterBackupTests : IDisposable
         Assert.True(new FileInfo(PathOf("host/alert.sh")).UnixFileMode.HasFlag(UnixFileMode.UserExecute));
         Assert.NotNull(credentials.Find(token.Secret!));
         Assert.Null(credentials.Find(session.Secret!));
+    }
+
+    [Fact]
+    [Suite(Suite.Long)]
+    public void A_wiped_host_gets_the_destinations_of_its_notifications_back()
+    {
+        var destination = NotificationJson.Write(new Destination("chat", DestinationKind.Slack, 0) { Url = $"https://chat.invalid/{SecretValue}" });
+        _secrets.Write(NotificationFiles.SecretOwner, "chat", destination, time: 1000);
+        Create();
+        Directory.Delete(PathOf("host"), recursive: true);
+
+        Succeeds("restore", "--yes");
+
+        Assert.True(new NotificationFiles(_paths).AreUsed);
+        Assert.Equal(destination, _secrets.Find(NotificationFiles.SecretOwner, "chat")?.Value);
     }
 
     [Fact]
