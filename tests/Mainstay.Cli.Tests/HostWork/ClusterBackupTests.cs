@@ -66,7 +66,8 @@ public sealed class ClusterBackupTests : IDisposable
     [Suite(Suite.Long)]
     public void A_wiped_host_gets_the_destinations_of_its_notifications_back()
     {
-        var destination = NotificationJson.Write(new Destination("chat", DestinationKind.Slack, 0) { Url = $"https://chat.invalid/{SecretValue}" });
+        var chat = new Destination("chat", DestinationKind.Slack, 0) { Url = $"https://chat.invalid/{SecretValue}" };
+        var destination = NotificationJson.Write(chat);
         _secrets.Write(NotificationFiles.SecretOwner, "chat", destination, time: 1000);
         Create();
         Directory.Delete(PathOf("host"), recursive: true);

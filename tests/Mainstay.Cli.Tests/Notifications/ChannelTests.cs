@@ -152,7 +152,8 @@ public sealed class ChannelTests : IDisposable
     [InlineData("https", MessageFate.NotTaken)]
     public async Task An_exchange_that_breaks_off_may_have_delivered_unless_it_was_about_a_tunnel(string scheme, MessageFate fate)
     {
-        var destination = To(DestinationKind.Webhook) with { Url = $"{scheme}://hook.invalid/a", Proxy = $"http://127.0.0.1:{_receiver.Port}" };
+        var proxy = $"http://127.0.0.1:{_receiver.Port}";
+        var destination = To(DestinationKind.Webhook) with { Url = $"{scheme}://hook.invalid/a", Proxy = proxy };
         var sending = Courier.DeliverAsync(destination, s_message, TimeProvider.System);
         using var client = await _receiver.AcceptAsync();
         client.Client.Send("no answer of HTTP\r\n\r\n"u8);
@@ -165,7 +166,8 @@ public sealed class ChannelTests : IDisposable
     [InlineData("450 full", "450 full", MessageFate.NotTaken)]
     public async Task A_refused_recipient_is_a_failure_and_the_others_get_the_mail(string first, string second, MessageFate fate)
     {
-        var mail = new MailSettings(["a@example.com", "b@example.com"], "c@example.com", "127.0.0.1", _receiver.Port, MailEncryption.None, null);
+        string[] recipients = ["a@example.com", "b@example.com"];
+        var mail = new MailSettings(recipients, "c@example.com", "127.0.0.1", _receiver.Port, MailEncryption.None, null);
         var sending = Courier.DeliverAsync(new("m", DestinationKind.Mail, 0) { Mail = mail }, s_message, TimeProvider.System);
         using var client = await _receiver.AcceptAsync();
         using var reader = new StreamReader(client.GetStream());

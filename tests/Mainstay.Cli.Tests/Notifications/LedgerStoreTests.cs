@@ -17,7 +17,8 @@ public sealed class LedgerStoreTests
         var store = new LedgerStore(paths);
         var offer = Path.Combine(files.Inbox, sender);
         store.Save(NotifierState.Empty);
-        HostFile.Write(offer, NotificationJson.Write(NotificationLedger.Empty with { Topics = [new(TopicKind.Runs, "web") { IsOpen = true }] }));
+        var ledger = NotificationLedger.Empty with { Topics = [new(TopicKind.Runs, "web") { IsOpen = true }] };
+        HostFile.Write(offer, NotificationJson.Write(ledger));
         Assert.Single(store.Load().Ledger.Topics);
 
         File.SetLastWriteTimeUtc(offer, File.GetLastWriteTimeUtc(files.State).AddDays(-30));

@@ -156,7 +156,8 @@ public sealed class NotifierTests
     [InlineData("mail chat", 0)]
     public void The_heartbeat_stops_while_no_destination_takes_the_waiting_messages(string broken, int beats)
     {
-        _cluster.Destinations.AddRange([new("chat", DestinationKind.Slack, _cluster.Now), new("beat", DestinationKind.Heartbeat, _cluster.Now)]);
+        _cluster.Destinations.Add(new Destination("chat", DestinationKind.Slack, _cluster.Now));
+        _cluster.Destinations.Add(new Destination("beat", DestinationKind.Heartbeat, _cluster.Now));
         _cluster.Refusal = (_, destination, _) => broken.Contains(destination.Name, StringComparison.Ordinal) ? s_down : null;
         FailAndRecover();
         Assert.InRange(BeatsIn(4 * Minute), 3, 5);

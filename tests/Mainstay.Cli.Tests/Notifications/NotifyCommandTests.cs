@@ -92,7 +92,7 @@ public sealed class NotifyCommandTests
         var cib = XDocument.Parse("<cib><primitive id='shop'><nvpair id='p' name='password' value='shop'/></primitive></cib>");
         var quote = Message.Of("event", $"failed: {Message.Verbatim(reason):reason}");
         var incident = new IncidentView(IncidentKinds.ResourceFailed, IncidentStates.Open, "n1", quote, 0, null, [], [], []);
-        var finding = new HealthFinding("failed", HealthSeverity.Warning, HealthArea.Cluster, quote);
+        var finding = new HealthFinding("failed", HealthSeverity.Warning, HealthArea.Cluster, quote) { Command = "mainstay status" };
         var health = new HealthReport(HealthSeverity.Ok, [], [], null);
         foreach (var news in new ClusterNews[] { new([incident], health), new([], health with { Findings = [finding] }) })
         {
