@@ -44,14 +44,12 @@ internal static class StepLines
     private static string Hidden(string word) =>
         word.Split('=', 2) is [var name, _] && name.All(char.IsAsciiLetterLower) ? $"{name}={SecretMask.Mask}" : SecretMask.Mask;
 
-    // What stands before the '=' of a URL is no name, and may hold a password itself.
+    private static bool IsPlainName(string name) => name.All(letter => char.IsLetterOrDigit(letter) || letter is '-' or '_' or '.' or '#');
+
+    // What stands before the '=' of a URL or a shell command is no name, and may hold a secret itself.
     private static string Masked(string word)
     {
-        if (word.Split('=', 2) is not [var name, var value] || name.Contains("://", StringComparison.Ordinal))
-        {
-            return RecipientUrl.Hide(word);
-        }
-
+        if (word.Split('=', 2) is not [var name, var value] || !IsPlainName(name)) return RecipientUrl.Hide(word);
         var masked = name switch
         {
             "invitation" => SecretMask.Mask,
