@@ -30,6 +30,14 @@ internal sealed class FencingCoverage(ClusterFacts cluster)
         return new FencingCoverage(cluster);
     }
 
+    /// <summary>A new means of fencing would be used at once against a member that is away.</summary>
+    /// <exception cref="CommandFailure">A member is not online.</exception>
+    public void RequireAllOnline()
+    {
+        if (Nodes.Except(cluster.Members.Select(node => node.Name), StringComparer.Ordinal).FirstOrDefault() is not { } absent) return;
+        throw CommandFailure.Of("fencing-node-absent", $"{absent:node} is not online: start it first, or use 'mainstay stonith create'");
+    }
+
     /// <summary>Whether a means is known to be for a node. Otherwise only the device knows.</summary>
     public bool IsNamed(string node) =>
         ResetsItself(node) || cluster.Means.Devices.Any(device => device.IsMeans && device.Covers(node) == true);

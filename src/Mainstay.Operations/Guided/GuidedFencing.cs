@@ -42,13 +42,7 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
             return;
         }
 
-        // A new means of fencing would be used at once against a node that is away.
-        if (coverage.Nodes.Except(_cluster.Members.Select(node => node.Name), StringComparer.Ordinal).FirstOrDefault() is { } absent)
-        {
-            throw CommandFailure.Of(
-                "fencing-node-absent", $"{absent:node} is not online: start it first, or use 'mainstay stonith create'");
-        }
-
+        coverage.RequireAllOnline();
         var hosts = Peers.All(coverage.Nodes, Survey);
         var choices = new FencingChoices(hosts, isTwoNode: session.ReadRing().Require("quorum")["two_node"] == "1");
         switch (wish.Method ?? Choose(choices))
@@ -88,6 +82,15 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
         }
 
         return unproven;
+    }
+
+    /// <summary>Asks for the approval of a plan. That can take minutes, in which a member may drop out.</summary>
+    internal static bool Approve(ISetupDialogue dialogue, IReadOnlyList<Message> plan, Func<ClusterFacts> readAgain)
+    {
+        var verdict = Message.Of("fencing-verdict", "unknown. Only a drill shows whether fencing resets the right host.");
+        if (!dialogue.Approve(plan, verdict)) return false;
+        new FencingCoverage(readAgain()).RequireAllOnline();
+        return true;
     }
 
     private SurveyedHost Survey(string node) =>
@@ -325,8 +328,13 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
     {
         session.RefuseDuringRoutine();
         var enabling = Message.Of("fencing-plan-enable", "Switch fencing on (stonith-enabled=true).");
-        var verdict = Message.Of("fencing-verdict", "unknown. Only a drill shows whether fencing resets the right host.");
-        return dialogue.Approve(_cluster.Means.IsEnabled ? plan : [.. plan, enabling], verdict);
+        return Approve(dialogue, _cluster.Means.IsEnabled ? plan : [.. plan, enabling], ReadAgain);
+
+        ClusterFacts ReadAgain()
+        {
+            session.RefuseDuringRoutine();
+            return ClusterFacts.ReadLive(_context, isBrief: true);
+        }
     }
 
     private FencingDraft Draft(XDocument cib) => new(_context, cib);

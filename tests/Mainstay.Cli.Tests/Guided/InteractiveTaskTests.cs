@@ -51,6 +51,37 @@ public sealed class InteractiveTaskTests
         Assert.All(lines, line => Assert.Matches(@"(password|token)=\*{6}", line));
     }
 
+    [Theory]
+    [InlineData("curl -H 'Authorization: Bearer hunter22' -d a=b https://example.com")]
+    [InlineData("sqlplus joe/hunter22@ORCL @update.sql a=b")]
+    [InlineData("mysql --password hunter22 --port=3306")]
+    [InlineData("mysql --password=hunter22")]
+    [InlineData("PGPASSWORD=hunter22 psql")]
+    [InlineData("LANG=C curl -H 'Authorization: Bearer hunter22'")]
+    [InlineData("https://joe:hunter22@example.com/?a=b")]
+    public void The_audit_log_gets_no_secret_of_a_shell_command(string command)
+    {
+        var step = CommandCatalog.Resolve(ChangeStep.Of("cluster rolling run", command));
+
+        Assert.DoesNotContain("hunter22", StepLines.Text(step, "mainstay", masksSecrets: true), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Fencing_is_not_set_up_if_a_member_has_dropped_out_while_the_plan_was_open()
+    {
+        var cluster = new Health.SampleCluster();
+        var slow = new TaskDialogue(_ =>
+        {
+            cluster.Lose("n2");
+            return TaskAnswer.Yes;
+        });
+        Assert.True(GuidedFencing.Approve(Answering(TaskAnswer.Yes), [], () => cluster.Facts));
+
+        var failure = Assert.Throws<CommandFailure>(() => GuidedFencing.Approve(slow, [], () => cluster.Facts));
+
+        Assert.StartsWith("n2 is not online", failure.Reports[0].Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Questions_are_numbered_and_only_a_secret_keeps_its_blanks()
     {
