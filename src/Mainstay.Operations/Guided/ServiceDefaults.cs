@@ -13,9 +13,12 @@ internal static class ServiceDefaults
     ];
 
     /// <summary>The defaults for which the cluster has no value of its own.</summary>
-    public static Dictionary<string, string> MissingIn(XDocument cib)
+    public static Dictionary<string, string> MissingIn(XDocument cib) => MissingAmong(CibTree.FindSection(cib, "rsc_defaults"));
+
+    /// <inheritdoc cref="MissingIn"/>
+    public static Dictionary<string, string> MissingAmong(XElement? resourceDefaults)
     {
-        var present = CibTree.FindSection(cib, "rsc_defaults")?.Descendants("nvpair").Select(pair => pair.Text("name")) ?? [];
+        var present = resourceDefaults?.Descendants("nvpair").Select(pair => pair.Text("name")) ?? [];
         return s_all.Where(setting => !present.Contains(setting.Name, StringComparer.Ordinal))
             .ToDictionary(setting => setting.Name, setting => setting.Value, StringComparer.Ordinal);
     }

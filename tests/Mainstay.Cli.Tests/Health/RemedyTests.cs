@@ -25,6 +25,7 @@ public sealed class RemedyTests : IDisposable
         ["service-disabled//web/"] = cluster => cluster.Set("web-meta", "target-role", "Stopped"),
         ["node-standby/n2//"] = cluster => cluster.Set("n2-set", "standby", "on"),
         ["resource-unmanaged//web/"] = cluster => cluster.Set("web-meta", "maintenance", "true"),
+        ["no-failure-threshold///"] = cluster => cluster.Find("threshold").Remove(),
         ["service-unmonitored//web/"] = cluster => cluster.Find("web-monitor").Remove(),
         ["service-unwatched//web/monitor"] = cluster =>
         {

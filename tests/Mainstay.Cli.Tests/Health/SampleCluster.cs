@@ -35,6 +35,9 @@ internal sealed class SampleCluster
                   </primitive>
                 </resources>
                 <constraints/>
+                <rsc_defaults>
+                  <meta_attributes id="usual"><nvpair id="threshold" name="migration-threshold" value="INFINITY"/></meta_attributes>
+                </rsc_defaults>
               </configuration>
               <status>{string.Concat(names.Select(StateXml))}</status>
             </cib>

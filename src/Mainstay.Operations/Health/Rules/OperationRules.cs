@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Operations.Failover;
+using Mainstay.Operations.Guided;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 using CibBoolean = Mainstay.Cib.CibBoolean;
@@ -9,7 +10,7 @@ using Interval = Mainstay.Cib.Interval;
 
 namespace Mainstay.Operations.Health.Rules;
 
-/// <summary>Finds services without a monitor or stickiness, and timeouts that do not fit the measured durations.</summary>
+/// <summary>Finds services without a monitor, stickiness or a failure threshold, and timeouts that are too tight.</summary>
 internal static class OperationRules
 {
     /// <summary>An action may use this share of its timeout. A failover loads the host, and its caches are cold.</summary>
@@ -22,7 +23,13 @@ internal static class OperationRules
             .Where(primitive => !ResourceStatus.IsDisabled(primitive))
             .DistinctBy(ResourceFamily.ConfiguredId, StringComparer.Ordinal)
             .ToDictionary(ResourceFamily.ConfiguredId, StringComparer.Ordinal);
-        return [.. Unmonitored(cluster, enabled), .. TightTimeouts(cluster, enabled), .. WithoutStickiness(cluster, enabled)];
+        return
+        [
+            .. Unmonitored(cluster, enabled),
+            .. TightTimeouts(cluster, enabled),
+            .. WithoutStickiness(cluster, enabled),
+            .. WithoutThreshold(cluster, enabled),
+        ];
     }
 
     /// <summary>The recurring monitors that are enabled, and that watch a running resource.</summary>
@@ -105,5 +112,36 @@ internal static class OperationRules
         {
             Command = "mainstay resource defaults update resource-stickiness=1",
         };
+    }
+
+    private static IEnumerable<HealthFinding> WithoutThreshold(ClusterFacts cluster, Dictionary<string, ClusterResource> enabled)
+    {
+        // An administrator who has written a threshold, even INFINITY or one under a rule, has decided.
+        var missing = ServiceDefaults.MissingAmong(cluster.Cib.Section("rsc_defaults"));
+        if (cluster.IsLimitedByAcls || !missing.ContainsKey("migration-threshold")) yield break;
+        var endless = EffectiveResource.Primitives(cluster.Cib.Section("resources"))
+            .Where(definition => !definition.IsRemoteConnection && MonitorsOf(definition).Any(Restarts))
+            .Select(definition => enabled.GetValueOrDefault(definition.Id))
+            .OfType<ClusterResource>()
+            .Where(primitive => primitive.Meta["migration-threshold"] is null && HasOtherNode(primitive))
+            .Select(ResourceFamily.TopOf)
+            .Where(service => service.Variant is ResourceVariant.Primitive or ResourceVariant.Group)
+            .Select(service => service.Id)
+            .Distinct(StringComparer.Ordinal)
+            .ToList();
+        if (endless.Count == 0) yield break;
+        var summary = Message.Of(
+            "health-no-failure-threshold",
+            $"After repeated failures, the cluster would restart {HealthRules.Few(endless):resources} on the same node without end.");
+
+        // Without the timeout, a service that has failed on each node would stay down.
+        var settings = missing.Where(setting => setting.Key != "resource-stickiness").Select(setting => $"{setting.Key}={setting.Value}");
+        var step = ChangeStep.Of("resource defaults update", settings);
+        yield return HealthRules.Repairable("no-failure-threshold", Notice, HealthArea.Service, summary, step);
+
+        static bool Restarts(XElement monitor) => monitor.Text("on-fail") is null or "restart";
+
+        bool HasOtherNode(ClusterResource primitive) =>
+            cluster.State.Nodes.Where(node => cluster.AllowedNodes.Includes(primitive, node)).Skip(1).Any();
     }
 }
