@@ -13,7 +13,7 @@ internal static class LossReason
         }
 
         if (NoQuorum(state) is { } noQuorum) return (LossCause.NoQuorum, noQuorum);
-        if (state.Options.MaintenanceMode && NotManaged(resource) is { } paused) return (LossCause.NotManaged, paused);
+        if (IsPaused(state) && NotManaged(resource) is { } paused) return (LossCause.NotManaged, paused);
         if (Unfenced(state, lost) is { } unfenced) return (LossCause.FencingImpossible, unfenced);
         if (!state.NodeList.Exists(n => n.IsAvailable))
         {
@@ -33,6 +33,10 @@ internal static class LossReason
         if (Capacity(state, resource) is { } capacity) return (LossCause.Capacity, capacity);
         return (LossCause.Forbidden, Forbidden(state, resource, live));
     }
+
+    // The scheduler then asks for no fencing, although a device would work. A lack of devices also makes all resources unmanaged.
+    private static bool IsPaused(ClusterState state) => state.Options.MaintenanceMode
+        || (Fencing.IsPossible(state) && state.ResourceList.SelectMany(r => r.Primitives()).All(p => !p.IsManaged && !p.IsBlocked));
 
     private static Message? NoQuorum(ClusterState state)
     {
