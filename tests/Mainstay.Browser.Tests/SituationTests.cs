@@ -185,6 +185,7 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
             await Expect(page.Button("Start: node1")).ToHaveCountAsync(0);
             await Expect(page.Button("Confirm that it is off: node1")).ToHaveCountAsync(0);
             await page.CheckBothWidthsAsync("2-stop-and-fencing-failed");
+            await page.RequireSameAsNewPageAsync();
         }
         finally
         {
@@ -260,6 +261,7 @@ public sealed class SituationTests(Demo demo) : IAsyncLifetime
         await Expect(page.Locator("[data-node=node1]")).ToHaveTextAsync("unknown");
         await Expect(page.Locator(".matrix :is(.good, .error, .warning)")).ToHaveCountAsync(0);
         await page.CheckBothWidthsAsync("7-stopped");
+        await page.RequireSameAsNewPageAsync();
     }
 
     private async Task PowerOnAfterFencingAsync(string node)
