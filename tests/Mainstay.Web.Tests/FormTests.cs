@@ -349,6 +349,17 @@ public sealed class FormTests : IDisposable
         Assert.Equal(warns, preview.Reports.Any(report => report is { Severity: "warning", Detail.Code: "new-node-not-fenced" }));
     }
 
+    [Theory]
+    [InlineData("id=n3", "n3 has no spare link.")]
+    [InlineData("id=n3|addresses=n3", "n3 has no spare link.")]
+    [InlineData("id=n3|addresses=10.0.0.3", "n3 has one link at 10.0.0.3, and no spare link.")]
+    public async Task The_preview_of_a_new_node_does_not_call_its_name_an_address(string answers, string line)
+    {
+        var form = new HostForms(s_words, await StateAsync()).AddNode();
+
+        Assert.Equal([line], form.Outline!(Filled(form, answers)).Lines);
+    }
+
     /// <summary>Answers are separated by bars. <c>list.2.field</c> is a field in the third row of a list.</summary>
     private static FormValues Filled(ChangeForm form, string answers)
     {

@@ -16,6 +16,9 @@ public sealed class GuidedDialogTests : RenderingTests
 
     private GuidedForms Forms => new(Visitor.Words, Visitor.Feed.State);
 
+    private List<ChangeRequest> Starts =>
+        [.. Cluster.Sent.Where(request => request.Operation == "start").Select(request => ContractJson.Read<ChangeRequest>(request.Body))];
+
     private List<TaskAnswer> Answers =>
         [.. Cluster.Sent.Where(request => request.Operation == "answer").Select(request => ContractJson.Read<TaskAnswer>(request.Body))];
 
@@ -109,6 +112,63 @@ public sealed class GuidedDialogTests : RenderingTests
     }
 
     [Fact]
+    public async Task The_set_up_replaces_a_cluster_only_after_the_names_of_its_hosts_are_typed()
+    {
+        await BeginAsync(state => state with { Node = "n1" });
+        var dialog = await StartAsync(Forms.CreateCluster(), s_plan);
+        await SubmitAsync(dialog, Refused());
+        await Button(dialog, "Back to the form").ClickAsync();
+        await dialog.Find(".foot [type=checkbox]").ChangeAsync(true);
+
+        await SubmitAsync(dialog, Asking(s_plan));
+        Assert.DoesNotContain(Starts, change => change.Force);
+        Assert.True(Button(dialog, "Continue").HasAttribute("disabled"));
+        Assert.Contains("replaces its configuration", dialog.Find("form > .report.error").TextContent);
+
+        await Input(dialog, "Type n1 to confirm").InputAsync("n1");
+        await SubmitAsync(dialog, Asking(s_plan));
+        Assert.True(Starts[^1].Force);
+        Assert.Contains("rz-danger", ApplyButton(dialog).ClassList);
+
+        await SubmitAsync(dialog, Refused());
+        await Button(dialog, "Back to the form").ClickAsync();
+        Assert.True(Button(dialog, "Continue").HasAttribute("disabled"));
+    }
+
+    [Fact]
+    public async Task A_node_is_taken_from_another_cluster_only_after_its_name_is_typed()
+    {
+        await BeginAsync();
+        var dialog = Dialog(new HostForms(Visitor.Words, Visitor.Feed.State).AddNode().With(("id", "n3")));
+        await dialog.Find("form").SubmitAsync();
+        Play(Refused());
+        await ApplyButton(dialog).ClickAsync();
+        await Button(dialog, "Back to the form").ClickAsync();
+        await dialog.Find(".foot [type=checkbox]").ChangeAsync(true);
+
+        await dialog.Find("form").SubmitAsync();
+
+        Assert.True(ApplyButton(dialog).HasAttribute("disabled"));
+        await Input(dialog, "Type n3 to confirm").InputAsync("n3");
+        Assert.False(ApplyButton(dialog).HasAttribute("disabled"));
+    }
+
+    [Theory]
+    [InlineData(true, "Add a notification, Send a test, ")]
+    [InlineData(false, "")]
+    public async Task A_cluster_that_tells_nobody_gets_a_notification_before_its_drill(bool tellsNobody, string steps)
+    {
+        var finding = Finding("tells-nobody", HealthSeverity.Notice, Message.Verbatim(""));
+        await BeginAsync(state => state with { Health = state.Health! with { Findings = tellsNobody ? [finding] : [] } });
+        var now = Visitor.Feed.State;
+        var titles = new List<string>();
+
+        for (var form = Forms.Protect(); form is not null; form = form.Next?.Invoke(form.Initial, now)) titles.Add(form.Title);
+
+        Assert.Equal($"Protect a service, {steps}{new RoutineForms(Visitor.Words, now).FailoverDrill().Title}", string.Join(", ", titles));
+    }
+
+    [Fact]
     public async Task A_role_without_the_scope_is_told_so()
     {
         Cluster.Role = "operator";
@@ -140,8 +200,17 @@ public sealed class GuidedDialogTests : RenderingTests
     {
         await BeginAsync(state => state with { Nodes = [state.Nodes[0], state.Nodes[1] with { State = condition }] });
 
-        Assert.Equal(isGuided, new FencingForms(Visitor.Words, Visitor.Feed.State).Device().IsGuided);
+        var form = new FencingForms(Visitor.Words, Visitor.Feed.State).Device();
+
+        Assert.Equal(isGuided, form.IsGuided);
+        Assert.Equal(!isGuided, form.Introduction!.Contains("may fence n2 at once", StringComparison.Ordinal));
     }
+
+    private static TaskView Refused() => new()
+    {
+        State = TaskStates.Failed,
+        Reports = [ApiReport.Of("error", "refused", Message.Verbatim("It runs another cluster.")) with { CanForce = true }],
+    };
 
     private static TaskQuestion Asked(QuestionKind kind, int number, string text) => new(kind, Message.Verbatim(text)) { Number = number };
 

@@ -69,6 +69,46 @@ public sealed class OverviewTests : RenderingTests
         }
     }
 
+    [Theory]
+    [InlineData(typeof(OverviewPage), "")]
+    [InlineData(typeof(ResourcePage), "resource?id=a")]
+    public async Task An_open_page_offers_no_failover_after_both_standbys_have_stopped(Type type, string address)
+    {
+        var primary = new DatabaseCopyView("n2", CopyActivity.Serving, IsCandidate: false);
+        DatabaseCopyView[] standbys = [new("n1", CopyActivity.Replicating, IsCandidate: true), new("n3", CopyActivity.CatchingUp, true)];
+        var verdict = Message.Verbatim("A failover is possible.");
+        var sound = new DatabaseView("a", "MySQL", "synchronous", DatabaseCondition.Protected, verdict, [primary, .. standbys])
+        {
+            Primary = "n2",
+        };
+        var alone = sound with
+        {
+            Condition = DatabaseCondition.Degraded,
+            Verdict = Message.Verbatim("No failover is possible now."),
+            Copies = [primary, .. standbys.Select(copy => copy with { Activity = CopyActivity.Stopped, IsCandidate = false })],
+        };
+        await BeginAsync(state => state with { Health = state.Health! with { Databases = [sound] } });
+        Visit(address);
+        var page = RenderPage(type);
+        page.WaitForAssertion(() => Assert.Matches("(?s)protected.*replicating.*Switch over", TextOf(page)));
+
+        await Cluster.PublishAsync(state => state with { Health = state.Health! with { Databases = [alone] } });
+
+        page.WaitForAssertion(() => Assert.Contains("degraded", page.Find("[data-copies=a]").TextContent));
+        Assert.DoesNotMatch("protected|replicating|Switch over|A failover is possible", TextOf(page));
+    }
+
+    [Fact]
+    public async Task A_service_that_would_restart_without_end_has_a_button_for_the_threshold()
+    {
+        await BeginAsync();
+        var step = ChangeStep.Of("resource defaults update", "migration-threshold=3", "failure-timeout=5min");
+
+        var finding = Finding("no-failure-threshold", HealthSeverity.Notice, Message.Verbatim("")) with { Step = step };
+
+        Assert.Equal("Set a failure threshold", new Offers(Visitor).For(finding)!.Text);
+    }
+
     [Fact]
     public async Task A_database_is_one_row_with_its_address_and_its_roles()
     {

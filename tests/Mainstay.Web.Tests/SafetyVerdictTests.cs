@@ -2,6 +2,8 @@ using Bunit;
 using Mainstay.Cli.Api;
 using Mainstay.Web.Forms;
 using Mainstay.Web.Summaries;
+using Microsoft.Extensions.DependencyInjection;
+using Radzen;
 
 namespace Mainstay.Web.Tests;
 
@@ -111,6 +113,37 @@ public sealed class SafetyVerdictTests : RenderingTests
         Assert.True(ApplyButton(dialog).HasAttribute("disabled"));
         await Input(dialog, $"Type {name} to confirm").InputAsync(name);
         Assert.False(ApplyButton(dialog).HasAttribute("disabled"));
+    }
+
+    [Theory]
+    [InlineData("a_stop_0", true)]
+    [InlineData("a_start_0", false)]
+    public async Task A_clean_up_needs_a_typed_name_after_a_failed_stop(string operation, bool needsName)
+    {
+        var failure = Finding("operation-failed", HealthSeverity.Warning, Message.Verbatim("")) with { Resource = "a" };
+        failure = failure with { Subject = operation };
+        await BeginAsync(state => state with { Health = state.Health! with { Findings = [failure] } });
+        var state = Visitor.Feed.State;
+        var selection = state.Resources.Where(resource => resource.Parent is null).ToList();
+
+        var form = new ResourceForms(Visitor.Words, state).Command("Clean up", "cleanup", selection);
+
+        Assert.Equal(needsName ? ["g"] : [], form.NamesToType?.Invoke(form.Initial) ?? []);
+        Assert.Equal(needsName, new Offers(Visitor).For(failure)!.IsDangerous);
+    }
+
+    [Fact]
+    public async Task The_way_out_of_a_failed_stop_needs_a_typed_name()
+    {
+        await BeginAsync();
+        var way = new WayOut(WayOutKind.CleanUp, Message.Verbatim(""), "") { Resource = "a", IsDangerous = true };
+        ChangeForm? opened = null;
+        Services.GetRequiredService<DialogService>().OnOpen += (_, _, parameters, _) =>
+            opened = (ChangeForm?)((Dictionary<string, object?>)parameters[nameof(Parts.Guarded.Parameters)]!)["Form"];
+
+        _ = new Offers(Visitor).For(way)!.Open();
+
+        Assert.Equal(["a"], opened!.NamesToType!(opened.Initial));
     }
 
     [Theory]

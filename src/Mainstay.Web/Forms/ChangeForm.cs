@@ -15,6 +15,11 @@ public sealed record FormSection(string Title)
 /// <param name="Lines">The details, such as the nodes in their order.</param>
 public sealed record ChangeOutline(string Result, params IReadOnlyList<string> Lines);
 
+/// <summary>Data that a change can lose.</summary>
+/// <param name="Warning">What is lost.</param>
+/// <param name="NamesToType">The names that the user has to type.</param>
+public sealed record DataRisk(string Warning, Func<FormValues, IEnumerable<string>> NamesToType);
+
 /// <summary>
 /// What is asked of a person, and the change that the answers mean. All changes go through one dialog, which previews them.
 /// </summary>
@@ -53,6 +58,9 @@ public sealed record ChangeForm(string Title, Func<FormValues, IEnumerable<FormF
 
     /// <summary>For an act that loses data or can corrupt it: the names that the user has to type. The dialog is red.</summary>
     public Func<FormValues, IEnumerable<string>>? NamesToType { get; init; }
+
+    /// <summary>For an act that loses data only with "Continue anyway".</summary>
+    public DataRisk? RiskOfForce { get; init; }
 
     /// <summary>Describes the change if its preview has no plan.</summary>
     public Func<FormValues, ChangeOutline>? Outline { get; init; }
@@ -129,6 +137,10 @@ public sealed record ChangeForm(string Title, Func<FormValues, IEnumerable<FormF
             Act = words.T("Save the definitions"),
         }.With(("text", text));
     }
+
+    /// <summary>The same as an act that can lose data, unless the risk is null.</summary>
+    public ChangeForm Risking(DataRisk? risk) =>
+        risk is null ? this : this with { IsDangerous = true, Warning = risk.Warning, NamesToType = risk.NamesToType };
 
     /// <summary>The same with further first values; a missing one is left out.</summary>
     public ChangeForm With(params IEnumerable<(string Name, string? Value)> values) => this with { Initial = Initial.Copy().With(values) };

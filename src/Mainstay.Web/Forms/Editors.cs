@@ -37,6 +37,16 @@ public sealed class Editors(ApiClient api, Words words, ClusterView state, Colle
         return (await ContainersAsync()).Clone(clone) with { Basis = _basis };
     }
 
+    /// <exception cref="ApiException">The resource has no parameter of its own.</exception>
+    public async Task<ChangeForm> KeepSecretAsync(ResourceView resource)
+    {
+        var parameters = resource.Kind == "fence-device"
+            ? (await ReadAsync<FenceDeviceDefinition>(DefinitionKind.FenceDevice, resource.Id)).Parameters
+            : (await ReadAsync<ResourceDefinition>(DefinitionKind.Resource, resource.Id)).Parameters;
+        if (parameters is not { Count: > 0 }) throw new ApiException(ApiCodes.InvalidRequest, words.T("It has no parameter of its own."));
+        return new ResourceForms(words, state).KeepSecret(resource.Id, [.. parameters.Keys]);
+    }
+
     /// <summary>The form of an existing object.</summary>
     public async Task<ChangeForm> EditAsync(DefinitionKind kind, string id) =>
         (await FormOfAsync(kind, id)) with { Basis = _basis, Act = words.T("Save {0}", id) };

@@ -11,8 +11,11 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
     {
         var lacksOnlyRemote = State.Health?.Fencing.Where(node => node.Means.Count == 0).ToList() is [_, ..] uncovered
             && !uncovered.Exists(node => Members.Exists(member => member.Name == node.Node));
-        var canGuide = Members.TrueForAll(node => node.State == "online") && !lacksOnlyRemote;
-        return canGuide ? new GuidedForms(Words, State).SetUpFencing() : DeviceByHand();
+        var absent = Members.Where(node => node.State != "online").Select(node => node.Name).ToList();
+        if (absent.Count == 0) return lacksOnlyRemote ? DeviceByHand() : new GuidedForms(Words, State).SetUpFencing();
+        var form = DeviceByHand();
+        var reason = T("The wizard for fencing needs all members online. The new device may fence {0} at once.", Words.Names(absent));
+        return form with { Introduction = $"{reason} {form.Introduction}" };
     }
 
     /// <summary><c>stonith create</c>, for what <c>fencing setup</c> does not cover.</summary>
@@ -34,6 +37,8 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
             Act = T("Add a device"),
             Agent = values => values.Word("device"),
             Test = values => ChangeStep.Of("stonith test", [values.Word("id"), .. Targets(values).Select(one => one.Split(':')[0])]),
+            Next = (values, now) =>
+                PasswordsOf(values) is [_, ..] names ? new ResourceForms(Words, now).KeepSecret(values.Word("id"), names) : null,
             FileName = "fencing.crm",
         }.With(("targets", string.Join(' ', NodeNames)));
     }
@@ -119,6 +124,13 @@ public sealed class FencingForms(Words words, ClusterView state) : FormKit(words
         IsDangerous = true,
         NamesToType = values => [values["node"]],
     };
+
+    private static List<string> PasswordsOf(FormValues values) =>
+    [
+        .. (values.Agent?.Parameters ?? [])
+            .Where(setting => setting.IsSecret && values[FormValues.Parameter + setting.Name].Length > 0)
+            .Select(setting => setting.Name),
+    ];
 
     private static IEnumerable<string> DiskPairs(FormValues values) => values.Names("disks").Select(disk => "device=" + disk);
 

@@ -28,6 +28,9 @@ public sealed class GuidedForms(Words words, ClusterView state) : FormKit(words,
         {
             Initial = new FormValues().WithNames("nodes", [State.Node]).With(("watchdogs", "true")),
             Introduction = T("Every host needs the package and a running node agent. The cluster gets safe defaults, and starts at boot."),
+            RiskOfForce = new(
+                T("This stops any cluster that these hosts belong to, with its services, and replaces its configuration."),
+                values => values.Rows("nodes").Select(node => node.Word("name"))),
             Next = (_, now) => NextOnFirstDay(now),
         };
     }
@@ -85,7 +88,7 @@ public sealed class GuidedForms(Words words, ClusterView state) : FormKit(words,
         {
             Introduction = T("Keeps a service of systemd, such as a web server, running on one node. Install it on all nodes first."),
             Act = T("Protect the service"),
-            Next = (_, now) => new RoutineForms(Words, now).FailoverDrill(),
+            Next = (_, now) => NotifyBefore(now, later => new RoutineForms(Words, later).FailoverDrill()),
         };
     }
 
@@ -168,6 +171,13 @@ public sealed class GuidedForms(Words words, ClusterView state) : FormKit(words,
         var forms = new GuidedForms(Words, now);
         var canFence = now.Health?.Fencing is { Count: > 0 } nodes && nodes.All(node => node.Means.Count > 0);
         if (!canFence) return forms.SetUpFencing();
-        return now.Resources.All(resource => resource.Kind == "fence-device") ? forms.Protect() : null;
+        return now.Resources.All(resource => resource.Kind == "fence-device") ? forms.Protect() : NotifyBefore(now, _ => null);
+    }
+
+    /// <summary>A notification and its test if the cluster tells nobody, and then another step.</summary>
+    private ChangeForm? NotifyBefore(ClusterView now, Func<ClusterView, ChangeForm?> then)
+    {
+        var tellsNobody = now.Health?.Findings.Any(finding => finding is { Code: "tells-nobody", Accepted: null }) == true;
+        return tellsNobody ? NotificationForms.Add(Words, then) : then(now);
     }
 }

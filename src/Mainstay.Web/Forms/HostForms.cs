@@ -24,6 +24,9 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
         Outline = values => new(
             T("{0} will join the cluster, and services may move to it.", values.Word("id")),
             DescribeLinks(NodeOf(values, "id"))),
+        RiskOfForce = new(
+            T("If the host belongs to another cluster, this stops its services there, and replaces its configuration."),
+            values => [values.Word("id")]),
         Next = (values, now) => now.Health?.Fencing.Any(node => node.Node == values.Word("id") && node.Means.Count == 0) == true
             ? new GuidedForms(Words, now).SetUpFencing()
             : null,
@@ -213,10 +216,10 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
         };
     }
 
-    private string DescribeLinks(string[] node) => node.Length switch
+    private string DescribeLinks(string[] node) => node switch
     {
-        1 => T("{0} has no spare link.", node[0]),
-        2 => T("{0} has one link at {1}, and no spare link.", node[0], node[1]),
+        [var name, var address] when address != name => T("{0} has one link at {1}, and no spare link.", name, address),
+        [_] or [_, _] => T("{0} has no spare link.", node[0]),
         _ => T("{0} has the links {1}.", node[0], Words.Names(node[1..], shownMax: 8)),
     };
 

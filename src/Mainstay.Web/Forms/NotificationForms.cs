@@ -6,7 +6,9 @@ public static class NotificationForms
     private static readonly string[] s_secrets = ["password", "secret"];
 
     /// <summary>Adds a destination.</summary>
-    public static ChangeForm Add(Words words) => new ChangeForm(
+    /// <param name="words">The visitor's language.</param>
+    /// <param name="afterTest">The step of a set-up that follows the test.</param>
+    public static ChangeForm Add(Words words, Func<ClusterView, ChangeForm?>? afterTest = null) => new ChangeForm(
         words.T("Add a notification"),
         values => FieldsOf(words, values),
         values =>
@@ -19,7 +21,7 @@ public static class NotificationForms
         })
     {
         Scope = ApiScopes.Hosts,
-        Next = (values, _) => Test(words, values.Optional("name") ?? values["kind"]),
+        Next = (values, _) => Test(words, values.Optional("name") ?? values["kind"]) with { Next = (_, now) => afterTest?.Invoke(now) },
         Introduction = words.T("The cluster reports each incident and its end, and a service that is down or at risk."),
         Outline = _ => new(words.T("All nodes will store the destination. Send a test afterwards.")),
     }.With(("kind", "mail"));

@@ -57,7 +57,7 @@ public sealed partial class Offers
         { Kind: WayOutKind.AddDevice } => AddDevice(),
         { Kind: WayOutKind.ConfirmOff, Node: { } node } => ConfirmOff(node),
         { Kind: WayOutKind.ContinueWithoutQuorum } => ContinueWithoutQuorum(),
-        { Kind: WayOutKind.CleanUp, Resource: { } resource } => CleanUp(resource),
+        { Kind: WayOutKind.CleanUp, Resource: { } resource } => CleanUp(resource, way.IsDangerous),
         { Kind: WayOutKind.Explain, Resource: { } resource } => Explain("resources", resource),
         { Kind: WayOutKind.Explain, Node: { } node } => Explain("nodes", node),
         _ => State.Health?.Findings.Where(finding => finding.Command == way.Command).Select(For).FirstOrDefault(),
@@ -104,6 +104,7 @@ public sealed partial class Offers
             { Command: "resource clear" } => (T("Clear moves"), ApiScopes.Operate),
             { Arguments: [.., "maintenance-mode=false" or "maintenance="] } => (T("End maintenance"), ApiScopes.Configure),
             { Arguments: ["stop-all-resources=false"] } => (T("Start the services"), ApiScopes.Configure),
+            { Arguments: ["migration-threshold=3", ..] } => (T("Set a failure threshold"), ApiScopes.Configure),
             _ => (T("Correct the setting"), ApiScopes.Configure),
         };
         if (step.Command is "database status" or "cluster verify") return Query(text, subject, scope, step);

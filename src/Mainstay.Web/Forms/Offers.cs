@@ -108,6 +108,12 @@ public sealed partial class Offers(Visitor visitor)
             yield return Editor(T("Make a copy"), id, editors => editors.NewResourceAsync(id));
         }
 
+        if (resource.Kind is "primitive" or "fence-device")
+        {
+            var secret = Editor(T("Keep a value as a secret"), id, editors => editors.KeepSecretAsync(resource));
+            yield return secret with { Scope = ApiScopes.Hosts };
+        }
+
         yield return Form(T("Rename"), id, ApiScopes.Hosts, Resources.Rename(resource));
         if (resource is { Kind: "group", Parent: null }) yield return Dissolve(T("Ungroup"));
         if (resource.Kind is "clone" or "promotable") yield return Dissolve(T("Unclone"));
@@ -141,27 +147,11 @@ public sealed partial class Offers(Visitor visitor)
         }
     }
 
-    private Offer CleanUp(string resource)
+    private Offer CleanUp(string resource, bool followsFailedStop = false)
     {
         var form = ChangeForm.Of($"{T("Clean up")}: {resource}", ChangeStep.Of("resource cleanup", resource));
-        if (HasFailedStop(resource))
-        {
-            var warning = T("A stop of {0} has failed. Stop it by hand first, or it can run twice.", resource);
-            form = form with { IsDangerous = true, Warning = warning };
-        }
-
-        return Form(T("Clean up"), resource, ApiScopes.Operate, form);
-    }
-
-    private bool HasFailedStop(string resource)
-    {
-        var stops = State.Health?.Findings.Where(IsFailedStop).Select(finding => finding.Resource).ToList() ?? [];
-        if (stops.Count == 0) return false;
-        var tree = new ResourceTree(State.Resources);
-        return tree.Find(resource) is { } found && tree.PrimitivesOf(found).Any(part => stops.Contains(part.Id));
-
-        static bool IsFailedStop(HealthFinding finding) =>
-            finding is { Code: "operation-failed", Subject: { } key } && key.EndsWith("_stop_0", StringComparison.Ordinal);
+        var risk = followsFailedStop ? Resources.RiskOfSecondCopy([resource]) : Resources.RiskOfCleanUp([resource]);
+        return Form(T("Clean up"), resource, ApiScopes.Operate, form.Risking(risk));
     }
 
     private Offer TestDevice(string device) =>

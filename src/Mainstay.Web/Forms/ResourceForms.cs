@@ -1,3 +1,5 @@
+using Mainstay.Web.Summaries;
+
 namespace Mainstay.Web.Forms;
 
 /// <summary>Moving, banning, renaming and deleting resources.</summary>
@@ -72,12 +74,44 @@ public sealed class ResourceForms(Words words, ClusterView state) : FormKit(word
     public ChangeForm Command(string title, string verb, IReadOnlyList<ResourceView> resources)
     {
         var steps = resources.Select(resource => ChangeStep.Of($"{GroupOf(resource)} {verb}", resource.Id));
-        return ChangeForm.Of($"{title}: {Words.Names(resources.Select(resource => resource.Id))}", [.. steps]) with
+        var ids = resources.Select(resource => resource.Id).ToList();
+        var form = ChangeForm.Of($"{title}: {Words.Names(ids)}", [.. steps]) with
         {
             IsDangerous = verb is "delete" or "disable",
             CanCollect = verb is "enable" or "disable" or "manage" or "unmanage" or "clear",
         };
+        return verb == "cleanup" ? form.Risking(RiskOfCleanUp(ids)) : form;
     }
+
+    /// <summary>The risk of forgetting a failed stop; null if none of the resources has one.</summary>
+    public DataRisk? RiskOfCleanUp(IEnumerable<string> resources)
+    {
+        var stops = State.Health?.Findings.Where(IsFailedStop).Select(finding => finding.Resource).ToList() ?? [];
+        if (stops.Count == 0) return null;
+        var tree = new ResourceTree(State.Resources);
+        var unstopped = resources.Where(HasFailedStop).ToList();
+        return unstopped.Count == 0 ? null : RiskOfSecondCopy(unstopped);
+
+        bool HasFailedStop(string id) => tree.Find(id) is { } found && tree.PrimitivesOf(found).Any(part => stops.Contains(part.Id));
+
+        static bool IsFailedStop(HealthFinding finding) =>
+            finding is { Code: "operation-failed", Subject: { } key } && key.EndsWith("_stop_0", StringComparison.Ordinal);
+    }
+
+    public DataRisk RiskOfSecondCopy(IReadOnlyList<string> unstopped) =>
+        new(T("A stop of {0} has failed. Stop it by hand first, or it can run twice.", Words.Names(unstopped)), _ => unstopped);
+
+    /// <summary>Moves the value of a parameter out of the configuration.</summary>
+    public ChangeForm KeepSecret(string resource, IReadOnlyList<string> parameters) => new ChangeForm(
+        $"{T("Keep a value as a secret")}: {resource}",
+        _ => [new("parameter", T("Parameter"), IsRequired: true) { Choices = parameters }],
+        values => ChangeForm.Step("cibsecret", "stash", resource, values["parameter"]))
+    {
+        Scope = ApiScopes.Hosts,
+        Introduction = T("The value moves from the configuration to a file on each member, which only root can read."),
+        Warning = T("The resource may restart. Earlier versions of the configuration still have the value."),
+        Outline = values => new(T("The configuration will no longer have the value of {0}.", values["parameter"])),
+    }.With(("parameter", parameters is [var first, ..] ? first : null));
 
     public ChangeForm Delete(IReadOnlyList<ResourceView> resources)
     {

@@ -78,9 +78,16 @@ public sealed partial class ChangeDialog
         || _preview!.Safety is { Risks.Count: > 0 } or { Deletions.Count: > 0 }
         || Judge.OfChange().Tone == "error";
 
-    private List<string> NamesToType => [.. Form.NamesToType?.Invoke(_values) ?? []];
+    private List<string> NamesToType => [.. ChosenForm.NamesToType?.Invoke(_values) ?? []];
+
+    private ChangeForm ChosenForm => _isForced ? Form.Risking(Form.RiskOfForce) : Form;
+
+    // A guided command has no preview, and its plan can also be approved outside this dialog.
+    private bool AsksNamesInForm => Form.IsGuided && NamesToType.Count > 0;
 
     private bool AreNamesTyped => WordsOf(_typed).SetEquals(WordsOf(string.Join(' ', NamesToType)));
+
+    private string TypingLabel => T("Type {0} to confirm", string.Join(' ', NamesToType));
 
     private string ActText => Form.Act ?? (Form.IsWizard ? T("Create {0}", _values.Word("id")) : Form.Title);
 
@@ -145,6 +152,7 @@ public sealed partial class ChangeDialog
     {
         if (Form.IsGuided)
         {
+            if (AsksNamesInForm && !AreNamesTyped) return;
             await StartAsync(Form.Change(_values) with { Interactive = true, Force = _isForced });
             return;
         }
@@ -323,6 +331,9 @@ public sealed partial class ChangeDialog
     {
         _progress = new PlanProgress();
         Follow(await Api.PostAsync<ChangeRequest, TaskView>("/tasks", change));
+
+        // The names confirm one attempt.
+        _typed = "";
     }
 
     private void Follow(TaskView task)
