@@ -23,13 +23,16 @@ public sealed class QuorumRecovery(HostSession session)
     public void CheckExpected(uint votes) => CheckExpected(Read(), votes);
 
     /// <summary>Sets the expected votes. The cluster then fences the missing nodes.</summary>
+    /// <param name="votes">The new number.</param>
+    /// <param name="switchesOff">Whether to switch the lost nodes off first, if the change gives quorum.</param>
     /// <exception cref="CommandFailure">The change is refused, or has not had its effect.</exception>
-    public void SetExpected(uint votes)
+    public void SetExpected(uint votes, bool switchesOff = false)
     {
         var before = Read();
         CheckExpected(before, votes);
         if (before.GetsQuorumBy(votes))
         {
+            if (switchesOff) LostNodePower.SwitchOff(session);
             GainQuorum(before, votes);
             session.Emit(Report.Warning(
                 "expected-votes-lowered",

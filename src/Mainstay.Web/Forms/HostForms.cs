@@ -199,7 +199,9 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
         }
 
         var confirms = ring.IsWaitingForAll || ring.Voters.Any(voter => voter.IsDevice);
-        var step = confirms ? ChangeStep.Of("quorum unblock").With("yes") : ChangeStep.Of("quorum expected-votes", $"{ring.Votes}");
+        var step = confirms
+            ? ChangeStep.Of("quorum unblock").With("yes")
+            : ChangeStep.Of("quorum expected-votes", $"{ring.Votes}").With("switch-off");
         var absent = Words.Names(missing, shownMax: int.MaxValue);
         var fences = !confirms && State.Nodes.Any(node => node.State == "unclean");
         return ChangeForm.Dangerous(T("Continue with {0} alone", Words.Names(present)), [step]) with
@@ -210,7 +212,7 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
                 T("{0} will get quorum without {1}.", Words.Names(present), absent),
                 T("Check the power of {0} first. A node that does not answer may still run.", absent),
                 fences
-                    ? T("The cluster then tries to fence the lost nodes, and starts the services if that succeeds.")
+                    ? T("The cluster then tries to switch the lost nodes off, and starts the services if that succeeds.")
                     : T("Nobody will switch the missing nodes off. The cluster may start the services at once."),
                 T("Keep the missing nodes off until they can reach {0} again.", State.Node)),
         };

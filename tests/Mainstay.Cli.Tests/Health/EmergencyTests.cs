@@ -51,7 +51,8 @@ public sealed class EmergencyTests
         var emergency = _cluster.Check().Emergency!;
 
         Assert.Equal("This partition has no quorum, because it cannot reach n2 and n3.", emergency.Cause.Text);
-        Assert.Equal("mainstay quorum expected-votes 1", Assert.Single(emergency.WaysOut, way => way.IsDangerous).Command);
+        var dangerous = Assert.Single(emergency.WaysOut, way => way.IsDangerous);
+        Assert.Equal("mainstay quorum expected-votes 1 --switch-off", dangerous.Command);
     }
 
     [Fact]

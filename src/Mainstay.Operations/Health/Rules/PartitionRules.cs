@@ -137,7 +137,9 @@ internal sealed class PartitionRules(ClusterFacts cluster, IReadOnlyList<Outside
         // A partition that has enough votes and still no quorum waits for all nodes.
         var present = votes.Members.Values.Sum();
         var needsUnblock = cluster.HasQuorumDevice || present >= votes.Needed;
-        return needsUnblock ? "mainstay quorum unblock" : $"mainstay quorum expected-votes {present}";
+        if (needsUnblock) return "mainstay quorum unblock";
+        var option = LostNodePower.Switchable(cluster).Count > 0 ? " --switch-off" : "";
+        return $"mainstay quorum expected-votes {present}{option}";
     }
 
     private HealthFinding NoQuorum()

@@ -50,7 +50,7 @@ internal static class QuorumDeclarations
     private static CommandOption IgnoreOtherSide =>
         Flag("force", "Go on although a missing node runs the cluster, or the arbiter has given it the vote.");
 
-    private static PcsCommand ExpectedVotes => new("quorum expected-votes", "VOTES", QuorumWaysOut.ExpectedVotes)
+    private static PcsCommand ExpectedVotes => new("quorum expected-votes", "VOTES [--switch-off]", QuorumWaysOut.ExpectedVotes)
     {
         Summary = "Change the number of votes that the running cluster expects",
         Permission = CommandPermission.Hosts,
@@ -63,8 +63,10 @@ internal static class QuorumDeclarations
 
             Make sure that the missing nodes are off. If they still run behind a broken network, both sides can have
             quorum and fence each other or corrupt shared data. The command refuses if it knows that they run.
+
+            The cluster fences by a reboot, which switches a node on. Give `--switch-off`, so that they stay off.
             """,
-        Options = [IgnoreOtherSide],
+        Options = [IgnoreOtherSide, Flag("switch-off", "First switch the lost nodes off with their fence devices.")],
         Examples = [new("quorum expected-votes 1")],
     };
 

@@ -10,7 +10,7 @@ internal static class QuorumWaysOut
     public static int ExpectedVotes(PcsSession session, IReadOnlyList<string> args)
     {
         var votes = ReadVotes(session, args);
-        new QuorumRecovery(session.Hosts).SetExpected(votes);
+        new QuorumRecovery(session.Hosts).SetExpected(votes, switchesOff: session.Options.Has("switch-off"));
         return 0;
     }
 
