@@ -21,7 +21,7 @@ internal sealed class PcsOptions
         "off", "overwrite", "promoted", "quiet", "safe", "show-secrets", "simulate", "skip-offline", "start", "strict", "version", "watch",
         "without-watchdog", "yes",
         "fence", "reboot", "return",
-        "accept-data-loss", "accept-unsafe-tables", "discard", "no-auto-rebuild", "confirm-stopped",
+        "accept-data-loss", "accept-unsafe-tables", "discard", "no-auto-rebuild", "confirm-stopped", "switch-off",
         "ask-password", "drill", "no-ssh", "preview",
     ];
 
