@@ -1,5 +1,4 @@
 using Mainstay.Web.Parts;
-using Mainstay.Web.Summaries;
 
 namespace Mainstay.Web.Forms;
 
