@@ -1,6 +1,5 @@
 using Mainstay.Hosts;
 using Mainstay.Operations.Notifications;
-using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Notifications;
 
