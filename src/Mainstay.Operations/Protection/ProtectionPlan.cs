@@ -1,7 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Hosts.Setup;
-using Mainstay.Operations.Guided;
+using Mainstay.Operations.Resources;
 
 namespace Mainstay.Operations.Protection;
 

@@ -1,7 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Hosts.Setup;
-using Mainstay.Operations.Guided;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Resources;
 using ProtectedUnits = Mainstay.Cib.ProtectedUnits;

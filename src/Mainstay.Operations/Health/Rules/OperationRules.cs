@@ -1,7 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Operations.Failover;
-using Mainstay.Operations.Guided;
+using Mainstay.Operations.Resources;
 using Mainstay.Scheduler;
 using static Mainstay.Api.HealthSeverity;
 using CibBoolean = Mainstay.Cib.CibBoolean;

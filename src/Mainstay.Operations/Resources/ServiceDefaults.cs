@@ -1,6 +1,6 @@
 using System.Xml.Linq;
 
-namespace Mainstay.Operations.Guided;
+namespace Mainstay.Operations.Resources;
 
 /// <summary>The meta attributes that suit most services.</summary>
 internal static class ServiceDefaults
