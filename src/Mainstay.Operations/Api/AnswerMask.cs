@@ -1,7 +1,6 @@
 using System.Buffers;
 using System.Text;
 using System.Text.Json;
-using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib.Secrets;
 using Mainstay.Operations.Local;
@@ -15,9 +14,8 @@ namespace Mainstay.Operations.Api;
 /// </summary>
 public sealed class AnswerMask(ApiSession session, WorkOrder order)
 {
-    private const int PlainWordLengthMax = 14;
     private readonly SecretMask _known = new();
-    private Masks? _masks;
+    private TextMasks? _masks;
     private string? _version;
 
     /// <summary>An answer in one line.</summary>
@@ -37,59 +35,10 @@ public sealed class AnswerMask(ApiSession session, WorkOrder order)
         using var document = JsonDocument.Parse(json);
         var buffer = new ArrayBufferWriter<byte>(json.Length);
         using var writer = new Utf8JsonWriter(buffer);
-        Copy(document.RootElement, writer, HiderOf(document.RootElement, _masks));
+        Copy(document.RootElement, writer, _masks.HiderOf(document.RootElement));
         writer.Flush();
         return Encoding.UTF8.GetString(buffer.WrittenSpan);
     }
-
-    /// <summary>Masks the texts that are made from some answers, as the API would mask those answers.</summary>
-    internal static Func<string, string> ForTextsFrom(XDocument cib, IEnumerable<string> answersAsJson)
-    {
-        var known = new SecretMask();
-        known.Learn(cib);
-        using var document = JsonDocument.Parse($"[{string.Join(',', answersAsJson)}]");
-        return HiderOf(document.RootElement, MasksOf(known, cib));
-    }
-
-    private static Func<string, string> HiderOf(JsonElement answer, Masks masks)
-    {
-        // A sentence around a quote may drop its full stop.
-        var quotes = QuotesIn(answer).SelectMany(quote => new[] { quote, quote.TrimEnd('.') }).Distinct(StringComparer.Ordinal)
-            .Select(quote => (Original: quote, Shown: masks.ForQuotes.ApplyToReason(quote)))
-            .Where(quote => quote.Shown != quote.Original)
-            .OrderByDescending(quote => quote.Original.Length)
-            .ToList();
-        return text =>
-        {
-            foreach (var (original, shown) in quotes) text = text.Replace(original, shown, StringComparison.Ordinal);
-            return masks.ForAllTexts.Apply(text);
-        };
-    }
-
-    private static Masks MasksOf(SecretMask known, XDocument? cib)
-    {
-        // A password such as 'node1' or 'started' is also a name or a state. A mask would spoil those, and betray it.
-        var naming = cib?.Descendants().Attributes().Where(part => part.Name.LocalName is "id" or "uname" or "type");
-        var names = string.Join('\n', naming?.Select(attribute => attribute.Value) ?? []);
-        var unique = known.Only(value => !IsPlainWordOrNumber(value) && !names.Contains(value, StringComparison.Ordinal));
-        return new Masks(ForQuotes: known, ForAllTexts: unique);
-    }
-
-    /// <summary>The sentences from outside Mainstay in an answer's messages. A single word is a name.</summary>
-    private static IEnumerable<string> QuotesIn(JsonElement element)
-    {
-        if (element.ValueKind == JsonValueKind.Array) return element.EnumerateArray().SelectMany(QuotesIn);
-        if (element.ValueKind != JsonValueKind.Object) return [];
-        if (TextOf(element, "code") == Message.VerbatimCode && TextOf(element, "text") is { } text)
-        {
-            return text.Contains(' ', StringComparison.Ordinal) ? [text] : [];
-        }
-
-        return element.EnumerateObject().SelectMany(member => QuotesIn(member.Value));
-    }
-
-    private static string? TextOf(JsonElement element, string member) =>
-        element.TryGetProperty(member, out var value) ? value.ToString() : null;
 
     private static void Copy(JsonElement element, Utf8JsonWriter writer, Func<string, string> hide)
     {
@@ -119,13 +68,6 @@ public sealed class AnswerMask(ApiSession session, WorkOrder order)
         }
     }
 
-    private static bool IsPlainWordOrNumber(string value)
-    {
-        var isWord = value.Skip(1).All(letter => char.IsAsciiLetterLower(letter) || letter is '-' or '_');
-        var isNumber = value.All(letter => char.IsAsciiDigit(letter) || letter == '.');
-        return value.Length <= PlainWordLengthMax && (isWord || isNumber || value.All(char.IsAsciiLetterUpper));
-    }
-
     private bool IsExempt(object? answer) => answer switch
     {
         // Clients write definitions back. Those are made from a masked CIB, and only its masks can be restored.
@@ -139,7 +81,7 @@ public sealed class AnswerMask(ApiSession session, WorkOrder order)
         _ => false,
     };
 
-    private Masks Learn()
+    private TextMasks Learn()
     {
         // The copy on the disk is complete under access control lists, and can be read while the manager hangs.
         var cib = session.Source is CibFileSource file ? file.Load().Document?.Xml : session.Stored?.Xml;
@@ -149,8 +91,6 @@ public sealed class AnswerMask(ApiSession session, WorkOrder order)
         var request = ContractJson.Write(order with { User = "", Scopes = [] });
         var unnamed = _known.Only(
             value => !request.Contains(JsonEncodedText.Encode(value).Value, StringComparison.Ordinal));
-        return MasksOf(unnamed, cib);
+        return TextMasks.Of(unnamed, cib);
     }
-
-    private sealed record Masks(SecretMask ForQuotes, SecretMask ForAllTexts);
 }

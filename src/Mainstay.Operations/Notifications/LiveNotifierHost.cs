@@ -3,7 +3,6 @@ using Mainstay.Api;
 using Mainstay.Client;
 using Mainstay.Hosts.Calls;
 using Mainstay.Incidents;
-using Mainstay.Operations.Api;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
@@ -121,7 +120,7 @@ public sealed class LiveNotifierHost : INotifierHost
     internal static Func<string, string> MaskOf(XDocument cib, ClusterNews news)
     {
         var incidents = new IncidentList(Cluster: "", Node: "", Since: 0, news.Incidents, Reports: []);
-        return AnswerMask.ForTextsFrom(cib, [ContractJson.Write(incidents), ContractJson.Write(news.Health)]);
+        return TextMasks.ForTextsFrom(cib, [ContractJson.Write(incidents), ContractJson.Write(news.Health)]);
     }
 
     private static T? TryAsk<T>(Func<T> ask)
