@@ -29,6 +29,7 @@ HEALTH_PAUSE_SECONDS = 4
 REMEDIES = {
     "operation-failed": "pcs resource cleanup",
     "fence-device-fails": "mainstay health check-devices",
+    "last-fencing-failed": "mainstay stonith history cleanup",
     "node-quarantined": "mainstay stonith history cleanup",
     "node-fails-often": "mainstay stonith history cleanup",
 }

@@ -161,7 +161,7 @@ public sealed partial class Offers
         { Code: "fence-device-fails", Resource: { } device } => TestDevice(device),
         { Code: "fencing-unknown" } => Query(T("Check the devices"), null, ApiScopes.Fence, ChangeStep.Of("health check-devices")),
         { Code: "fencing-unproven" } when HasUnprovenMember() => Drill(node: null),
-        { Code: "fencing-proof-old" or "drill-failed" } => Drill(finding.Node),
+        { Code: "fencing-proof-old" or "drill-failed" or "last-fencing-failed" } => Drill(finding.Node),
         { Code: "fencing-unproven" or "node-fails-often" } => Visit(T("Show the fencing"), "fencing"),
         _ => null,
     };

@@ -272,6 +272,29 @@ public sealed class VerdictTests
     }
 
     [Fact]
+    public void A_failed_fencing_leaves_the_survival_unknown_until_a_device_succeeds()
+    {
+        var failure = new Client.FencingEvent
+        {
+            Id = "1",
+            Target = "n1",
+            Action = "reboot",
+            Origin = "n2",
+            Client = "mainstay-manager",
+            State = "failed",
+            Device = "power",
+            Completed = 10,
+        };
+        _cluster.Fencing.AddRange([failure, failure with { State = "success", Device = null, Delegate = "a human", Completed = 20 }]);
+        Assert.Equal(Unknown, Web.Survives.Answer);
+        Assert.Equal("mainstay drill n1", _cluster.Check().Findings[0].Command);
+
+        _cluster.Fencing.Add(failure with { State = "success", Completed = 30 });
+
+        Assert.Equal(Yes, Web.Survives.Answer);
+    }
+
+    [Fact]
     public void A_doubt_about_one_service_spares_another_unless_that_needs_it()
     {
         AddRunningCopyOfWeb("mail");

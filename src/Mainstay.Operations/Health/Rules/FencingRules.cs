@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Client;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
@@ -65,7 +66,7 @@ internal sealed class FencingRules
             return [Finding("fencing-off", Warning, summary, "mainstay property set stonith-enabled=true")];
         }
 
-        return [.. FailedFencing(), .. MissingMeans(), .. FailedChecks(), .. Doubts()];
+        return [.. FailedFencing(), .. MissingMeans(), .. FailedChecks(), .. EarlierFailures(), .. Doubts()];
     }
 
     private static HealthFinding Finding(string code, HealthSeverity severity, Message summary, string command) =>
@@ -73,7 +74,7 @@ internal sealed class FencingRules
 
     private NodeFencingView ViewOf(ClusterNode node, FencingPath path)
     {
-        var isKnown = !path.CanBeFenced || (_isInspected && path.Doubts.Count == 0);
+        var isKnown = !path.CanBeFenced || (_isInspected && path.Doubts.Count == 0 && UnansweredFailure(node, path) is null);
         var proof = FencingProof.Read(_cluster.Cib, _cluster.Means, node.Name);
         return new NodeFencingView(node.Name, isKnown ? path.CanBeFenced : null, path.Means, proof.PassedAt * 1000);
     }
@@ -85,6 +86,40 @@ internal sealed class FencingRules
             var command = HealthRules.Command("mainstay stonith history show", problem.Node);
             var finding = Finding("fencing-fails", Critical, ProblemMessages.Describe(problem), command);
             yield return finding with { Node = problem.Node, Subject = problem.Action };
+        }
+    }
+
+    /// <summary>
+    /// The last real fencing of a node, if one of its present devices has failed it. A device can pass every check and still refuse to
+    /// switch, and a person's confirmation says nothing about the device.
+    /// </summary>
+    private FencingEvent? UnansweredFailure(ClusterNode node, FencingPath path)
+    {
+        var ended = _cluster.Fencing.Where(entry => entry.Target == node.Name && entry.Action != "on").ToList();
+        var failure = ended.Where(entry => entry.State == "failed" && path.Means.Contains(entry.Device, StringComparer.Ordinal))
+            .MaxBy(entry => entry.Completed);
+        if (failure is null) return null;
+        var isAnswered = ended.Exists(entry => entry is { State: "success", Device: not null } && entry.Completed >= failure.Completed);
+        return isAnswered ? null : failure;
+    }
+
+    private IEnumerable<HealthFinding> EarlierFailures()
+    {
+        foreach (var (node, path) in _paths.Where(entry => !entry.Node.Unclean))
+        {
+            if (UnansweredFailure(node, path) is not { } failure) continue;
+            var summary = Message.Of(
+                "health-last-fencing-failed",
+                $"The last fencing of {node:node} by {failure.Device:device} has failed, so it is unknown whether the next would work.");
+            var forget = HealthRules.Command("mainstay stonith history cleanup", node.Name);
+            var advice = Message.Of(
+                "health-last-fencing-advice", $"A drill proves the repair. To trust the device without one, run '{forget:command}'.");
+            yield return Finding("last-fencing-failed", Unknown, summary, HealthRules.Command("mainstay drill", node.Name)) with
+            {
+                Node = node.Name,
+                Evidence = [advice],
+                Since = failure.Completed * 1000,
+            };
         }
     }
 
