@@ -1,7 +1,9 @@
+using Mainstay.Cib;
 using Mainstay.Client;
 using Mainstay.Operations.Fencing;
-using Mainstay.Operations.Health;
 using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Local;
+using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Quorum;
 
@@ -12,18 +14,20 @@ namespace Mainstay.Operations.Quorum;
 internal static class LostNodePower
 {
     /// <summary>The lost nodes that a device could switch on. A node that has left in order is not fenced.</summary>
-    public static List<string> Switchable(ClusterFacts cluster) =>
+    public static List<string> Switchable(ClusterState state, FencingMeans means) =>
     [
-        .. from node in cluster.State.Nodes
+        .. from node in state.Nodes
            where node is { Unclean: true, Online: false, IsRemoteOrGuest: false }
-           where cluster.Means.Devices.Any(device => device.IsMeans && device.Covers(node.Name) != false)
+           where means.Devices.Any(device => device.IsMeans && device.Covers(node.Name) != false)
            select node.Name,
     ];
 
     /// <summary>A failure is only a warning, because the cluster starts nothing until it has fenced that node.</summary>
     public static void SwitchOff(HostSession session)
     {
-        var nodes = Switchable(ClusterFacts.ReadLive(session.Context, isBrief: true));
+        var now = session.Context.Now.ToUnixTimeSeconds();
+        var cib = CibUpgrade.UpgradeInPlace(new ManagerReading(session.Context, isBrief: true).ParseCib()).Document;
+        var nodes = Switchable(Planner.ReadState(cib, new PlannerOptions { Now = now }), new FencingMeans(cib, now));
         foreach (var report in Peers.All(nodes, node => SwitchOff(session.Context, node))) session.Emit(report);
     }
 

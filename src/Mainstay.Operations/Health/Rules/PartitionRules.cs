@@ -138,7 +138,7 @@ internal sealed class PartitionRules(ClusterFacts cluster, IReadOnlyList<Outside
         var present = votes.Members.Values.Sum();
         var needsUnblock = cluster.HasQuorumDevice || present >= votes.Needed;
         if (needsUnblock) return "mainstay quorum unblock";
-        var option = LostNodePower.Switchable(cluster).Count > 0 ? " --switch-off" : "";
+        var option = LostNodePower.Switchable(cluster.State, cluster.Means).Count > 0 ? " --switch-off" : "";
         return $"mainstay quorum expected-votes {present}{option}";
     }
 

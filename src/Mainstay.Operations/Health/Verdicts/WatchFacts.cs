@@ -105,8 +105,9 @@ internal sealed class WatchFacts(ClusterFacts cluster, HealthSurvey? survey)
         var known = _units[unit].FirstOrDefault(watch => watch.Node == node.Name) ?? _units[unit].FirstOrDefault();
         if (known is { ShowsCrash: false } && VerdictRules.HasNoProcess(cluster, name))
         {
-            return new VerdictFact(FactKind.Unit, Holds, FactSource.Configuration, Message.Of(
-                "fact-unit-accepted", $"An administrator has confirmed that {unit:unit} has no process that could crash.")) { AgeMs = 0 };
+            var accepted = Message.Of(
+                "fact-unit-accepted", $"An administrator has confirmed that {unit:unit} has no process that could crash.");
+            return new VerdictFact(FactKind.Unit, Holds, FactSource.Configuration, accepted) { AgeMs = 0 };
         }
 
         var (state, summary) = known switch
