@@ -52,7 +52,7 @@ public sealed class OperatorTests(Demo demo) : IAsyncLifetime
         await page.EvaluateAsync("window.isSamePage = true");
 
         // A what-if rests on the last inspection, which the open page has just requested.
-        await Expect(page.Answer("resilience")).ToContainTextAsync(new Regex("Yes|At risk"));
+        await Expect(page.Answer("resilience")).ToContainTextAsync("Yes");
         await page.PressAsync("What if it dies?: node1");
         await Expect(page.Modal().Locator(".verdict")).ToContainTextAsync("Everything would run again.");
         var planned = page.Locator("[data-plan=web] summary");

@@ -202,7 +202,7 @@ public sealed class RealHostTests : IAsyncLifetime
         await Expect(_page.Locator("[data-finding=link-down]")).ToBeVisibleAsync();
         await Expect(_page.Locator("[data-finding=device-vote-missing]")).ToBeVisibleAsync();
         await Expect(_page.Answer("running")).ToContainTextAsync("Yes");
-        await Expect(_page.Answer("resilience")).ToContainTextAsync(new Regex(@"No(?!thing)|At risk"));
+        await Expect(_page.Answer("resilience")).ToContainTextAsync(new Regex(@"No(?!thing)"));
         await Expect(_page.Locator("header")).Not.ToContainTextAsync("healthy");
         await _page.CheckBothWidthsAsync("real-hosts-link-and-arbiter");
     }

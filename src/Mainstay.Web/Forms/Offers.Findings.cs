@@ -100,6 +100,7 @@ public sealed partial class Offers
             { Command: "node unstandby" } => (T("End standby"), ApiScopes.Operate),
             { Command: "node unmaintenance" } => (T("End maintenance"), ApiScopes.Operate),
             { Command: "resource manage" } => (T("Manage"), ApiScopes.Operate),
+            { Command: "stonith enable" } => (T("Start the fence device"), ApiScopes.Configure),
             { Command: "resource enable" } => (T("Start"), ApiScopes.Operate),
             { Command: "resource clear" } => (T("Clear moves"), ApiScopes.Operate),
             { Arguments: [.., "maintenance-mode=false" or "maintenance="] } => (T("End maintenance"), ApiScopes.Configure),

@@ -23,6 +23,7 @@ public sealed class RemedyTests : IDisposable
     private static readonly Dictionary<string, Action<SampleCluster>> s_otherDefects = new()
     {
         ["service-disabled//web/"] = cluster => cluster.Set("web-meta", "target-role", "Stopped"),
+        ["node-unfenceable/n1//"] = DisableDevice,
         ["node-standby/n2//"] = cluster => cluster.Set("n2-set", "standby", "on"),
         ["resource-unmanaged//web/"] = cluster => cluster.Set("web-meta", "maintenance", "true"),
         ["no-failure-threshold///"] = cluster => cluster.Find("threshold").Remove(),
@@ -110,6 +111,22 @@ public sealed class RemedyTests : IDisposable
         Follow(_cluster.Check().Services[0].Blockers[0].WaysOut[0].Command);
 
         Assert.Equal(VerdictAnswer.Yes, _cluster.Check().Runs!.Answer);
+    }
+
+    [Fact]
+    public void The_way_out_of_a_disabled_fence_device_enables_it()
+    {
+        DisableDevice(_cluster);
+        _cluster.Lose("n1");
+        _cluster.FencingProblems.Add(new("n1", "reboot", 2, "No such device", NextTry: null));
+
+        Assert.Equal("mainstay stonith enable power", _cluster.Check().Emergency!.WaysOut[0].Command);
+    }
+
+    private static void DisableDevice(SampleCluster cluster)
+    {
+        cluster.Find("power").Add(XElement.Parse("<meta_attributes id='power-meta'/>"));
+        cluster.Set("power-meta", "target-role", "Stopped");
     }
 
     private void RequireEnd(string key, Action<SampleCluster> defect)

@@ -58,6 +58,13 @@ internal sealed class FencingRules
         && !cluster.State.Resources.SelectMany(ResourceStatus.Primitives)
             .Any(primitive => primitive is { AgentClass: "stonith", IsRemoved: false });
 
+    /// <summary>The command that enables a disabled fence device, or null if there is none.</summary>
+    public static ChangeStep? StepToEnableDevice(ClusterFacts cluster) =>
+        cluster.State.Resources.SelectMany(ResourceStatus.Primitives)
+            .Where(primitive => primitive is { AgentClass: "stonith", IsRemoved: false } && ResourceStatus.IsDisabled(primitive))
+            .Select(device => ChangeStep.Of("stonith enable", ResourceFamily.ConfiguredId(device)))
+            .FirstOrDefault();
+
     public IEnumerable<HealthFinding> Find()
     {
         if (!_cluster.Means.IsEnabled)
@@ -138,12 +145,14 @@ internal sealed class FencingRules
             yield return watchdog.IsWithdrawn ? finding with { Command = start } : finding;
         }
 
+        var enable = StepToEnableDevice(_cluster);
         foreach (var (node, _) in _paths.Where(entry => hasMeans && !entry.Path.CanBeFenced))
         {
-            yield return Unfenceable(node.Name, Message.Of(
+            var finding = Unfenceable(node.Name, Message.Of(
                 "health-node-uncovered",
                 $"{node:node} cannot be fenced, so its loss would block failover: no other node can use a device "
                 + $"that covers it."));
+            yield return enable is null ? finding : finding with { Step = enable, Command = Verdicts.Ways.CommandOf(enable) };
         }
     }
 

@@ -26,6 +26,15 @@ internal sealed class ClusterBlockers(ClusterFacts cluster, PartitionRules parti
     private static WayOut AddDevice() =>
         new(WayOutKind.AddDevice, Message.Of("emergency-way-add", "Add a fence device"), "mainstay stonith create NAME AGENT");
 
+    private WayOut? EnableDevice()
+    {
+        if (FencingRules.StepToEnableDevice(cluster) is not { Arguments: [var id] } step) return null;
+        return Ways.Run(Message.Of("emergency-way-enable-device", $"Enable the disabled fence device {id:device}"), step) with
+        {
+            Resource = id,
+        };
+    }
+
     private Blocker? OfQuorum() => State.HasQuorum
         ? null
         : new Blocker(BlockerKind.Quorum, partition.DescribeLostQuorum() ?? PartitionRules.NoQuorumSummary, partition.WaysToQuorum());
@@ -107,7 +116,7 @@ internal sealed class ClusterBlockers(ClusterFacts cluster, PartitionRules parti
             .MaxBy(entry => entry.Requested)?.Device;
         if ((devices.Find(device => device.Id == lastTried) ?? devices.FirstOrDefault())?.Id is not { } id)
         {
-            return [AddDevice(), .. WaysAroundFencing(node)];
+            return [EnableDevice() ?? AddDevice(), .. WaysAroundFencing(node)];
         }
 
         var test = Message.Of("emergency-way-test", $"Test the fence device {id:device}");

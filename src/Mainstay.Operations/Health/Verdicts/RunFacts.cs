@@ -71,8 +71,10 @@ internal sealed class RunFacts(ClusterFacts cluster, HealthSurvey? survey, IRead
     {
         if (!service.IsDatabase || !service.Parts.Exists(part => part.NeedsPromotion)) yield break;
         var database = databases.FirstOrDefault(database => database.Name == service.Name);
+
+        // The report of a node that waits for its fencing does not count, although its server may still serve.
         var isUnseen = !cluster.State.HasQuorum || service.Instances.Exists(instance =>
-            instance.CurrentRole == Role.Promoted && instance.ActiveNodes.Any(IsOutOfSight));
+            instance.CurrentRole == Role.Promoted && instance.ActiveNodes.Any(node => node.Unclean || IsOutOfSight(node)));
         var (state, summary) = database switch
         {
             null => (Missing, Message.Of("fact-database-unasked", $"The servers of {service.Name:resource} cannot be asked here.")),
