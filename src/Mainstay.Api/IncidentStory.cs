@@ -41,6 +41,13 @@ public sealed class IncidentStory(IncidentView incident, Func<long, string> time
 
     private string? Resource => incident.Cause.ValueOf("resource");
 
+    /// <summary>The node that an attempt was to fence. A failed stop joins any open incident, so it can be another one.</summary>
+    public static string TargetOf(IncidentFencing attempt, IncidentView incident)
+    {
+        var request = attempt.Detail.Arguments.FirstOrDefault(argument => argument.Name == "request")?.Message;
+        return (request ?? attempt.Detail).ValueOf("node") ?? incident.Node;
+    }
+
     /// <summary>A duration in the unit that suits it.</summary>
     public static Message Duration(long milliseconds) => milliseconds switch
     {
@@ -81,23 +88,26 @@ public sealed class IncidentStory(IncidentView incident, Func<long, string> time
     // The failed attempts are told too, so that a late success cannot hide a broken device.
     private IEnumerable<Message> Fencing()
     {
-        var failures = incident.Fencing.Where(attempt => attempt.Outcome == "failed").ToList();
-        if (failures.Count > 0) yield return FailedFencing(failures);
-        if (incident.Fencing is [.., { Outcome: not "failed" } last]) yield return EndOfFencing(last);
+        foreach (var attempts in incident.Fencing.GroupBy(attempt => TargetOf(attempt, incident), StringComparer.Ordinal))
+        {
+            var failures = attempts.Where(attempt => attempt.Outcome == "failed").ToList();
+            if (failures.Count > 0) yield return FailedFencing(attempts.Key, failures);
+            if (attempts.Last() is { Outcome: not "failed" } last) yield return EndOfFencing(attempts.Key, attempts.First(), last);
+        }
     }
 
-    private Message FailedFencing(List<IncidentFencing> failures)
+    private Message FailedFencing(string node, List<IncidentFencing> failures)
     {
         var last = failures[^1];
         var devices = FencingHistory
-            .Where(entry => entry.Target == Node && entry.State == "failed")
+            .Where(entry => entry.Target == node && entry.State == "failed")
             .Where(entry => entry.Completed + 1000 >= incident.Detected && entry.Completed <= last.Ended)
             .Select(entry => entry.Device)
             .OfType<string>()
             .ToList();
         var subject = devices.Count > 0
-            ? Message.Of("incident-fencing-of-by", $"Fencing of {Node:node} by {Names(devices):devices}")
-            : Message.Of("incident-fencing-of", $"Fencing of {Node:node}");
+            ? Message.Of("incident-fencing-of-by", $"Fencing of {node:node} by {Names(devices):devices}")
+            : Message.Of("incident-fencing-of", $"Fencing of {node:node}");
         var reason = PartOf(last.Detail, "reason") ?? last.Detail;
         var why = reason with { Text = reason.Text.TrimEnd('.') };
         return failures.Count switch
@@ -110,14 +120,14 @@ public sealed class IncidentStory(IncidentView incident, Func<long, string> time
         };
     }
 
-    private Message EndOfFencing(IncidentFencing last) => last switch
+    private Message EndOfFencing(string node, IncidentFencing first, IncidentFencing last) => last switch
     {
         { ConfirmedBy: { } client, Ended: { } ended } =>
-            Message.Of("incident-confirmed", $"{Person(client):person} confirmed at {timeOf(ended):time} that {Node:node} was off."),
-        { Outcome: "succeeded", Ended: { } ended } when incident.Fencing[0].Requested is { } first =>
-            Message.Of("incident-fenced", $"The cluster fenced {Node:node} in {Duration(ended - first):duration}."),
+            Message.Of("incident-confirmed", $"{Person(client):person} confirmed at {timeOf(ended):time} that {node:node} was off."),
+        { Outcome: "succeeded", Ended: { } ended } when first.Requested is { } requested =>
+            Message.Of("incident-fenced", $"The cluster fenced {node:node} in {Duration(ended - requested):duration}."),
         { Ended: null } when incident.State == IncidentStates.Open =>
-            Message.Of("incident-fencing-pending", $"The cluster is trying to fence {Node:node}."),
+            Message.Of("incident-fencing-pending", $"The cluster is trying to fence {node:node}."),
         _ => last.Detail,
     };
 

@@ -23,6 +23,14 @@ public sealed class PastTests
     }
 
     [Fact]
+    public void A_fencing_names_its_own_node_in_the_incident_of_another()
+    {
+        var success = Message.Of("event-fencing-succeeded", $"{"n3":node}");
+        var incident = new IncidentView("node-lost", "recovered", "n2", success, 0, null, [new(1, 3, "succeeded", success)], [], []);
+        Assert.Equal("The cluster fenced n3 in 2 ms.", new IncidentStory(incident, _ => "").Lines.Last().Text);
+    }
+
+    [Fact]
     public void A_routine_is_one_row_under_the_name_of_its_author()
     {
         var mark = new RoutineMark("id", "drill", IsFirst: false);

@@ -27,7 +27,7 @@ internal sealed record Occurrence(string Subject, long Detected, IncidentView In
         _ => null,
     };
 
-    private string? Outcome => Incident.Fencing.Where(attempt => TargetOf(attempt, Incident) == Incident.Node).ToList() switch
+    private string? Outcome => Incident.Fencing.Where(IsOfOwnNode).ToList() switch
     {
         [] => null,
         [.., { ConfirmedBy: not null }] => "was confirmed to be off",
@@ -49,7 +49,7 @@ internal sealed record Occurrence(string Subject, long Detected, IncidentView In
             IncidentKinds.QuorumLost => $"quorum/{incident.Node}",
             _ => $"node/{incident.Node}",
         };
-        foreach (var ofNode in incident.Fencing.GroupBy(attempt => TargetOf(attempt, incident), StringComparer.Ordinal))
+        foreach (var ofNode in incident.Fencing.GroupBy(attempt => IncidentStory.TargetOf(attempt, incident), StringComparer.Ordinal))
         {
             var attempts = LatestFencing([.. ofNode]);
             var began = attempts[0].Requested ?? attempts[0].Ended ?? incident.Detected;
@@ -62,16 +62,12 @@ internal sealed record Occurrence(string Subject, long Detected, IncidentView In
         yield return new Occurrence(subject, incident.Detected, incident);
     }
 
-    private static string TargetOf(IncidentFencing attempt, IncidentView incident)
-    {
-        var request = attempt.Detail.Arguments.FirstOrDefault(argument => argument.Name == "request")?.Message;
-        return (request ?? attempt.Detail).ValueOf("node") ?? incident.Node;
-    }
-
     // All attempts up to a success or a withdrawal are one fencing.
     private static List<IncidentFencing> LatestFencing(List<IncidentFencing> attempts)
     {
         var endOfEarlier = attempts[..^1].FindLastIndex(attempt => attempt.Outcome is "succeeded" or "withdrawn");
         return attempts[(endOfEarlier + 1)..];
     }
+
+    private bool IsOfOwnNode(IncidentFencing attempt) => IncidentStory.TargetOf(attempt, Incident) == Incident.Node;
 }
