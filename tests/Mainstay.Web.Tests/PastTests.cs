@@ -31,6 +31,19 @@ public sealed class PastTests
     }
 
     [Fact]
+    public void A_record_with_a_gap_is_not_green()
+    {
+        var verdicts = new ClusterVerdicts(state: new ClusterView(), s_words, _ => "11:22");
+        var whole = new IncidentList("c", "n1", 0, [], []);
+        var gap = ApiReport.Of("warning", "gap", Message.Verbatim("n1 recorded nothing"));
+
+        Assert.Equal("good", verdicts.WithoutNewIncident(whole).Tone);
+        Assert.Equal(
+            new Verdict("info", "No new incident", "n1 has recorded no failure since 11:22. n1 recorded nothing"),
+            verdicts.WithoutNewIncident(whole with { Reports = [gap] }));
+    }
+
+    [Fact]
     public void A_routine_is_one_row_under_the_name_of_its_author()
     {
         var mark = new RoutineMark("id", "drill", IsFirst: false);

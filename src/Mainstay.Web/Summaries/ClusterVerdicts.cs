@@ -26,6 +26,16 @@ public sealed class ClusterVerdicts(ClusterView state, Words words, Func<long, s
 
     private Emergency? Emergency => state.Health?.Emergency;
 
+    /// <summary>What happened lately, if no incident waits for an acknowledgement? A node cannot record its own loss.</summary>
+    public Verdict WithoutNewIncident(IncidentList list)
+    {
+        var title = words.T("No new incident");
+        var reason = list.Incidents.Count > 0
+            ? words.T("All incidents are acknowledged.")
+            : words.T("{0} has recorded no failure since {1}.", list.Node, timeOf(list.Since));
+        return list.Reports is [.., var gap] ? new Verdict("info", title, $"{reason} {words.Of(gap)}") : new Verdict("good", title, reason);
+    }
+
     /// <summary>Is everything running?</summary>
     public Verdict Running()
     {
