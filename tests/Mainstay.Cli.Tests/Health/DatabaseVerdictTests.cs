@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Client;
 using Mainstay.Databases.Core;
@@ -65,6 +66,30 @@ public sealed class DatabaseVerdictTests
         var withOneStandby = Facts(s_record with { Members = ["n2"] }, s_primary with { Standbys = [new("n2", 0, true)] }, s_standby, null);
 
         Assert.Equal((FactState.Holds, FactState.Fails), (StateOf(Whole), StateOf(withOneStandby)));
+    }
+
+    [Theory]
+    [InlineData(false, BlockerKind.Fencing)]
+    [InlineData(true, BlockerKind.DatabaseCopy)]
+    public void The_loss_of_commits_is_offered_last_and_only_after_the_fencing(bool isFenced, BlockerKind cause)
+    {
+        var cluster = new SampleCluster();
+        cluster.Find("web").AddBeforeSelf(XElement.Parse("""
+            <clone id="shop-clone">
+              <meta_attributes id="shop-meta"><nvpair id="shop-promotable" name="promotable" value="true"/></meta_attributes>
+              <primitive id="shop" class="ocf" provider="mainstay" type="MariaDB"/>
+            </clone>
+            """));
+        cluster.Find("web").Remove();
+        cluster.Cib.Descendants("lrm_resource").Remove();
+        cluster.Lose("n1", isFenced);
+        cluster.Databases.Add(Facts(s_record with { Members = [] }, null, s_unfit, s_unfit));
+
+        var emergency = cluster.Check().Emergency!;
+
+        Assert.Equal(cause, emergency.Kind);
+        Assert.False(emergency.WaysOut[0].IsDangerous);
+        Assert.Equal(isFenced, emergency.WaysOut[^1].Command.EndsWith("--accept-data-loss", StringComparison.Ordinal));
     }
 
     private static void Expect(DatabaseFacts facts, DatabaseCondition condition, string part)

@@ -108,6 +108,9 @@ internal sealed class ServiceBlockers(ClusterFacts cluster, VerdictInputs inputs
         var database = service.IsDatabase ? inputs.Databases.FirstOrDefault(view => view.Name == service.Name) : null;
         if (database is not { Condition: DatabaseCondition.Waiting or DatabaseCondition.Blocked }) yield break;
         var waits = database.Condition == DatabaseCondition.Waiting;
+
+        // The election comes only after the fencing, and it may well find a complete copy.
+        if (waits && cluster.IsFencingNeeded) yield break;
         var names = waits ? database.WaitsFor : database.Copies.Select(copy => copy.Node).Where(node => node != database.Primary);
         var nodes = names.Distinct(StringComparer.Ordinal).Select(cluster.State.FindNode).OfType<ClusterNode>().ToList();
         var status = Message.Of("emergency-way-copies", $"See the state of each copy of {database.Name:resource}");
