@@ -40,6 +40,18 @@ public sealed class FencingNewsTests
     }
 
     [Fact]
+    public void A_fencing_that_waits_for_the_arbiter_is_no_second_incident()
+    {
+        _cluster.PowerOff("n1");
+        _cluster.Run(20 * Second);
+        _cluster.Fence("n1");
+        _cluster.Recover();
+        _cluster.Run(Hour);
+
+        Assert.Equal(["n1 was lost.", "Resolved: n1 was lost and was fenced."], _cluster.Titles);
+    }
+
+    [Fact]
     public void The_loss_of_a_node_names_its_fencing_and_each_later_fencing_in_that_incident_is_told_too()
     {
         _cluster.PowerOff("n1");

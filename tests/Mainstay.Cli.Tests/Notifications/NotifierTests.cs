@@ -341,6 +341,17 @@ public sealed class NotifierTests
     }
 
     [Fact]
+    public void An_outage_with_two_causes_has_the_ways_out_of_both()
+    {
+        var fencing = Verdict("web", No, No, BlockerKind.Fencing);
+        var standby = Verdict("web", No, No, BlockerKind.Standby);
+
+        Hold(fencing with { Blockers = [.. fencing.Blockers, .. standby.Blockers] }, Minute);
+
+        Assert.Matches("(?s)mainstay end Fencing.*mainstay end Standby", Assert.Single(_cluster.Mails).Body());
+    }
+
+    [Fact]
     public void A_lost_protection_is_told_once_although_surveys_interrupt_the_answer()
     {
         for (var change = 0; change < 10; change++)

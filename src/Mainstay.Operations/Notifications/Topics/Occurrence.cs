@@ -11,6 +11,9 @@ internal sealed record Occurrence(string Subject, long Detected, IncidentView In
     // A later request may not be stored yet when the message about the node is written.
     private const long PromptFencingMs = 4000;
 
+    // The fencing of a lost node is no further news, also if it first waits for an arbiter's vote or a person's word.
+    private const long ExpectedFencingMs = 600_000;
+
     /// <summary>For a fencing, the incident that has led to it.</summary>
     public IncidentView? Origin { get; init; }
 
@@ -53,7 +56,9 @@ internal sealed record Occurrence(string Subject, long Detected, IncidentView In
         {
             var attempts = LatestFencing([.. ofNode]);
             var began = attempts[0].Requested ?? attempts[0].Ended ?? incident.Detected;
-            var isInTitleOfNode = subject == $"node/{ofNode.Key}" && began - incident.Detected < PromptFencingMs;
+            var isExpected = incident.Kind == IncidentKinds.NodeLost && attempts.Count == ofNode.Count();
+            var limitMs = isExpected ? ExpectedFencingMs : PromptFencingMs;
+            var isInTitleOfNode = subject == $"node/{ofNode.Key}" && began - incident.Detected < limitMs;
             if (isInTitleOfNode) continue;
             var fencing = incident with { Node = ofNode.Key, Fencing = attempts };
             yield return new Occurrence($"fencing/{ofNode.Key}", began, fencing) { Origin = incident };

@@ -66,8 +66,11 @@ internal sealed class VerdictTopics(TopicBook book, HealthReport health)
             topic = topic with { Relapses = topic.Relapses + 1 };
         }
 
-        List<string> lines = service.Blockers is [var first, ..]
-            ? [.. service.Blockers.Select(blocker => blocker.Summary.Text), .. TopicBook.LinesOf(first.WaysOut)]
+        var ways = service.Blockers.SelectMany(blocker => blocker.WaysOut)
+            .DistinctBy(way => way.Command, StringComparer.Ordinal)
+            .OrderBy(way => way.IsDangerous);
+        List<string> lines = service.Blockers.Count > 0
+            ? [.. service.Blockers.Select(blocker => blocker.Summary.Text), .. TopicBook.LinesOf([.. ways])]
             : [service.Runs.Reason.Text];
         var title = answer == VerdictAnswer.No ? $"{service.Name} does not run." : unknown;
         book.Tell(topic with { Answer = answer, Cause = cause }, HealthSeverity.Critical, title, lines);
