@@ -72,6 +72,16 @@ public sealed class ChannelTests : IDisposable
     }
 
     [Fact]
+    public async Task WeCom_gets_text_at_the_url_with_its_key()
+    {
+        var request = await SendAsync(To(DestinationKind.Wecom));
+        Assert.Equal($"POST {Path} HTTP/1.1", request.Line);
+        Assert.Equal(["msgtype", "text"], JsonOf(request).AsObject().Select(member => member.Key));
+        Assert.Equal("text", (string)JsonOf(request)["msgtype"]!);
+        Assert.StartsWith("[shop] web failed", (string)JsonOf(request)["text"]!["content"]!);
+    }
+
+    [Fact]
     public async Task DingTalk_gets_text_with_the_signature_of_its_time()
     {
         var request = await SendAsync(To(DestinationKind.Dingtalk) with { Secret = "SECabc" });
