@@ -143,7 +143,7 @@ public sealed record NotificationLedger(
     {
         Messages =
         [
-            .. Messages.Select(message => message.Id == content.Id
+            .. Messages.Select(message => message.Id == content.Id || IsSuperseded(message, content, destination)
                 ? WithWaiting(message, [.. message.Waiting.Where(name => name != destination.Name)])
                 : message),
         ],
@@ -183,6 +183,12 @@ public sealed record NotificationLedger(
 
     private static long PauseAfter(UnconfirmedAttempts attempts) =>
         s_repeatPausesInMinutes.ElementAtOrDefault(attempts.Count - 1) * TimeSpan.MillisecondsPerMinute;
+
+    // A message that may have arrived is overtaken. Its repeat must not end a later alarm, or raise one that has ended.
+    private static bool IsSuperseded(QueuedMessage message, Notification later, Destination destination) =>
+        message.Time < later.Time
+        && message.Unconfirmed.Any(attempts => attempts.Destination == destination.Name)
+        && message.Content?.Items.All(item => later.Items.Any(other => other.Kind == item.Kind && other.Subject == item.Subject)) == true;
 
     private static QueuedMessage WithWaiting(QueuedMessage message, IReadOnlyList<string> waiting) =>
         message with { Waiting = waiting, Content = waiting.Count > 0 ? message.Content : null };

@@ -122,6 +122,20 @@ public sealed class NotifierTests
         Assert.NotNull(_cluster["n1"].Ledger.FailureOf(_cluster.Destinations[0]));
     }
 
+    [Fact]
+    public void An_unconfirmed_end_is_not_repeated_after_the_next_alarm()
+    {
+        _cluster.Refusal = (_, _, message) =>
+            message!.Items[0].Severity == HealthSeverity.Ok ? s_down with { Fate = MessageFate.Unconfirmed } : null;
+        FailAndRecover();
+        _cluster.Run(3 * Minute);
+        _cluster.Refusal = (_, _, _) => null;
+        _cluster.Fail();
+        _cluster.Run(Hour);
+
+        Assert.DoesNotContain(_cluster.Titles, title => title.StartsWith("Resolved", StringComparison.Ordinal));
+    }
+
     [Theory]
     [InlineData(10)]
     [InlineData(60)]
