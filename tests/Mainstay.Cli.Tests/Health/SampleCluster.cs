@@ -55,6 +55,8 @@ internal sealed class SampleCluster
 
     public PresentVotes Votes { get; set; }
 
+    public bool IsBusy { get; set; }
+
     public bool HasQuorumDevice { get; set; }
 
     public MissingArbiter? Arbiter { get; set; }
@@ -81,7 +83,14 @@ internal sealed class SampleCluster
 
     public ClusterFacts SeenFrom(string node) => new(CibDocument.FromRoot(new XElement(Cib)), Now)
     {
-        Status = new ManagerStatus { Node = node, Replica = "member", CibVersion = "0.1.0", FencingProblems = FencingProblems },
+        Status = new ManagerStatus
+        {
+            Node = node,
+            Replica = "member",
+            CibVersion = "0.1.0",
+            FencingProblems = FencingProblems,
+            Transition = new() { IsRunning = IsBusy },
+        },
         Ring = new RingFacts(Votes, BrokenLinks, null) { Arbiter = Arbiter },
         HasQuorumDevice = HasQuorumDevice,
         Fencing = Fencing,

@@ -290,8 +290,27 @@ public sealed class VerdictTests
         Assert.Equal("mainstay drill n1", _cluster.Check().Findings[0].Command);
 
         _cluster.Fencing.Add(failure with { State = "success", Completed = 30 });
-
         Assert.Equal(Yes, Web.Survives.Answer);
+
+        var ofLevels = Message.Of("fence-reason-levels-failed", "All topology levels failed");
+        _cluster.Fencing.Add(failure with { Device = null, ReasonDetail = ofLevels, Completed = 40 });
+
+        Assert.Equal(Unknown, Web.Survives.Answer);
+    }
+
+    [Fact]
+    public void A_service_is_not_down_while_a_restarted_manager_looks_for_it()
+    {
+        _cluster.Record("stop", result: 0);
+        var stopped = _cluster.Cib.Descendants("lrm_resource").Single();
+        stopped.Remove();
+        foreach (var node in _cluster.Cib.Descendants("lrm_resources").Skip(1)) node.Add(stopped);
+        _cluster.IsBusy = true;
+        Assert.Equal(Unknown, Web.Runs.Answer);
+
+        _cluster.Record("stop", result: 0);
+
+        Assert.Equal(No, Web.Runs.Answer);
     }
 
     [Fact]

@@ -79,6 +79,8 @@ internal sealed class FencingRules
     private static HealthFinding Finding(string code, HealthSeverity severity, Message summary, string command) =>
         new(code, severity, HealthArea.Fencing, summary) { Command = command };
 
+    private static bool IsRealSuccess(FencingEvent entry) => entry is { State: "success", Delegate: not "a human" };
+
     private NodeFencingView ViewOf(ClusterNode node, FencingPath path)
     {
         var isKnown = !path.CanBeFenced || (_isInspected && path.Doubts.Count == 0 && UnansweredFailure(node, path) is null);
@@ -103,10 +105,13 @@ internal sealed class FencingRules
     private FencingEvent? UnansweredFailure(ClusterNode node, FencingPath path)
     {
         var ended = _cluster.Fencing.Where(entry => entry.Target == node.Name && entry.Action != "on").ToList();
-        var failure = ended.Where(entry => entry.State == "failed" && path.Means.Contains(entry.Device, StringComparer.Ordinal))
-            .MaxBy(entry => entry.Completed);
+
+        // The failure of all levels names no device.
+        bool IsOfDevice(FencingEvent entry) =>
+            path.Means.Contains(entry.Device, StringComparer.Ordinal) || entry.ReasonDetail?.Code == "fence-reason-levels-failed";
+        var failure = ended.Where(entry => entry.State == "failed" && IsOfDevice(entry)).MaxBy(entry => entry.Completed);
         if (failure is null) return null;
-        var isAnswered = ended.Exists(entry => entry is { State: "success", Device: not null } && entry.Completed >= failure.Completed);
+        var isAnswered = ended.Exists(entry => IsRealSuccess(entry) && entry.Completed >= failure.Completed);
         return isAnswered ? null : failure;
     }
 
@@ -117,7 +122,7 @@ internal sealed class FencingRules
             if (UnansweredFailure(node, path) is not { } failure) continue;
             var summary = Message.Of(
                 "health-last-fencing-failed",
-                $"The last fencing of {node:node} by {failure.Device:device} has failed, so it is unknown whether the next would work.");
+                $"The last fencing of {node:node} has failed, so it is unknown whether the next would work.");
             var forget = HealthRules.Command("mainstay stonith history cleanup", node.Name);
             var advice = Message.Of(
                 "health-last-fencing-advice", $"A drill proves the repair. To trust the device without one, run '{forget:command}'.");

@@ -20,6 +20,10 @@ internal sealed class MonitorRecords(ClusterFacts cluster)
         .SelectMany(node => node.Descendants("lrm_resource"), (node, history) => (Node: node.Text("uname"), History: history))
         .ToLookup(entry => (entry.Node, ResourceStatus.BaseId(entry.History.Id())), entry => entry.History);
 
+    /// <summary>Whether a node has reported anything about an instance. A manager that has just started has not.</summary>
+    public bool HasHistory(ClusterResource instance, ClusterNode node) =>
+        _histories.Contains((node.Name, ResourceFamily.ConfiguredId(instance)));
+
     /// <summary>The monitors that have reported on an instance in its present role since its start.</summary>
     public List<MonitorRecord> Of(ClusterResource instance, ClusterNode node)
     {

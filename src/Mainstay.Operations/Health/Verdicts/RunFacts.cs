@@ -75,6 +75,7 @@ internal sealed class RunFacts(ClusterFacts cluster, HealthSurvey? survey, IRead
         // The report of a node that waits for its fencing does not count, although its server may still serve.
         var isUnseen = !cluster.State.HasQuorum || service.Instances.Exists(instance =>
             instance.CurrentRole == Role.Promoted && instance.ActiveNodes.Any(node => node.Unclean || IsOutOfSight(node)));
+        isUnseen |= _watch.IsBeingProbed(service.Instances[0]);
         var (state, summary) = database switch
         {
             null => (Missing, Message.Of("fact-database-unasked", $"The servers of {service.Name:resource} cannot be asked here.")),
@@ -152,6 +153,8 @@ internal sealed class RunFacts(ClusterFacts cluster, HealthSurvey? survey, IRead
         {
             (false, _) when cluster.IsBusy => (Missing, Message.Of(
                 "fact-being-probed", $"The cluster does not manage {part.Id:resource}, and may not have looked for it yet.")),
+            _ when _watch.IsBeingProbed(part.Instances[0]) => (Missing, Message.Of(
+                "fact-unprobed", $"The cluster has not yet looked for {part.Id:resource} on all nodes.")),
             (_, true) => (Fails, Message.Of("health-service-unpromoted", $"{part.Id:resource} has no promoted instance.")),
             (false, _) => (Fails, Message.Of("fact-last-seen-stopped", $"{part.Id:resource} was stopped when the cluster last looked.")),
             _ => (Fails, Message.Of("fact-stopped", $"{part.Id:resource} is stopped.")),

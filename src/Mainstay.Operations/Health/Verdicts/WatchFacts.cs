@@ -32,6 +32,10 @@ internal sealed class WatchFacts(ClusterFacts cluster, HealthSurvey? survey)
         return facts.ConvertAll(fact => fact with { Resource = name, Node = node.Name });
     }
 
+    /// <summary>Whether the cluster is still looking for an instance on a member.</summary>
+    public bool IsBeingProbed(ClusterResource instance) =>
+        cluster.IsBusy && cluster.Members.Exists(node => !_records.HasHistory(instance, node));
+
     /// <summary>How old the report of a database's primary can be. Its monitor fails if the report is no longer renewed.</summary>
     public long? AgeOfPrimary(JudgedService database) => database.Instances
         .Where(instance => instance.CurrentRole == Role.Promoted)
