@@ -177,7 +177,9 @@ public sealed class UpkeepTests(Demo demo) : IAsyncLifetime
         await page.PressAsync("Preview");
         await page.ApplyAsync();
         await Expect(finding).ToContainTextAsync(new Regex("Accepted until .*: It is <only> a test"));
-        await Expect(page.Locator("header")).ToContainTextAsync("healthy");
+
+        // The warning is gone, but an acceptance is no evidence that the service runs.
+        await Expect(page.Locator("header")).ToContainTextAsync("unknown");
         await page.CheckBothWidthsAsync("accepted");
         await finding.GetByText("End the acceptance").ClickAsync();
         await page.ApplyAsync();

@@ -12,10 +12,10 @@ public sealed class WaysToQuorumTests
 
     [Theory]
     [InlineData(2, "two_node: 1", "quorum unblock")]
-    [InlineData(2, "wait_for_all: 1", "quorum expected-votes 1")]
+    [InlineData(2, "wait_for_all: 1", "quorum expected-votes 1 --switch-off")]
     [InlineData(2, Ffsplit, "quorum unblock")]
     [InlineData(2, "wait_for_all: 1;" + Lms, "quorum unblock")]
-    [InlineData(3, "", "quorum expected-votes 1")]
+    [InlineData(3, "", "quorum expected-votes 1 --switch-off")]
     [InlineData(3, Lms, "quorum unblock")]
     public async Task The_advised_command_starts_the_service_on_a_node_that_boots_alone(int size, string quorum, string command)
     {
