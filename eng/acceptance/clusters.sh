@@ -34,6 +34,7 @@ run_clusters() {
     power-cut) cluster_scenario scenarios/power_cut.py ;;
     sbd-arbiter) cluster_scenario scenarios/sbd_arbiter.py ;;
     routines) cluster_scenario routines.py ;;
+    catalogue) cluster_scenario catalogue.py ;;
     guided-*) cluster_scenario guided.py "${1#guided-}" ;;
     harmless-device) harmless ;;
     harmless-watchdogs) harmless --watchdogs --in-place ;;
