@@ -22,17 +22,18 @@ public sealed class HostShell(HostSession session)
         return answers.ConvertAll(FailByExitCode);
     }
 
-    /// <summary>Copies a file, or a folder with its content, to the same path on the other hosts. The modes are kept.</summary>
-    public List<PeerAnswer<string>> Copy(string path, IReadOnlyList<string> hosts)
+    /// <summary>
+    /// Copies a file, or a folder with its content, to the same path on the other hosts, with modes and owners. An answer has a
+    /// warning for each owner that its host could not give.
+    /// </summary>
+    public List<PeerAnswer<List<Report>>> Copy(string path, IReadOnlyList<string> hosts)
     {
         List<FileSystemInfo> entries = Directory.Exists(path) ? [.. Tree(new DirectoryInfo(path))] : [CopiedFile(path)];
         var peers = session.Peers;
         var others = peers.OrMembers(hosts).Where(host => !peers.IsLocal(host));
-        return Peers.Each(others, host =>
-        {
-            entries.ForEach(entry => Send(entry, host));
-            return host;
-        });
+        var answers = Peers.Each(others, host => SendAll(entries, host));
+        foreach (var warning in answers.SelectMany(answer => answer.Value ?? [])) session.Emit(warning);
+        return answers;
     }
 
     /// <summary>
@@ -72,6 +73,48 @@ public sealed class HostShell(HostSession session)
         ? new FileInfo(path)
         : throw CommandFailure.Of("copied-file-too-large", $"'{path:file}' has to be a file of at most {FileSizeMax >> 20:limit} MiB");
 
+    private List<Report> SendAll(List<FileSystemInfo> entries, string host)
+    {
+        var warnings = new Dictionary<string, Report>(StringComparer.Ordinal);
+        entries.ForEach(entry => Send(entry, host));
+
+        // A folder comes after its content, so that its new owner cannot put links in the way.
+        foreach (var entry in Enumerable.Reverse(entries))
+        {
+            var status = FileStatus.Of(entry.FullName);
+            var owner = OwnerOf(status);
+            var change = session.Peers.Ask(host, OwnCalls.Run.With(OwnerCommand(entry.FullName, owner, status.Mode)));
+            if (change.Code == 0) continue;
+            warnings.TryAdd(owner, Report.Warning(
+                "copied-owner-not-kept",
+                $"{host:node} has '{entry.FullName:file}' now, but cannot give files to {owner:owner} ({change.Error.Trim():reason}): "
+                + $"if that user or group is missing there, create it and copy again"));
+        }
+
+        return [.. warnings.Values];
+    }
+
+    // The hosts may have different numbers for one name.
+    private static string OwnerOf(FileStatus status)
+    {
+        var accounts = new SystemUserDirectory();
+        var user = accounts.FindUser(status.Owner)?.Name ?? $"{status.Owner}";
+        var group = accounts.FindGroupName(status.Group) ?? $"{status.Group}";
+        return $"{user}:{group}";
+    }
+
+    /// <summary>A command also works with the agents of earlier releases. It follows no link, which could give any file away.</summary>
+    private static string OwnerCommand(string path, string owner, UnixFileMode mode)
+    {
+        var command = $"chown -h -- {ShellScript.Quote(owner)} {ShellScript.Quote(path)}";
+
+        // A change of the owner clears these bits.
+        var hasSetId = (mode & (UnixFileMode.SetUser | UnixFileMode.SetGroup)) != 0;
+        return hasSetId ? $"{command} && chmod {Octal(mode)} {ShellScript.Quote(path)}" : command;
+    }
+
+    private static string Octal(UnixFileMode mode) => Convert.ToString((int)mode, toBase: 8);
+
     private void Send(FileSystemInfo entry, string host)
     {
         var path = entry.FullName;
@@ -81,8 +124,7 @@ public sealed class HostShell(HostSession session)
             return;
         }
 
-        var mode = Convert.ToString((int)entry.UnixFileMode, toBase: 8);
-        session.Peers.Ask(host, OwnCalls.Run.With($"mkdir -p -m {mode} {ShellScript.Quote(path)}")).OrFail("mkdir");
+        session.Peers.Ask(host, OwnCalls.Run.With($"mkdir -p -m {Octal(entry.UnixFileMode)} {ShellScript.Quote(path)}")).OrFail("mkdir");
     }
 
     private static PeerAnswer<HostProgram> FailByExitCode(PeerAnswer<HostProgram> answer)

@@ -32,7 +32,7 @@ internal static class HostShellText
 
     /// <summary>Names the hosts that have received a file.</summary>
     /// <exception cref="CommandFailure">A host has not received it.</exception>
-    public static void PrintCopy(ToolContext context, List<PeerAnswer<string>> answers)
+    public static void PrintCopy(ToolContext context, List<PeerAnswer<List<Report>>> answers)
     {
         foreach (var answer in answers.Where(answer => answer.Failure is null))
         {

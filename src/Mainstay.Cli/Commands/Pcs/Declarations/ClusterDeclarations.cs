@@ -238,8 +238,12 @@ internal static class ClusterDeclarations
         Effect = CommandEffect.ChangesHosts,
         Files = FileUse.Always,
         Description = """
-            Writes the file to the same path on the named nodes, or on all others, with the same mode. It replaces a
-            file that is there. The limit is 16 MiB.
+            Writes the file to the same path on the named nodes, or on all others, with the same mode, owner and
+            group. It replaces a file that is there. The limit is 16 MiB. For the files of a protected service, use
+            'mainstay sync', which also tests them and reloads the service.
+
+            The owner and the group go by name. A node that lacks one of them still gets the file, and the command
+            warns. If the path is a link on a node, its target keeps the owner that it has.
             """,
         Examples = [new("cluster copy /etc/nginx/nginx.conf")],
     };
