@@ -42,6 +42,9 @@ public sealed class AgentRuntime : IAsyncDisposable
     /// <summary>How long a host may be silent before the ring gives it up. It is zero outside a ring.</summary>
     public TimeSpan RingPause { get; set; }
 
+    /// <summary>The address resources that the cluster manages on this node. It is empty outside a manager.</summary>
+    public IReadOnlySet<string> ManagedAddresses { get; set; } = new HashSet<string>(StringComparer.Ordinal);
+
     /// <summary>Installed agents and their meta-data.</summary>
     public AgentCatalog Catalog { get; }
 
@@ -66,6 +69,9 @@ public sealed class AgentRuntime : IAsyncDisposable
     internal AddressAnnouncer Announcer { get; }
 
     internal TimeProvider Time => Options.Time;
+
+    /// <summary>Whether an address resource is known to be managed. The id may have the number of a clone's instance.</summary>
+    internal bool IsManaged(string resource) => ManagedAddresses.Contains(resource.Split(':')[0]);
 
     /// <summary>Stops the helper threads. Running alerts are killed, and other agents are left alone.</summary>
     public async ValueTask DisposeAsync()

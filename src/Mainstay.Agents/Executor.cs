@@ -59,7 +59,8 @@ public sealed class Executor : IAsyncDisposable
             Timeout.InfiniteTimeSpan,
             Timeout.InfiniteTimeSpan);
         runtime.Systemd.UnitChanged = LookAt;
-        runtime.Addresses = new AddressWatch(runtime.Elapsed, LookAt, message => runtime.Log(AgentLogLevel.Warning, "addresses", message));
+        runtime.Addresses = new AddressWatch(
+            runtime.Elapsed, runtime.IsManaged, LookAt, message => runtime.Log(AgentLogLevel.Warning, "addresses", message));
         if (runtime.Options.ServiceFile is { } file)
         {
             runtime.Services = new ServiceWatch(file, HandleEnd, message => runtime.Log(AgentLogLevel.Warning, "services", message));

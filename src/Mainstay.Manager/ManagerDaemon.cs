@@ -45,6 +45,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     private readonly AgentRuntime _runtime;
     private readonly Executor _executor;
     private readonly UnitGuardWatch? _unitGuards;
+    private readonly ManagedAddressWatch _managedAddresses;
     private readonly AgentBridge _agents;
     private readonly RemoteBridge _remotes;
     private readonly AlertDispatcher _alerts;
@@ -96,6 +97,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         var fencer = new LocalFencer(_runtime);
         _executor = new Executor(_runtime, fencer) { Guards = arguments.IsHostsOwn ? UnitGuards.OfHost(_runtime) : null };
         _unitGuards = _executor.Guards is { } guards ? new UnitGuardWatch(guards, identity.NodeName) : null;
+        _managedAddresses = new ManagedAddressWatch(_runtime, identity.NodeName);
         _agents = new AgentBridge(fencer, _executor, new FenceTimes(arguments.StateDirectory), Loop, logger);
         var remoteSettings = RemoteSettings.Read(Environment.GetEnvironmentVariable);
         _remotes = new RemoteBridge(new RemoteServices(Loop, identity, remoteSettings, _runtime.Catalog, fencer, logger));
@@ -265,6 +267,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     {
         _ring.Flush();
         _unitGuards?.Follow(Loop.Views);
+        _managedAddresses.Follow(Loop.Views);
     }
 
     /// <inheritdoc/>

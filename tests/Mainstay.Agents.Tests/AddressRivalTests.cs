@@ -28,6 +28,28 @@ public sealed class AddressRivalTests
         Assert.Equal(["02:00:00:00:00:02"], Assert.Single(found));
     }
 
+    [Fact]
+    public void The_question_for_an_IPv6_address_goes_from_no_address_to_its_group()
+    {
+        var question = Announcement.Solicitation(IPAddress.Parse("2001:db8::12:3456"));
+
+        Assert.Equal("3333FF123456", Convert.ToHexString(question.Destination));
+        Assert.Equal(IPAddress.IPv6Any, new IPAddress(question.Payload[8..24]));
+        Assert.Equal(IPAddress.Parse("ff02::1:ff12:3456"), new IPAddress(question.Payload[24..40]));
+    }
+
+    [Fact]
+    public void Only_an_advertisement_of_the_same_IPv6_address_counts()
+    {
+        var address = IPAddress.Parse("2001:db8::10");
+        var advertisement = Announcement.For(address, Mac(2))[0].Payload[40..];
+
+        Assert.True(RivalQuestion.Advertises(advertisement, address));
+        Assert.False(RivalQuestion.Advertises(advertisement, IPAddress.Parse("2001:db8::11")));
+        Assert.False(RivalQuestion.Advertises(advertisement.AsSpan(0, 12), address));
+        Assert.False(RivalQuestion.Advertises(Announcement.Solicitation(address).Payload.AsSpan(40), address));
+    }
+
     private static byte[] Mac(byte last) => [2, 0, 0, 0, 0, last];
 
     private static byte[] Reply(string address, byte host) => Announcement.For(IPAddress.Parse(address), Mac(host))[1].Payload;

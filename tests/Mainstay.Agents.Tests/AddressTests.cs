@@ -46,21 +46,55 @@ public sealed class AddressTests : IAsyncDisposable
     [Fact]
     public void An_address_that_went_with_its_primary_may_be_restored_but_not_much_later()
     {
-        _held.NoteDeletion(_held.Address, isOfResource: true, Now);
-        _held.NoteDeletion(At("192.0.2.1") with { IsPrimary = true }, isOfResource: false, Now);
+        _held.NoteDeletion(_held.Address, isOfResource: true, isManaged: false, Now);
+        _held.NoteDeletion(At("192.0.2.1") with { IsPrimary = true }, isOfResource: false, isManaged: false, Now);
 
-        Assert.True(_held.WasSweptAwayAfter(Now));
-        Assert.False(_held.WasSweptAwayAfter(Now * 2));
+        Assert.True(_held.MayBeRestored(Now, isManaged: false, Now));
+        Assert.False(_held.MayBeRestored(Now * 2, isManaged: false, Now * 2));
+    }
+
+    [Theory]
+    [InlineData(true, true, true)]
+    [InlineData(true, false, false)]
+    [InlineData(false, true, false)]
+    [InlineData(false, false, false)]
+    public void An_address_that_was_deleted_alone_is_restored_only_under_the_clusters_control(bool was, bool isManaged, bool isRestored)
+    {
+        _held.NoteLink(new HostLink(2, "eth0", Flags: 0, EthernetAddress: null), Now / 2);
+        _held.NoteDeletion(_held.Address, isOfResource: true, isManaged: was, Now);
+        _held.NoteDeletion(At("192.0.2.11"), isOfResource: true, isManaged: was, Now);
+
+        Assert.Equal(isRestored, _held.MayBeRestored(TimeSpan.Zero, isManaged, Now));
     }
 
     [Fact]
-    public void Addresses_that_were_deleted_by_hand_are_not_restored()
-    {
-        _held.NoteLink(new HostLink(2, "eth0", Flags: 0, EthernetAddress: null), Now / 2);
-        _held.NoteDeletion(_held.Address, isOfResource: true, Now);
-        _held.NoteDeletion(At("192.0.2.11"), isOfResource: true, Now);
+    public void An_address_is_not_restored_unless_its_deletion_was_seen() =>
+        Assert.False(_held.MayBeRestored(TimeSpan.Zero, isManaged: true, Now));
 
-        Assert.False(_held.WasSweptAwayAfter(TimeSpan.Zero));
+    [Fact]
+    public void An_address_that_another_host_has_taken_is_not_restored()
+    {
+        _held.NoteDeletion(_held.Address, isOfResource: true, isManaged: true, Now);
+        _held.Yield();
+
+        Assert.False(_held.MayBeRestored(TimeSpan.Zero, isManaged: true, Now));
+    }
+
+    [Theory]
+    [InlineData(1, 5)]
+    [InlineData(13, 8)]
+    public void An_address_is_restored_five_times_in_a_minute(int secondsBetween, int restorations)
+    {
+        var restored = 0;
+        foreach (var now in Enumerable.Range(0, 8).Select(turn => Now + TimeSpan.FromSeconds(turn * secondsBetween)))
+        {
+            _held.NoteDeletion(_held.Address, isOfResource: true, isManaged: true, now);
+            if (!_held.MayBeRestored(now, isManaged: true, now)) continue;
+            _held.NoteRestoration(now);
+            restored++;
+        }
+
+        Assert.Equal(restorations, restored);
     }
 
     private static HostAddress At(string ip) => new(IPAddress.Parse(ip), PrefixLength: 24, LinkIndex: 2);

@@ -40,6 +40,21 @@ public sealed class UnitGuardWatchTests
     }
 
     [Theory]
+    [InlineData("options", "maintenance-mode", "true", "n1", false)]
+    [InlineData("n1-values", "maintenance", "on", "n1", false)]
+    [InlineData("n1-values", "maintenance", "on", "n2", true)]
+    [InlineData("defaults", "is-managed", "false", "n1", false)]
+    [InlineData("site-meta", "is-managed", "false", "n1", false)]
+    [InlineData("web-meta", "is-managed", "false", "n1", true)]
+    public void An_address_is_managed_unless_it_or_its_node_is_held(string set, string name, string value, string node, bool isManaged)
+    {
+        _cib.Descendants().Single(element => element.Id() == set)
+            .Add(new XElement("nvpair", new XAttribute("id", "hold"), new XAttribute("name", name), new XAttribute("value", value)));
+
+        Assert.Equal(isManaged ? ["address"] : [], ManagedAddressWatch.FindManaged(CibDocument.FromRoot(_cib), node).ToArray());
+    }
+
+    [Theory]
     [InlineData("options", "maintenance-mode", "true", false)]
     [InlineData("options", "maintenance-mode", "false", true)]
     [InlineData("n1-values", "maintenance", "on", false)]

@@ -161,6 +161,13 @@ class DeleteAddress(_Damage):
         assert isinstance(address, Address)
         return f"ip address delete {address.ip}/{world.lab.prefix_length} dev eth0"
 
+    def _has_ended(self, world: World) -> bool:
+        # The agent may add the address again before the observer has missed it.
+        address = world.services[self.service]
+        assert isinstance(address, Address) and self._target is not None
+        shown = world.lab.try_run(self._target.host, "ip -brief address").output
+        return super()._has_ended(world) or f" {address.ip}/" in shown
+
 
 @dataclass
 class Unmount(_Damage):

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Net.Sockets;
 using System.Text;
 using Mainstay.Agents.BuiltIn;
 using Mainstay.Agents.Queueing;
@@ -82,9 +83,8 @@ internal sealed class AddressAction(BuiltInCall call, AddressSettings settings, 
                 return isMissing && !call.IsRecurring ? GiveUp(outcome) : Success;
             }
 
-            // An administrator who deletes only this address may be moving it to another host. The address is therefore
-            // restored only if it was lost as a side effect.
-            if (isMissing && call.IsRecurring && held.WasSweptAwayAfter(since - settings.ToleratedLoss)) Restore(held);
+            // A stop or a maintenance ends the recurring monitor, and a probe must only report what it finds.
+            if (isMissing && call.IsRecurring) await RestoreAsync(held, lostAfter: since - settings.ToleratedLoss);
             await time.PauseAsync();
         }
     }
@@ -154,26 +154,51 @@ internal sealed class AddressAction(BuiltInCall call, AddressSettings settings, 
         return outcome;
     }
 
-    /// <summary>Adds the address again if its interface is ready for it.</summary>
-    private void Restore(HeldAddress held)
+    /// <summary>Adds the address again if it is still this node's, and no other host answers for it.</summary>
+    private async Task RestoreAsync(HeldAddress held, TimeSpan lostAfter)
     {
-        if (network.FindLink(held.LinkName) is not { IsUp: true } link || _site.FaultOf(link) is not null) return;
+        bool MayRestore() => held.MayBeRestored(lostAfter, Runtime.IsManaged(call.ResourceId), Runtime.Elapsed());
+
+        if (!MayRestore() || FindPlaceAgain(held) is not { } asked) return;
+        try
+        {
+            using var question = new RivalQuestion(asked);
+            var deadline = time.Elapsed + RivalQuestion.AnswerTime;
+            while (time.Elapsed < deadline)
+            {
+                if (time.IsNearlyOver) return;
+                await time.PauseAsync();
+            }
+
+            if (question.IsAnswered())
+            {
+                held.Yield();
+                Warn($"{settings.Address} was deleted from {held.LinkName}, and is not added again, because another host answers for it");
+                return;
+            }
+
+            // The resource and the interface may have changed during the wait.
+            if (!MayRestore() || FindPlaceAgain(held) is not { } place || _site.FindCopies().Count > 0) return;
+            Add(place.Address);
+            held.NoteRestoration(Runtime.Elapsed());
+            Runtime.Announcer.Begin(call.ResourceId, settings, place.Link);
+            Warn($"{settings.Address} was deleted from {place.Link.Name} outside the cluster, and has been added again");
+        }
+        catch (Exception error) when (error is Win32Exception or SocketException)
+        {
+            // The interface is still being set up. The monitor tries again, and fails when the tolerated time is over.
+        }
+    }
+
+    /// <summary>Where a lost address belongs. It is null until its interface is ready for it.</summary>
+    private AddressPlace? FindPlaceAgain(HeldAddress held)
+    {
+        if (network.FindLink(held.LinkName) is not { IsUp: true } link || _site.FaultOf(link) is not null) return null;
         var address = _site.Describe(link, held.Address.PrefixLength, held.Address.OmitsRoute);
 
         // Ahead of the host's own address it would become the primary one, and so the source of the host's connections.
-        if (held.WentWithPrimary && !network.AddressesLike(address.Address).Exists(other => other.IsNeighbourOf(address))) return;
-        try
-        {
-            Add(address);
-        }
-        catch (Win32Exception)
-        {
-            // The interface is still being set up. The monitor tries again, and fails when the tolerated time is over.
-            return;
-        }
-
-        Runtime.Announcer.Begin(call.ResourceId, settings, link);
-        Warn($"{address.Address} was lost in a change of {link.Name}, and has been added again");
+        if (held.WentWithPrimary && !network.AddressesLike(address.Address).Exists(other => other.IsNeighbourOf(address))) return null;
+        return new AddressPlace(address, link);
     }
 
     private void Warn(string message) => Runtime.Log(AgentLogLevel.Warning, call.ResourceId, message);

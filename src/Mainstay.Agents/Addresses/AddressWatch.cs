@@ -8,9 +8,11 @@ namespace Mainstay.Agents.Addresses;
 
 /// <summary>Listens for kernel events that report a deleted address or a lost carrier.</summary>
 /// <param name="readClock">Reads the monotonic clock.</param>
+/// <param name="isManaged">Tells whether the cluster manages a resource now.</param>
 /// <param name="changed">Called with the affected resource, so that its monitor can check it.</param>
 /// <param name="warn">Logs a warning.</param>
-internal sealed class AddressWatch(Func<TimeSpan> readClock, Action<string> changed, Action<string> warn) : IDisposable
+internal sealed class AddressWatch(Func<TimeSpan> readClock, Func<string, bool> isManaged, Action<string> changed, Action<string> warn)
+    : IDisposable
 {
     // These are RTMGRP_LINK, RTMGRP_IPV4_IFADDR and RTMGRP_IPV6_IFADDR.
     private const uint Groups = 0x1 | 0x10 | 0x100;
@@ -53,10 +55,10 @@ internal sealed class AddressWatch(Func<TimeSpan> readClock, Action<string> chan
         }
     }
 
-    private bool Note(NetlinkMessage message, HeldAddress held) => message.Type switch
+    private bool Note(NetlinkMessage message, string resource, HeldAddress held) => message.Type switch
     {
         NetlinkType.DeleteAddress when HostAddress.Read(message) is { } deleted =>
-            held.NoteDeletion(deleted, _everWatched.ContainsKey(deleted.Address), readClock()),
+            held.NoteDeletion(deleted, _everWatched.ContainsKey(deleted.Address), isManaged(resource), readClock()),
         NetlinkType.NewLink => held.NoteLink(HostLink.Read(message), readClock()),
         _ => false,
     };
@@ -112,7 +114,7 @@ internal sealed class AddressWatch(Func<TimeSpan> readClock, Action<string> chan
     {
         foreach (var (resource, address) in _watched)
         {
-            if (Note(message, address)) changed(resource);
+            if (Note(message, resource, address)) changed(resource);
         }
     }
 }

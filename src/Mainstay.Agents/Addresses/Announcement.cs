@@ -11,6 +11,7 @@ namespace Mainstay.Agents.Addresses;
 internal sealed record Announcement(ushort EtherType, byte[] Destination, byte[] Payload)
 {
     public const ushort Arp = 0x0806;
+    public const byte Advertisement = 136;
 
     private const ushort Version6 = 0x86DD;
     private const byte Icmp6 = 58;
@@ -28,6 +29,16 @@ internal sealed record Announcement(ushort EtherType, byte[] Destination, byte[]
     /// <summary>Asks who has an IPv4 address. It names no sender's address, so it changes no neighbour's cache (RFC 5227).</summary>
     public static Announcement Probe(IPAddress address, byte[] mac) =>
         new(Arp, [0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF], [0, 1, 8, 0, 6, 4, 0, 1, .. mac, .. new byte[10], .. address.GetAddressBytes()]);
+
+    /// <summary>Asks who has an IPv6 address, as the detection of duplicates does. The answer goes to all nodes (RFC 4862).</summary>
+    public static Announcement Solicitation(IPAddress address)
+    {
+        const byte NeighbourSolicitation = 135;
+
+        var ip = address.GetAddressBytes();
+        byte[] solicitedNodes = [.. IPAddress.Parse("ff02::1:ff00:0").GetAddressBytes()[..13], .. ip[13..]];
+        return Multicast(source: new byte[16], solicitedNodes, [NeighbourSolicitation, 0, 0, 0, 0, 0, 0, 0, .. ip]);
+    }
 
     /// <summary>Sends the packet from a packet socket.</summary>
     public void Send(SafeSocketHandle socket, int linkIndex)
@@ -52,19 +63,24 @@ internal sealed record Announcement(ushort EtherType, byte[] Destination, byte[]
     /// <summary>An unsolicited advertisement to all nodes (RFC 4861, sections 4.4 and 7.2.6).</summary>
     private static Announcement NeighbourAdvertisement(byte[] ip, byte[] mac)
     {
-        const byte Advertisement = 136;
         const byte Override = 0x20;
         const byte TargetLinkAddress = 2;
-        const byte HopLimit = 255;
 
         var allNodes = IPAddress.Parse("ff02::1").GetAddressBytes();
-        byte[] message = [Advertisement, 0, 0, 0, Override, 0, 0, 0, .. ip, TargetLinkAddress, 1, .. mac];
+        return Multicast(ip, allNodes, [Advertisement, 0, 0, 0, Override, 0, 0, 0, .. ip, TargetLinkAddress, 1, .. mac]);
+    }
+
+    /// <summary>Fills in the checksum of an ICMPv6 message, and addresses it to a group.</summary>
+    private static Announcement Multicast(byte[] source, byte[] group, byte[] message)
+    {
+        const byte HopLimit = 255;
+
         var length = (byte)message.Length;
-        byte[] pseudoHeader = [.. ip, .. allNodes, 0, 0, 0, length, 0, 0, 0, Icmp6];
+        byte[] pseudoHeader = [.. source, .. group, 0, 0, 0, length, 0, 0, 0, Icmp6];
         BinaryPrimitives.WriteUInt16BigEndian(message.AsSpan(2), Checksum([.. pseudoHeader, .. message]));
 
-        byte[] header = [0x60, 0, 0, 0, 0, length, Icmp6, HopLimit, .. ip, .. allNodes];
-        return new Announcement(Version6, [0x33, 0x33, 0, 0, 0, 1], [.. header, .. message]);
+        byte[] header = [0x60, 0, 0, 0, 0, length, Icmp6, HopLimit, .. source, .. group];
+        return new Announcement(Version6, [0x33, 0x33, .. group[12..]], [.. header, .. message]);
     }
 
     /// <summary>The Internet checksum (RFC 1071) of an even number of bytes.</summary>

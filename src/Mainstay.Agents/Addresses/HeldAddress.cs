@@ -6,7 +6,14 @@ internal sealed class HeldAddress(HostAddress address, string linkName)
     /// <summary>Two reports that are this close have the same cause.</summary>
     private static readonly TimeSpan Coincidence = TimeSpan.FromSeconds(1);
 
+    /// <summary>An address that goes more often than this within the period has a fault that the cluster must report.</summary>
+    private const int RestorationsMax = 5;
+
+    private static readonly TimeSpan RestorationPeriod = TimeSpan.FromMinutes(1);
+
     private readonly Lock _gate = new();
+    private readonly List<TimeSpan> _restoredAt = [];
+    private bool _wasManagedAtDeletion;
     private TimeSpan? _deletedAt;
     private TimeSpan? _linkDisturbedAt;
     private TimeSpan? _primaryDeletedAt;
@@ -28,10 +35,33 @@ internal sealed class HeldAddress(HostAddress address, string linkName)
         }
     }
 
-    /// <summary>Whether the address was lost after a given time, as a side effect of a change to its interface.</summary>
-    public bool WasSweptAwayAfter(TimeSpan time)
+    /// <summary>
+    /// Whether the address was lost after a given time, and should come back. An administrator who deletes only this address while
+    /// the cluster does not manage it may be moving it to another host.
+    /// </summary>
+    public bool MayBeRestored(TimeSpan lostAfter, bool isManaged, TimeSpan now)
     {
-        lock (_gate) return _deletedAt >= time && (WentWithPrimary || _linkDisturbedAt >= _deletedAt - Coincidence);
+        lock (_gate)
+        {
+            var isSideEffect = WentWithPrimary || _linkDisturbedAt >= _deletedAt - Coincidence;
+            var isTooOften = _restoredAt.Count == RestorationsMax && now - _restoredAt[0] < RestorationPeriod;
+            return _deletedAt >= lostAfter && !isTooOften && (isSideEffect || (isManaged && _wasManagedAtDeletion));
+        }
+    }
+
+    public void NoteRestoration(TimeSpan now)
+    {
+        lock (_gate)
+        {
+            if (_restoredAt.Count == RestorationsMax) _restoredAt.RemoveAt(0);
+            _restoredAt.Add(now);
+        }
+    }
+
+    /// <summary>Leaves the lost address to the host that has taken it, even if that host stops answering.</summary>
+    public void Yield()
+    {
+        lock (_gate) _deletedAt = null;
     }
 
     /// <summary>Takes a report of an interface, and returns whether the monitor should look.</summary>
@@ -43,13 +73,13 @@ internal sealed class HeldAddress(HostAddress address, string linkName)
     }
 
     /// <summary>Takes the report of a deleted address, and returns whether the monitor should look.</summary>
-    public bool NoteDeletion(HostAddress deleted, bool isOfResource, TimeSpan now)
+    public bool NoteDeletion(HostAddress deleted, bool isOfResource, bool isManaged, TimeSpan now)
     {
         if (deleted.LinkIndex != Address.LinkIndex) return false;
         var isOwn = deleted.Address.Equals(Address.Address);
         lock (_gate)
         {
-            if (isOwn) _deletedAt = now;
+            if (isOwn) (_deletedAt, _wasManagedAtDeletion) = (now, isManaged);
             else if (deleted.IsPrimary && deleted.IsNeighbourOf(Address)) _primaryDeletedAt = now;
             else if (!isOfResource) _linkDisturbedAt = now;
         }

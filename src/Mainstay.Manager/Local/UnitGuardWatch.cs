@@ -65,7 +65,8 @@ internal sealed class UnitGuardWatch(UnitGuards guards, string node)
         }
     }
 
-    private static bool HasHold(XElement owner)
+    /// <summary>Whether an element has a setting that hands resources to the administrator.</summary>
+    public static bool HasHold(XElement owner)
     {
         var kind = owner.Name.LocalName switch
         {
@@ -76,7 +77,8 @@ internal sealed class UnitGuardWatch(UnitGuards guards, string node)
         return EffectiveResource.Of(owner).Settings(kind).Any(setting => IsHold(setting.Name, setting.Value));
     }
 
-    private static bool IsHold(string name, string? value) => name switch
+    /// <summary>Whether a setting hands resources to the administrator.</summary>
+    public static bool IsHold(string name, string? value) => name switch
     {
         "maintenance" or "maintenance-mode" => CibBoolean.IsTrue(value),
         "is-managed" => CibBoolean.Parse(value) == false,
