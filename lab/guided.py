@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from labkit import Hardware, Lab, packaged, scenario
-from scenarios.guided import clusters, services
+from scenarios.guided import agents, clusters, services
 
 PARTS: dict[str, list[Callable[[Lab], None]]] = {
     "ipmi": [
@@ -13,6 +13,10 @@ PARTS: dict[str, list[Callable[[Lab], None]]] = {
     "watchdogs": [clusters.by_invitations, services.interruptions, services.shared_disk, services.linked_unit],
     "pair": [clusters.two_nodes, clusters.new_node, clusters.second_copies, clusters.probed_copies],
     "sbd": [clusters.poison_pill],
+    "agents": [
+        agents.bare_pair, agents.self_signed_vcenter, agents.proxmox, agents.redfish, agents.trusted_ovirt,
+        agents.exposed_password, agents.missing_agent,
+    ],
 }
 
 

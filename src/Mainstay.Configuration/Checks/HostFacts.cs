@@ -38,6 +38,11 @@ public sealed class HostFacts(IAgentCatalog catalog)
     public static bool IsProgram(string path) =>
         File.Exists(path) && (OperatingSystem.IsWindows() || (File.GetUnixFileMode(path) & Executable) != 0);
 
+    /// <summary>The package of an agent that <c>protect</c> needs and some distributions leave out, in brackets; or null.</summary>
+    public static Message? PackageHint(AgentId agent) => agent is { Standard: AgentStandard.Ocf, Provider: "heartbeat", Type: "Filesystem" }
+        ? Message.Of("hint-agent-package", " (install the package resource-agents, or on Ubuntu resource-agents-extra)")
+        : null;
+
     /// <summary>What an agent says of itself, or null if this host has no such agent.</summary>
     public AgentMetadata? Describe(AgentId agent)
     {
@@ -81,6 +86,8 @@ public sealed class HostFacts(IAgentCatalog catalog)
         {
             case AgentStandard.Ocf when agent.Type.StartsWith("fence_", StringComparison.Ordinal):
                 return Message.Of("did-you-mean", $" (did you mean '{"stonith:" + agent.Type:word}'?)");
+            case AgentStandard.Ocf when PackageHint(agent) is { } package:
+                return package;
             case AgentStandard.Unknown:
                 var classes = string.Join(", ", Standards);
                 return Message.Of("hint-agent-classes", $" (the classes are {classes:classes})");

@@ -7,51 +7,54 @@ using Mainstay.Scheduler;
 namespace Mainstay.Operations.Guided;
 
 /// <summary>Works out the fence devices for some hosts, and asks for what is missing. The parameters hold the real secrets.</summary>
-/// <param name="context">The caller.</param>
 /// <param name="wish">What the administrator has given already.</param>
 /// <param name="agent">The description of the fence agent.</param>
-/// <param name="dialogue">Takes the questions.</param>
-/// <param name="ids">The ids in use. A new device must not inherit the settings of a disabled one.</param>
-internal sealed class DeviceInterview(OperationContext context, FencingWish wish, AgentMetadata agent, ISetupDialogue dialogue, IdPool ids)
+/// <param name="setting">The cluster and the administrator.</param>
+internal sealed class DeviceInterview(FencingWish wish, AgentMetadata agent, InterviewSetting setting)
 {
     private const string HostMap = "pcmk_host_map";
     private const string HostList = "pcmk_host_list";
-    private const int ListTimeoutMs = 60_000;
-
-    // Agents declare these as optional, although few devices work without them.
-    private static readonly string[] s_usual =
-    [
-        "username", "community", "region", "access_key", "secret_key", "resourceGroup", "subscriptionId", "tenantId",
-        "auth_url", "project_name",
-    ];
 
     // With one of these, a device would switch the same plug whichever node is named.
     private static readonly string[] s_fixedPlug = ["plug", "port", "uuid", "pcmk_host_argument", "pcmk_host_check"];
     private static readonly string[] s_logins = ["password", "password_script", "identity_file", "community", "msi"];
+    private static readonly string[] s_delays = ["pcmk_delay_base", "delay"];
 
-    /// <summary>The devices of this agent that the cluster has.</summary>
-    public IReadOnlyList<EnabledFenceDevice> Present { get; init; } = [];
+    private readonly FenceProfile _profile = FenceProfile.Of(agent.Name);
 
-    /// <summary>
-    /// The present devices whose settings need not be given again. An old name such as <c>ipaddr</c> would override the new one.
-    /// </summary>
-    private List<EnabledFenceDevice> Reusable => field ??= Present
-        .Where(device => !device.Parameters.ContainsKey(IsBoard ? HostMap : HostList) && !s_fixedPlug.Any(device.Parameters.ContainsKey))
-        .Where(device => !agent.Parameters.Any(known => device.Parameters.ContainsKey(known.Obsoletes)))
-        .ToList();
+    /// <summary>The present devices whose settings need not be given again.</summary>
+    private List<EnabledFenceDevice> Reusable => field ??= [.. setting.Present.Where(device => CanChange(agent, device))];
 
-    // A board answers for its own machine, whichever plug is named. So each node needs a device of its own.
-    private bool IsBoard => Has("ip") && (Has("port_as_ip") || !(Has("plug") || Has("port")));
+    private bool IsBoard => IsOfBoards(agent);
 
     /// <summary>The parameters of the wish, under the names that the agent prefers.</summary>
     private Dictionary<string, string> Given => field ??= Merge(wish.Parameters.Select(pair =>
         KeyValuePair.Create(agent.Parameters.FirstOrDefault(known => known.Obsoletes == pair.Key)?.Name ?? pair.Key, pair.Value)));
+
+    private DeviceTuning Tuning => field ??= new(agent, Given, setting);
+
+    /// <summary>Whether a device has the form that an interview gives it. An old name such as <c>ipaddr</c> beats the new one.</summary>
+    public static bool CanChange(AgentMetadata agent, EnabledFenceDevice device) =>
+        !device.Parameters.ContainsKey(IsOfBoards(agent) ? HostMap : HostList)
+        && !s_fixedPlug.Any(device.Parameters.ContainsKey)
+        && !agent.Parameters.Any(known => device.Parameters.ContainsKey(known.Obsoletes));
 
     public List<EnabledFenceDevice> Run(IReadOnlyList<SurveyedHost> hosts)
     {
         CheckGiven(hosts);
         return IsBoard ? Boards(hosts) : [SharedDevice(hosts)];
     }
+
+    // A board answers for its own machine, whichever plug is named. So each node needs a device of its own.
+    private static bool IsOfBoards(AgentMetadata agent)
+    {
+        var names = agent.Parameters.Select(parameter => parameter.Name).ToList();
+        return names.Contains("ip") && (names.Contains("port_as_ip") || !(names.Contains("plug") || names.Contains("port")));
+    }
+
+    /// <summary>What a further device takes over from a present one.</summary>
+    private static IEnumerable<KeyValuePair<string, string>>? LoginOf(EnabledFenceDevice? model) =>
+        model?.Parameters.Where(pair => pair.Key != HostMap && !s_delays.Contains(pair.Key, StringComparer.Ordinal));
 
     /// <summary>Joins sets of parameters. A later value wins.</summary>
     private static Dictionary<string, string> Merge(params IEnumerable<KeyValuePair<string, string>>?[] sets)
@@ -60,6 +63,8 @@ internal sealed class DeviceInterview(OperationContext context, FencingWish wish
         foreach (var (name, value) in sets.SelectMany(set => set ?? [])) merged[name] = value;
         return merged;
     }
+
+    private static bool IsNeeded(AgentParameter known) => known.IsRequired && string.IsNullOrEmpty(known.Default);
 
     private static void RefuseDuplicates(IEnumerable<KeyValuePair<string, string>> places)
     {
@@ -72,7 +77,7 @@ internal sealed class DeviceInterview(OperationContext context, FencingWish wish
             + $"correct --map");
     }
 
-    private string NewId(string text) => ids.Take(CibTree.CleanId(text));
+    private string NewId(string text) => setting.Ids.Take(CibTree.CleanId(text));
 
     private bool Has(string name) => agent.Parameters.Any(parameter => parameter.Name == name);
 
@@ -95,25 +100,25 @@ internal sealed class DeviceInterview(OperationContext context, FencingWish wish
     {
         foreach (var host in hosts) RefuseSecondDevice(host.Name, BoardOf(host.Name));
         var addresses = hosts.ToDictionary(host => host.Name, AddressOfBoard, StringComparer.Ordinal);
-        var others = Present.Where(device => !hosts.Any(host => device == BoardOf(host.Name)));
+        var others = setting.Present.Where(device => !hosts.Any(host => device == BoardOf(host.Name)));
         var taken = others.SelectMany(device => device.Parameters.Where(pair => pair.Key is "ip" or "ipaddr"), (device, pair) =>
             KeyValuePair.Create(device.Id, pair.Value));
         RefuseDuplicates(addresses.Concat(taken.DistinctBy(pair => pair.Value, StringComparer.Ordinal)));
-        var model = Reusable.FirstOrDefault()?.Parameters;
-        var common = Merge(model?.Where(pair => pair.Key is not ("pcmk_delay_base" or "delay")), Given);
+        var model = Reusable.FirstOrDefault();
+        var common = Merge(LoginOf(model), Given);
         if (model is null) Complete(common);
-
-        // Today's boards refuse the older protocol, which is the agent's default.
-        if (model is null && Has("lanplus")) common.TryAdd("lanplus", "1");
         return [.. hosts.Select(host => Board(host.Name, addresses[host.Name], common))];
     }
 
-    private EnabledFenceDevice? BoardOf(string node) => Reusable.Find(device => device.Parameters.GetValueOrDefault(HostList) == node);
+    private EnabledFenceDevice? BoardOf(string node) =>
+        OwnBoardOf(node) ?? (setting.Replaced is { } old ? OwnBoardOf(old) : null);
+
+    private EnabledFenceDevice? OwnBoardOf(string node) => Reusable.Find(device => device.Parameters.GetValueOrDefault(HostList) == node);
 
     // Either of two devices would count as a whole fencing, although the host may still have power from the other.
     private void RefuseSecondDevice(string node, EnabledFenceDevice? own)
     {
-        if (Present.FirstOrDefault(device => device != own && device.Covers(node) != false) is not { } other) return;
+        if (setting.Present.FirstOrDefault(device => device != own && device.Covers(node) != false) is not { } other) return;
         throw CommandFailure.Of(
             "fencing-second-device",
             $"{other.Id:device} fences {node:node} already: name only the other nodes in --nodes, or change that device with "
@@ -124,29 +129,34 @@ internal sealed class DeviceInterview(OperationContext context, FencingWish wish
     {
         var present = BoardOf(node);
         var parameters = Merge(present?.Parameters ?? common, Given, [new("ip", address), new(HostList, node)]);
-        return new EnabledFenceDevice(present?.Id ?? NewId($"fence-{node}"), agent.Name, parameters);
+        var id = present?.Id ?? NewId($"fence-{node}");
+        Tuning.Apply(id, parameters);
+        return new EnabledFenceDevice(id, agent.Name, parameters);
     }
 
     private string AddressOfBoard(SurveyedHost host) => wish.Map.GetValueOrDefault(host.Name)
         ?? Given.GetValueOrDefault("ip")
-        ?? BoardOf(host.Name)?.Parameters.GetValueOrDefault("ip")
+        ?? OwnBoardOf(host.Name)?.Parameters.GetValueOrDefault("ip")
         ?? host.Machine.BmcAddress
-        ?? dialogue.Ask(Message.Of("fencing-ask-board", $"Address of the management board of {host.Name:node}"))
+        ?? setting.Dialogue.Ask(Message.Of("fencing-ask-board", $"Address of the management board of {host.Name:node}"))
         ?? throw CommandFailure.Of(
             "fencing-board-unknown", $"the address of the board of {host.Name:node} is unknown: give --map {host.Name:_}=ADDRESS,...");
 
     private EnabledFenceDevice SharedDevice(IReadOnlyList<SurveyedHost> hosts)
     {
-        // Another address is another device, such as a second hypervisor.
-        var address = Given.GetValueOrDefault("ip");
-        var present = Reusable.Find(device => address is null || device.Parameters.GetValueOrDefault("ip") == address);
+        // Another address is another device, such as a second hypervisor, and has a login of its own.
+        var atAddress = Reusable.FindAll(device => Matches(device, "ip"));
+        var present = Choose(atAddress.FindAll(device => _profile.Place.All(name => Matches(device, name))), hosts)
+            ?? atAddress.Find(device => ServesOnly(device, hosts));
         foreach (var host in hosts) RefuseSecondDevice(host.Name, present);
-        var parameters = Merge(present?.Parameters, Given);
-        if (present is null) Complete(parameters);
+        var parameters = Merge(present?.Parameters ?? LoginOf(atAddress.FirstOrDefault()), Given);
+        if (atAddress.Count == 0) Complete(parameters);
         var id = present?.Id ?? NewId(agent.Name.Replace('_', '-'));
+        Tuning.Apply(id, parameters);
         var device = new EnabledFenceDevice(id, agent.Name, parameters);
         var list = ReadPlugs(device);
         var plugs = Merge(FenceDevice.Parse(id, agent.Name, parameters, []).HostMap);
+        if (setting.Replaced is { } old) plugs.Remove(old);
         foreach (var host in hosts.Where(host => wish.Map.ContainsKey(host.Name) || !plugs.ContainsKey(host.Name)))
         {
             plugs[host.Name] = PlugOf(host, list);
@@ -164,35 +174,86 @@ internal sealed class DeviceInterview(OperationContext context, FencingWish wish
         return device;
     }
 
+    private bool Matches(EnabledFenceDevice device, string name) =>
+        !Given.TryGetValue(name, out var value) || device.Parameters.GetValueOrDefault(name) == value;
+
+    /// <summary>Whether a device may move to another place, because no other node depends on it.</summary>
+    private bool ServesOnly(EnabledFenceDevice device, IReadOnlyList<SurveyedHost> hosts)
+    {
+        var others = setting.Members.Except(hosts.Select(host => host.Name), StringComparer.Ordinal);
+        return hosts.Any(host => device.Covers(host.Name) != false) && !others.Any(node => device.Covers(node) == true);
+    }
+
+    /// <summary>Of several hypervisors or zones, takes the one that has the hosts.</summary>
+    private EnabledFenceDevice? Choose(List<EnabledFenceDevice> devices, IReadOnlyList<SurveyedHost> hosts)
+    {
+        if (devices.Count <= 1) return devices.FirstOrDefault();
+        var found = devices.Find(device => hosts.Any(host => device.Covers(host.Name) == true))
+            ?? devices.Find(device => Lists(device, hosts[0]));
+        if (found is not null) return found;
+        var guess = devices.Find(device => setting.Replaced is { } old && device.Covers(old) == true) ?? devices[0];
+        setting.Emit(Report.Warning(
+            "fencing-device-guessed",
+            $"no device lists {hosts[0].Name:node}, so it gets {guess.Id:device}: for another one, give its address or zone to "
+            + $"'mainstay fencing setup --nodes {hosts[0].Name:_}'"));
+        return guess;
+    }
+
+    // A typed plug says nothing here, because two hypervisors can both have it.
+    private bool Lists(EnabledFenceDevice device, SurveyedHost host) =>
+        setting.Contact.Run(device, "list") is { IsSuccess: true } result && new PlugList(result.Output).Find(host) is not null;
+
     private PlugList ReadPlugs(EnabledFenceDevice device)
     {
         if (!agent.Supports("list")) return new PlugList("");
-        var result = FenceDeviceSession.Run(context, device, "list", ListTimeoutMs);
-        if (!result.IsSuccess)
+        var result = setting.Contact.Run(device, "list");
+        if (result.IsSuccess)
         {
-            throw CommandFailure.Of(
-                "fencing-list-failed",
-                $"the device does not list its plugs: {FenceDeviceQueries.Reason(result).Trim():reason}; check its address and login");
+            var list = new PlugList(result.Output);
+            if (!list.IsEmpty) setting.Emit(Report.Info("fencing-plugs", $"The device lists: {list.Describe():plugs}"));
+            return list;
         }
 
-        var list = new PlugList(result.Output);
-        if (!list.IsEmpty) context.Emit(Report.Info("fencing-plugs", $"The device lists: {list.Describe():plugs}"));
-        return list;
+        // Some agents can switch machines that they cannot list.
+        if (setting.Contact.Run(device, "monitor").IsSuccess)
+        {
+            setting.Emit(Report.Info("fencing-no-list", "The login works, but the agent cannot list the plugs, so you have to name them."));
+            return new PlugList("");
+        }
+
+        var failure = Report.Error(
+            "fencing-list-failed",
+            $"the device does not list its plugs: {FenceDeviceQueries.Reason(result).Trim():reason}; check its address and login");
+        throw new CommandFailure([failure, .. Hints(device)]);
+    }
+
+    private IEnumerable<Report> Hints(EnabledFenceDevice device)
+    {
+        if (_profile.Asked.Where(name => Has(name) && !device.Parameters.ContainsKey(name)).ToList() is [_, ..] absent)
+        {
+            yield return Report.Error("fencing-hint-parameters", $"the device may need {Message.Join(ListStyle.And, absent):names}");
+        }
+
+        var isTlsUnasked = device.Parameters.ContainsKey(FenceTransport.Tls) && !Given.Keys.Intersect(FenceTransport.Switches).Any();
+        if (isTlsUnasked && !Tuning.HasDoubtedCertificate)
+        {
+            yield return Report.Error("fencing-hint-tls", "if the device has no TLS at all, give ssl=0 to 'mainstay fencing setup'");
+        }
     }
 
     private string PlugOf(SurveyedHost host, PlugList list)
     {
-        var listed = list.Find(host.Machine.Identifiers) ?? list.Find(host.Name, host.Name.Split('.')[0]);
+        var listed = list.Find(host);
         var typed = wish.Map.GetValueOrDefault(host.Name)
             ?? listed
-            ?? dialogue.Ask(Message.Of("fencing-ask-plug", $"Plug of {host.Name:node}"))
+            ?? setting.Dialogue.Ask(Message.Of("fencing-ask-plug", $"Plug of {host.Name:node}"))
             ?? throw CommandFailure.Of(
                 "fencing-plug-unknown", $"no single plug has the name of {host.Name:node}: give --map {host.Name:_}=PLUG,...");
         var plug = list.Resolve(typed) ?? throw CommandFailure.Of(
             "fencing-plug-unlisted", $"the device does not list '{typed:plug}': choose one of its plugs for {host.Name:node}");
         if (listed is not null && listed != plug)
         {
-            context.Emit(Report.Warning(
+            setting.Emit(Report.Warning(
                 "fencing-plug-doubt", $"the device has {host.Name:node} at {listed:listed}, and not at {plug:plug}: check --map"));
         }
 
@@ -202,10 +263,21 @@ internal sealed class DeviceInterview(OperationContext context, FencingWish wish
     private void Complete(Dictionary<string, string> parameters)
     {
         var asked = agent.Parameters
-            .Where(known => !known.IsDeprecated && string.IsNullOrEmpty(known.Default) && !parameters.ContainsKey(known.Name))
+            .Where(known => !known.IsDeprecated && !parameters.ContainsKey(known.Name))
             .Where(known => known.Name is not ("action" or "plug" or "port" or "nodename") && !(IsBoard && known.Name == "ip"))
-            .Where(known => known.IsRequired || s_usual.Contains(known.Name, StringComparer.Ordinal));
+            .Where(known => IsNeeded(known) || _profile.Asked.Contains(known.Name, StringComparer.Ordinal));
         foreach (var known in asked) Ask(parameters, known);
+        foreach (var preset in _profile.Defaults.Where(preset => Has(preset.Name) && !preset.Alternatives.Any(parameters.ContainsKey)))
+        {
+            parameters.TryAdd(preset.Name, preset.Value);
+        }
+
+        // The checks of the configuration demand a required parameter even if it has a default.
+        foreach (var known in agent.Parameters.Where(known => known is { IsRequired: true, IsDeprecated: false, Default.Length: > 0 }))
+        {
+            if (known.Name != "action") parameters.TryAdd(known.Name, known.Default!);
+        }
+
         if (s_logins.Any(parameters.ContainsKey)) return;
         if (agent.Parameters.FirstOrDefault(known => known.Name == "password") is { } password) Ask(parameters, password);
     }
@@ -213,11 +285,12 @@ internal sealed class DeviceInterview(OperationContext context, FencingWish wish
     private void Ask(Dictionary<string, string> parameters, AgentParameter known)
     {
         var question = Message.Verbatim($"{known.ShortDescription} ({known.Name})");
-        if (dialogue.Ask(question, SecretMask.IsSecret(known.Name, value: "")) is { } value)
+        if (known.Default is { Length: > 0 } usual) question = Message.Of("guided-ask-or", $"{question:question} [{usual:proposal}]");
+        if (setting.Dialogue.Ask(question, SecretMask.IsSecret(known.Name, value: "")) is { } value)
         {
             parameters[known.Name] = value;
         }
-        else if (known.IsRequired)
+        else if (IsNeeded(known))
         {
             throw CommandFailure.Of(
                 "fencing-parameter-missing",

@@ -52,7 +52,7 @@ internal sealed class FencingChoices(IReadOnlyList<SurveyedHost> hosts, bool isT
         + "and 'mainstay host invite'. Here, run the line that it prints, "
         + "and 'mainstay quorum device add model net host=HOST algorithm=ffsplit'.");
 
-    private static (string Agent, string Platform)[] AgentsFor(MachineKind kind) => kind switch
+    internal static (string Agent, string Platform)[] AgentsFor(MachineKind kind) => kind switch
     {
         MachineKind.Kvm => [("fence_virsh", "KVM (libvirt)"), ("fence_pve", "KVM (Proxmox VE)")],
         MachineKind.VMware => [("fence_vmware_rest", "VMware")],

@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Cib.Secrets;
+using Mainstay.Operations.Fencing;
 using Mainstay.Operations.Resources;
 using Mainstay.Scheduler;
 
@@ -16,6 +17,9 @@ internal sealed class FencingDraft(OperationContext context, XDocument original)
         var parameters = Pairs(device.Parameters.Select(pair => (pair.Key, IsSecret(device, pair.Key) ? SecretFiles.Marker : pair.Value)));
         if (present?.Effective().Type == device.Agent)
         {
+            // An empty value removes a parameter.
+            var dropped = FenceTransport.Switches.Where(name => !parameters.ContainsKey(name)).Select(name => (name, ""));
+            ResourceEdits.SetParameters(this, present, Pairs(dropped));
             ResourceEdits.SetParameters(this, present, parameters);
             return;
         }

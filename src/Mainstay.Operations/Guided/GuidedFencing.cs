@@ -1,12 +1,8 @@
-using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Agents.Fencing;
 using Mainstay.Api;
-using Mainstay.Cib.Secrets;
-using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Fencing;
 using Mainstay.Operations.Health;
-using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Predictions;
@@ -27,6 +23,8 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
     /// <summary>Whether the command has changed the cluster.</summary>
     public bool HasChanged { get; private set; }
 
+    private DeviceSetup Devices => field ??= new(session, _cluster, dialogue);
+
     /// <summary>Shows the plan, and carries it out.</summary>
     public void Run()
     {
@@ -43,7 +41,7 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
         }
 
         coverage.RequireAllOnline();
-        var hosts = Peers.All(coverage.Nodes, Survey);
+        var hosts = Peers.All(coverage.Nodes, Devices.Survey);
         var choices = new FencingChoices(hosts, isTwoNode: session.ReadRing().Require("quorum")["two_node"] == "1");
         switch (wish.Method ?? Choose(choices))
         {
@@ -92,9 +90,6 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
         new FencingCoverage(readAgain()).RequireAllOnline();
         return true;
     }
-
-    private SurveyedHost Survey(string node) =>
-        new(node, session.Peers.AskThisRelease(node, OwnCalls.Machine.With(NoData.Value)), HostWatchdogs.Ask(session, node));
 
     private void SayUnchanged() => session.Emit(Report.Info("fencing-nothing-to-do", "Fencing is set up already. Nothing was changed."));
 
@@ -175,7 +170,7 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
             throw new CommandFailure(new Report(ReportSeverity.Error, problem));
         }
 
-        RequirePrograms(hosts, "sbd", "fence_sbd");
+        Devices.RequirePrograms(hosts, "sbd", "fence_sbd");
         var disks = (named ?? dialogue.Ask(Message.Of("fencing-ask-disk", "Path of a blank shared disk")))?.Split(',');
         if (disks is not { Length: <= 3 } || !disks.All(SbdPreparation.IsStablePath))
         {
@@ -183,11 +178,11 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
         }
 
         var sbd = new SbdPreparation(session, hosts.ConvertAll(host => host.Name), disks);
-        if (!Approve([.. sbd.Plan(), .. Describe([sbd.Device])])) return;
+        if (!Approve([.. sbd.Plan(), .. Devices.Describe([sbd.Device])])) return;
         _steps.Take(Message.Of("fencing-step-sbd", "Setting up sbd"), () =>
         {
             sbd.Apply();
-            Test(sbd.Device, hosts);
+            Devices.Test(sbd.Device, hosts);
             Write(draft =>
             {
                 draft.Put(sbd.Device);
@@ -199,30 +194,21 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
 
     private void UseAgent(string name, List<SurveyedHost> hosts)
     {
-        var facts = new HostFacts(InstalledAgents.Open(_context));
-        var id = new AgentId(AgentStandard.Stonith, "", name);
-        var agent = facts.Describe(id) ?? throw CommandFailure.Of(
-            "fencing-agent-unknown",
-            $"this host has no fence agent {name:agent}{facts.Hint(id):hint}: install it on all nodes, or see 'mainstay stonith list'",
-            ReportCategory.NotFound);
+        var agent = Devices.DescribeAgent(name);
         if (!new EnabledFenceDevice(name, name, wish.Parameters).IsMeans || agent.Actions.Any(action => action.IsAutomatic))
         {
             throw CommandFailure.Of(
                 "fencing-agent-unfit", $"{name:agent} does not cut a host's power: set it up with 'mainstay stonith create'");
         }
 
-        if (!BuiltInFenceAgents.Contains(name)) RequirePrograms(hosts, name);
-        var present = _cluster.Means.Devices.Where(device => device.Agent == name).Select(WithSecrets).ToList();
-        var chosen = hosts.FindAll(host => wish.Nodes.Count == 0 || wish.Nodes.Contains(host.Name, StringComparer.Ordinal));
-        var ids = new IdPool(CibSource.Of(_context).Read());
-        var devices = new DeviceInterview(_context, wish, agent with { Name = name }, dialogue, ids) { Present = present }.Run(chosen);
+        if (!BuiltInFenceAgents.Contains(name)) Devices.RequirePrograms(hosts, name);
 
-        // The first failure ends the tests, because further logins could lock the account.
-        foreach (var device in devices) Test(device, chosen);
-        Configure(devices.FindAll(device => !IsPresent(device)));
-
-        bool IsPresent(EnabledFenceDevice device) =>
-            present.Exists(old => old.Id == device.Id && !device.Parameters.Except(old.Parameters).Any());
+        // The bare command is the advice for a node that cannot be fenced. The other nodes may have devices that it cannot change.
+        var extends = wish is { Method: null, Parameters.Count: 0, Map.Count: 0, Nodes.Count: 0 }
+            && _cluster.Means.Devices.Any(device => device.Agent == name);
+        var nodes = extends ? new FencingCoverage(_cluster).Uncovered : wish.Nodes;
+        var chosen = hosts.FindAll(host => nodes.Count == 0 || nodes.Contains(host.Name, StringComparer.Ordinal));
+        Configure(Devices.Prepare(agent, wish, chosen));
     }
 
     private void Configure(List<EnabledFenceDevice> devices)
@@ -233,95 +219,14 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
             return;
         }
 
-        if (!Approve(Describe(devices))) return;
+        if (!Approve(Devices.Describe(devices))) return;
         _steps.Take(Message.Of("fencing-step-devices", "Configuring the cluster"), () =>
         {
-            // The secrets come first, so that no agent finds a marker without its value.
-            var present = Draft(CibSource.Of(_context).Read());
-            foreach (var device in devices) StoreSecrets(device, present);
+            Devices.StoreSecrets(devices);
             Write(draft => devices.ForEach(draft.Put));
             ClusterSettling.TryWait(_context, TimeSpan.FromMinutes(2));
         });
-        TestFromAllNodes(devices);
-    }
-
-    // Other nodes fence this one, and they may lack a route or a key file that this one has.
-    private void TestFromAllNodes(List<EnabledFenceDevice> devices)
-    {
-        var failures = new List<Report>();
-        foreach (var host in ClusterHealth.Inspect(_context, ClusterFacts.ReadLive(_context, isBrief: true), DeviceCheckScope.All))
-        {
-            var checks = host.Inspection?.Devices.Where(check => devices.Exists(device => device.Id == check.Device)) ?? [];
-            foreach (var problem in checks.Select(check => check.Problem).Append(host.Problem).OfType<Message>())
-            {
-                failures.Add(Report.Error("host-problem", $"{host.Node:host}: {problem:problem}"));
-            }
-        }
-
-        if (failures.Count == 0) return;
-        var outcome = Report.Error(
-            "fencing-fails-elsewhere",
-            "fencing is configured, but not every node can use it: fix the cause, and run 'mainstay health check-devices'");
-        throw new CommandFailure([.. failures, outcome]);
-    }
-
-    private void StoreSecrets(EnabledFenceDevice device, FencingDraft draft)
-    {
-        foreach (var (name, value) in device.Parameters.Where(pair => draft.IsSecret(device, pair.Key)))
-        {
-            new ResourceSecrets(_context, skipsCib: true).Set(device.Id, name, value);
-        }
-    }
-
-    private EnabledFenceDevice WithSecrets(EnabledFenceDevice device)
-    {
-        var secrets = new ResourceSecrets(_context);
-        var values = device.Parameters.Select(
-            pair => (pair.Key, pair.Value == SecretFiles.Marker ? secrets.Get(device.Id, pair.Key) : pair.Value));
-        return device with { Parameters = ResourceDraft.Pairs(values) };
-    }
-
-    private void RequirePrograms(List<SurveyedHost> hosts, params string[] programs)
-    {
-        var call = OwnCalls.Needs.With(new HostCheckRequest([.. programs.Select(name => new HostNeed(HostNeedKind.Program, name))]));
-        Peers.All(hosts.Select(host => host.Name), node =>
-            session.Peers.Ask(node, call).FirstOrDefault(need => need.IsMet != true) is { } lack
-                ? throw new HostException(lack.Finding)
-                : node);
-    }
-
-    private void Test(EnabledFenceDevice device, List<SurveyedHost> hosts)
-    {
-        var nodes = hosts.Select(host => host.Name).Where(node => device.Covers(node) != false).ToList();
-        var test = new DeviceTest(_context, device, isOnline: _ => true) { RequiresAllNodes = true, Warn = session.Emit };
-        var result = test.RunAsync(nodes).GetAwaiter().GetResult();
-        if (result.Failures.Count > 0) throw new CommandFailure(result.Failures);
-        var names = Message.Join(ListStyle.And, nodes);
-        session.Emit(result.Covered.All(node => node.Power == NodePower.On)
-            ? Report.Info("fencing-tested", $"The login works, and the device reports power for {names:nodes}.")
-            : Report.Info("fencing-tested-login", $"The login works, but the device cannot report the power of {names:nodes}."));
-    }
-
-    private List<Message> Describe(List<EnabledFenceDevice> devices)
-    {
-        var draft = Draft(CibSource.Of(_context).Read());
-        devices.ForEach(draft.Put);
-        draft.Check().ForEach(session.Emit);
-        var lines = new List<Message>();
-        foreach (var device in devices)
-        {
-            var plain = device.Parameters.Where(pair => !draft.IsSecret(device, pair.Key));
-            var settings = ShellScript.Words(plain.Select(pair => $"{pair.Key}={EmbeddedSecrets.Hide(pair.Value)}"));
-            lines.Add(Message.Of("fencing-plan-device", $"Set up {device.Id:device}: {device.Agent:agent} {settings:settings}"));
-        }
-
-        var secrets = devices.SelectMany(device => device.Parameters.Keys.Where(name => draft.IsSecret(device, name)));
-        foreach (var name in secrets.Distinct(StringComparer.Ordinal))
-        {
-            lines.Add(Message.Of("fencing-plan-secret", $"Keep the {name:name} as a secret, outside the configuration."));
-        }
-
-        return lines;
+        Devices.TestFromAllNodes(devices);
     }
 
     private bool Approve(IReadOnlyList<Message> plan)
@@ -337,13 +242,11 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
         }
     }
 
-    private FencingDraft Draft(XDocument cib) => new(_context, cib);
-
     private void Write(Action<FencingDraft> edit)
     {
         CibSource.Of(_context).Rewrite(cib =>
         {
-            var draft = Draft(cib);
+            var draft = new FencingDraft(_context, cib);
             edit(draft);
             if (!_cluster.Means.IsEnabled) draft.SetProperty("enabled", "true");
             return draft.Cib;

@@ -16,6 +16,9 @@ internal sealed class PlugList(string output)
     public string? Find(params IEnumerable<string> names) =>
         _entries.FindAll(entry => entry.Intersect(names, StringComparer.OrdinalIgnoreCase).Any()) is [var only] ? only[0] : null;
 
+    /// <summary>The single plug that has the machine id or the name of a host, or null.</summary>
+    public string? Find(SurveyedHost host) => Find(host.Machine.Identifiers) ?? Find(host.Name, host.Name.Split('.')[0]);
+
     /// <summary>The plug that an administrator means by a plug or a label; null if the device lists no such plug.</summary>
     public string? Resolve(string typed) => IsEmpty || _entries.Exists(entry => entry[0] == typed) ? typed : Find(typed);
 

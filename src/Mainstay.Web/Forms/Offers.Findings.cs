@@ -159,6 +159,8 @@ public sealed partial class Offers
     {
         { Code: "fencing-fails", Node: { } node } => ConfirmOff(node) ?? Visit(T("Show the fencing"), "fencing"),
         { Code: "no-fence-device" or "fencing-off" or "node-unfenceable" } => AddDevice(),
+        { Code: "fence-password-exposed", Resource: { } device } =>
+            Editor(T("Edit the device"), device, editors => editors.EditAsync(DefinitionKind.FenceDevice, device)),
         { Code: "fence-device-fails", Resource: { } device } => TestDevice(device),
         { Code: "fencing-unknown" } => Query(T("Check the devices"), null, ApiScopes.Fence, ChangeStep.Of("health check-devices")),
         { Code: "fencing-unproven" } when HasUnprovenMember() => Drill(node: null),

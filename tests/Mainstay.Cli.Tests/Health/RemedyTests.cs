@@ -17,7 +17,7 @@ public sealed class RemedyTests : IDisposable
     private static readonly string[] s_unplayable =
     [
         "doctor", "check resilience", "cluster rolling status", "cluster rolling run COMMAND", "quorum device status", "stonith describe",
-        "health check-devices", "pcsd certkey CERTIFICATE", "stonith create NAME AGENT",
+        "health check-devices", "pcsd certkey CERTIFICATE", "stonith create NAME AGENT", "fencing setup",
     ];
 
     private static readonly Dictionary<string, Action<SampleCluster>> s_otherDefects = new()

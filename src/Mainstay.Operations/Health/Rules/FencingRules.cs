@@ -13,6 +13,7 @@ internal sealed class FencingRules
     /// <summary>The client of a drill in the fencing history.</summary>
     public const string DrillClient = "mainstay-drill";
 
+    private const string SetUp = "mainstay fencing setup";
     private const string CreateDevice = "mainstay stonith create NAME AGENT";
     private const string CheckDevices = "mainstay health check-devices";
 
@@ -57,6 +58,10 @@ internal sealed class FencingRules
         && !cluster.State.Options.Values!.Boolean("have-watchdog")
         && !cluster.State.Resources.SelectMany(ResourceStatus.Primitives)
             .Any(primitive => primitive is { AgentClass: "stonith", IsRemoved: false });
+
+    /// <summary>The command that gives the members a means of fencing. The guided one needs all of them online.</summary>
+    public static string CommandToAddMeans(ClusterFacts cluster) =>
+        cluster.State.Nodes.All(node => node.IsRemoteOrGuest || node.Online) ? SetUp : CreateDevice;
 
     /// <summary>The command that enables a disabled fence device, or null if there is none.</summary>
     public static ChangeStep? StepToEnableDevice(ClusterFacts cluster) =>
@@ -139,13 +144,13 @@ internal sealed class FencingRules
     {
         var state = _cluster.State;
         var hasMeans = !LacksAllMeans(_cluster);
-        if (!hasMeans) yield return Finding("no-fence-device", Critical, NoDeviceSummary, CreateDevice);
+        if (!hasMeans) yield return Finding("no-fence-device", Critical, NoDeviceSummary, CommandToAddMeans(_cluster));
 
         // These come first, because the reason of a watchdog says more than the general finding for the same node.
         var watchdogs = NodeWatchdog.Read(_cluster.Cib, state, _cluster.Time / 1000);
         foreach (var watchdog in watchdogs.Where(watchdog => !watchdog.CanBeFenced))
         {
-            var finding = Unfenceable(watchdog.Node, ProblemMessages.Describe(watchdog));
+            var finding = Uncovered(watchdog.Node, ProblemMessages.Describe(watchdog));
             var start = HealthRules.Command("mainstay cluster start", watchdog.Node);
             yield return watchdog.IsWithdrawn ? finding with { Command = start } : finding;
         }
@@ -153,12 +158,23 @@ internal sealed class FencingRules
         var enable = StepToEnableDevice(_cluster);
         foreach (var (node, _) in _paths.Where(entry => hasMeans && !entry.Path.CanBeFenced))
         {
-            var finding = Unfenceable(node.Name, Message.Of(
+            var finding = Uncovered(node.Name, Message.Of(
                 "health-node-uncovered",
                 $"{node:node} cannot be fenced, so its loss would block failover: no other node can use a device "
                 + $"that covers it."));
             yield return enable is null ? finding : finding with { Step = enable, Command = Verdicts.Ways.CommandOf(enable) };
         }
+    }
+
+    // The guided command covers no remote node, and would find nothing to do for a node whose device nobody may use.
+    private HealthFinding Uncovered(string node, Message summary)
+    {
+        var means = _cluster.Means;
+        var isNamed = means.Devices.Any(device => device.IsMeans && device.Covers(node) != false)
+            || (means.AllowsWatchdogs && means.ResetsItself(node));
+        var isGuided = !isNamed && CommandToAddMeans(_cluster) == SetUp && _cluster.Members.Exists(member => member.Name == node);
+        var finding = Unfenceable(node, summary);
+        return isGuided ? finding with { Command = SetUp } : finding;
     }
 
     internal static HealthFinding Unfenceable(string node, Message summary)

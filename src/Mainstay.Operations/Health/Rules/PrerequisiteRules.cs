@@ -38,7 +38,8 @@ internal static class PrerequisiteRules
         { Agent.Standard: AgentStandard.Systemd } => Message.Of(
             "health-unit-missing", $"{node:node} lacks the unit {needed.Agent.Type:unit}, or has masked it"),
         _ => Message.Of(
-            "health-agent-missing", $"{node:node} lacks the agent {needed.Agent:agent}, or cannot execute it"),
+            "health-agent-missing",
+            $"{node:node} lacks the agent {needed.Agent:agent}, or cannot execute it{HostFacts.PackageHint(needed.Agent):advice}"),
     };
 
     private static HealthFinding Missing(Prerequisite needed, string node, IEnumerable<string> resources)

@@ -23,8 +23,8 @@ internal sealed class ClusterBlockers(ClusterFacts cluster, PartitionRules parti
     private List<ClusterNode> LostNodes =>
         field ??= [.. State.Nodes.Where(node => node is { Unclean: true, Online: false, IsBundleNode: false })];
 
-    private static WayOut AddDevice() =>
-        new(WayOutKind.AddDevice, Message.Of("emergency-way-add", "Add a fence device"), "mainstay stonith create NAME AGENT");
+    private WayOut AddDevice() =>
+        new(WayOutKind.AddDevice, Message.Of("emergency-way-add", "Add a fence device"), FencingRules.CommandToAddMeans(cluster));
 
     private WayOut? EnableDevice()
     {
