@@ -47,9 +47,8 @@ internal sealed class DeviceContact(OperationContext context) : IDeviceContact
         limit.CancelAfter(s_handshakeLimit);
         try
         {
-            using var client = new TcpClient();
-            await client.ConnectAsync(host, port, limit.Token);
-            await using var stream = new SslStream(client.GetStream());
+            using var socket = await TcpDialer.ConnectAsync(host, port, AddressFamily.Unspecified, limit.Token);
+            await using var stream = new SslStream(new NetworkStream(socket));
             await stream.AuthenticateAsClientAsync(options, limit.Token);
         }
         catch (Exception error) when (

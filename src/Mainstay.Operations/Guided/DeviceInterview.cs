@@ -234,7 +234,7 @@ internal sealed class DeviceInterview(FencingWish wish, AgentMetadata agent, Int
             yield return Report.Error("fencing-hint-parameters", $"the device may need {Message.Join(ListStyle.And, absent):names}");
         }
 
-        var isTlsUnasked = device.Parameters.ContainsKey(FenceTransport.Tls) && !Given.Keys.Intersect(FenceTransport.Switches).Any();
+        var isTlsUnasked = device.Parameters.ContainsKey(FenceTransport.Tls) && !FenceTransport.Switches.Any(Given.ContainsKey);
         if (isTlsUnasked && !Tuning.HasDoubtedCertificate)
         {
             yield return Report.Error("fencing-hint-tls", "if the device has no TLS at all, give ssl=0 to 'mainstay fencing setup'");

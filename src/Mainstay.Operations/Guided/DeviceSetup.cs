@@ -1,5 +1,4 @@
 using Mainstay.Agents;
-using Mainstay.Agents.Fencing;
 using Mainstay.Api;
 using Mainstay.Cib.Secrets;
 using Mainstay.Hosts.Calls;
@@ -8,7 +7,6 @@ using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
-using Mainstay.Operations.Predictions;
 using Mainstay.Operations.Resources;
 using Mainstay.Scheduler;
 

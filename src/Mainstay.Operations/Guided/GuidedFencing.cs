@@ -1,12 +1,10 @@
 using Mainstay.Agents;
 using Mainstay.Agents.Fencing;
 using Mainstay.Api;
-using Mainstay.Operations.Fencing;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Predictions;
-using Mainstay.Operations.Resources;
 using Mainstay.Platform.Watchdog;
 using Mainstay.Scheduler;
 
