@@ -38,7 +38,7 @@ missing=()
 for package in "${packages[@]}" "$@"; do
     [ "$(dpkg-query -W -f '${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing+=("$package")
 done
-[ ${#missing[@]} -gt 0 ] || [ ! -e /opt/mainstay-lab/packages/postfix.deb ] ||
+[ ${#missing[@]} -gt 0 ] || [ ! -e /opt/mainstay-lab/packages/sudo.deb ] ||
     [ ! -e /opt/mainstay-lab/usr/bin/glewlwyd ] || exit 0
 
 # Debian starts services on installation unless this policy says no.
@@ -62,7 +62,7 @@ dpkg-deb --extract "$download"/glewlwyd_*.deb /opt/mainstay-lab
 
 # These would change what every lab host looks like, so only the tests that need them install them on their hosts.
 mkdir -p /opt/mainstay-lab/packages
-for package in booth booth-pacemaker dlm-controld sbd libjemalloc2 liblzf1 redis-tools redis-server sasl2-bin postfix; do
+for package in booth booth-pacemaker dlm-controld sbd libjemalloc2 liblzf1 redis-tools redis-server sasl2-bin postfix sudo; do
     (cd "$download" && apt-get download -qq "$package")
     mv "$download/${package}"_*.deb "/opt/mainstay-lab/packages/$package.deb"
 done

@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
-"""Plays `cluster create`, `fencing setup`, `protect` and `unprotect` on bare hosts. LAB_DIR names the lab."""
+"""Plays the guided commands, such as `cluster create` and `protect`, on bare hosts. LAB_DIR names the lab."""
 from collections.abc import Callable
 
 from labkit import Hardware, Lab, packaged, scenario
-from scenarios.guided import agents, clusters, services
+from scenarios.guided import agents, clusters, nodes, services
 
 PARTS: dict[str, list[Callable[[Lab], None]]] = {
     "ipmi": [
@@ -16,6 +16,10 @@ PARTS: dict[str, list[Callable[[Lab], None]]] = {
     "agents": [
         agents.bare_pair, agents.self_signed_vcenter, agents.proxmox, agents.redfish, agents.trusted_ovirt,
         agents.exposed_password, agents.missing_agent,
+    ],
+    "nodes": [
+        nodes.usual_sudo, nodes.first_service, nodes.third_node, nodes.broken_node, nodes.shared_device,
+        nodes.half_added,
     ],
 }
 
@@ -31,7 +35,8 @@ def main() -> None:
         play(Lab(), cases[[case.__name__ for case in cases].index(options.resume):])
         return
     package = scenario.find_package(options.package)
-    with scenario.running(Lab(), Hardware(watchdog_seconds=20), options.keep) as lab:
+    hardware = Hardware(hosts=4 if options.part == "nodes" else 3, watchdog_seconds=20)
+    with scenario.running(Lab(), hardware, options.keep) as lab:
         packaged.install(lab, lab.hosts, package)
         clusters.prepare_hosts(lab)
         play(lab, cases)

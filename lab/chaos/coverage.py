@@ -33,6 +33,8 @@ EXCUSES = {
         "Only runs with --database play them.",
     "mainstay database promote, mainstay database release":
         "They lose rows or end the service on purpose. lab/databases.py plays them.",
+    "mainstay cluster add, mainstay cluster replace":
+        "The nemesis plays their single steps. lab/guided.py plays and interrupts the commands.",
     "mainstay unprotect":
         "The nemesis keeps its services to the end. lab/guided.py plays and interrupts the command.",
     "mainstay notify add, mainstay notify remove, mainstay notify test":

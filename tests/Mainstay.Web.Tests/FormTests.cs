@@ -304,7 +304,8 @@ public sealed class FormTests : IDisposable
             (guided.Protect(), "units=php nginx|address=192.0.2.10|from=n2|nodes=n1, n2",
                 "pcs protect php nginx --address=192.0.2.10 --from=n2 --nodes=n1,n2\n"),
             (guided.UpdateHosts(), "command=apt-get -y upgrade|reboot=true", "pcs cluster rolling run 'apt-get -y upgrade' --reboot\n"),
-            (forms.AddNode(), "id=n3|addresses=10.0.0.3", "pcs cluster node add n3 addr=10.0.0.3 --start --wait --enable\n"),
+            (guided.AddNode(), "id=n3|addresses=10.0.0.3|plug=7", "pcs cluster add n3 addr=10.0.0.3 --ask-password --map=n3=7\n"),
+            (guided.ReplaceNode("n2"), "id=n3|fencing=false", "pcs cluster replace n2 n3 --ask-password --without-fencing\n"),
             (forms.AddRemoteNode(), "id=edge", "pcs cluster node add-remote edge --wait\n"),
             (forms.AddRemoteNode(), "id=edge|addresses=10.0.0.7|password=p w",
                 "pcs host auth edge addr=10.0.0.7 -u hacluster\npcs cluster node add-remote edge 10.0.0.7 --wait\n"),
@@ -342,22 +343,11 @@ public sealed class FormTests : IDisposable
     public async Task The_preview_of_a_new_node_says_if_no_device_covers_it(string covered, bool warns)
     {
         _cluster.Do("resource", "update", "power", "pcmk_host_list=" + covered);
-        var form = new HostForms(s_words, await StateAsync()).AddNode();
+        var login = ChangeStep.Of("host auth", "n3").With("u", "hacluster").With("p", "secret");
 
-        var preview = await _cluster.Client.PreviewAsync(form.Change(Filled(form, "id=n3|password=secret")));
+        var preview = await _cluster.Client.PreviewAsync(new ChangeRequest { Steps = [login, ChangeStep.Of("cluster node add", "n3")] });
 
         Assert.Equal(warns, preview.Reports.Any(report => report is { Severity: "warning", Detail.Code: "new-node-not-fenced" }));
-    }
-
-    [Theory]
-    [InlineData("id=n3", "n3 has no spare link.")]
-    [InlineData("id=n3|addresses=n3", "n3 has no spare link.")]
-    [InlineData("id=n3|addresses=10.0.0.3", "n3 has one link at 10.0.0.3, and no spare link.")]
-    public async Task The_preview_of_a_new_node_does_not_call_its_name_an_address(string answers, string line)
-    {
-        var form = new HostForms(s_words, await StateAsync()).AddNode();
-
-        Assert.Equal([line], form.Outline!(Filled(form, answers)).Lines);
     }
 
     /// <summary>Answers are separated by bars. <c>list.2.field</c> is a field in the third row of a list.</summary>

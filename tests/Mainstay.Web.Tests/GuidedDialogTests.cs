@@ -139,18 +139,16 @@ public sealed class GuidedDialogTests : RenderingTests
     public async Task A_node_is_taken_from_another_cluster_only_after_its_name_is_typed()
     {
         await BeginAsync();
-        var dialog = Dialog(new HostForms(Visitor.Words, Visitor.Feed.State).AddNode().With(("id", "n3")));
-        await dialog.Find("form").SubmitAsync();
-        Play(Refused());
-        await ApplyButton(dialog).ClickAsync();
+        var dialog = await StartAsync(Forms.AddNode().With(("id", "n3")), s_plan);
+        await SubmitAsync(dialog, Refused());
         await Button(dialog, "Back to the form").ClickAsync();
         await dialog.Find(".foot [type=checkbox]").ChangeAsync(true);
 
-        await dialog.Find("form").SubmitAsync();
+        await SubmitAsync(dialog, Asking(s_plan));
 
-        Assert.True(ApplyButton(dialog).HasAttribute("disabled"));
+        Assert.True(Button(dialog, "Continue").HasAttribute("disabled"));
         await Input(dialog, "Type n3 to confirm").InputAsync("n3");
-        Assert.False(ApplyButton(dialog).HasAttribute("disabled"));
+        Assert.False(Button(dialog, "Continue").HasAttribute("disabled"));
     }
 
     [Theory]

@@ -8,6 +8,9 @@ namespace Mainstay.Operations.Cluster;
 /// <param name="newName">The name that replaces it.</param>
 public sealed class CibNodeRenaming(string oldName, string newName)
 {
+    /// <summary>Whether the lists and maps of fence devices stay as they are, because the new name is another machine.</summary>
+    public bool KeepsFenceTargets { get; init; }
+
     /// <summary>Refuses a renaming that would change nothing.</summary>
     public void Check()
     {
@@ -37,7 +40,7 @@ public sealed class CibNodeRenaming(string oldName, string newName)
             hasChanged = true;
         }
 
-        if (!hasChanged)
+        if (!hasChanged && !KeepsFenceTargets)
         {
             receiver.Emit(Report.Info("rename-needs-no-change", "No CIB configuration changes needed for node rename"));
         }
@@ -72,6 +75,7 @@ public sealed class CibNodeRenaming(string oldName, string newName)
     private bool RenameReference(XElement element, IReportReceiver receiver)
     {
         if (FindNodeReference(element) is not { } reference) return false;
+        if (KeepsFenceTargets && element.Name == "nvpair" && !NamesOf(element).Any(name => name == "pcmk_delay_base")) return false;
         var value = Renamed(element, reference.Value);
         if (value == reference.Value) return false;
 

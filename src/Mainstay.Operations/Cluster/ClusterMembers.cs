@@ -17,12 +17,15 @@ public sealed class ClusterMembers(HostSession session)
     /// </summary>
     private readonly List<string?> _idsStillHeld = [];
 
+    /// <inheritdoc cref="SecondCopies.WarnsOfMissingUnits"/>
+    internal bool WarnsOfMissingUnits { get; init; } = true;
+
     /// <summary>Makes a host a node. It does not start the cluster there.</summary>
     public void Add(NewNode node)
     {
         var change = RingChange.OfCluster(session);
         PrepareAddition(change, node);
-        new SecondCopies(session, node.Name).End(change.Members);
+        CopiesOn(node.Name).End(change.Members);
         Equip([node.Name], () =>
         {
             new SbdSetup(session).Extend(node.Name, node.Hardware);
@@ -35,6 +38,9 @@ public sealed class ClusterMembers(HostSession session)
 
     /// <summary>Runs the guards of <see cref="Add"/>, and changes nothing. It does not examine the new host.</summary>
     public void RehearseAdd(NewNode node) => PrepareAddition(RingChange.OfCluster(session, isRehearsal: true), node);
+
+    /// <summary>Runs the guards of <see cref="Add"/> and examines the new host. It claims the hosts, and changes nothing.</summary>
+    internal void CheckAddition(NewNode node) => PrepareAddition(RingChange.OfCluster(session), node);
 
     /// <summary>Runs the guards of a removal, and changes nothing.</summary>
     public void RehearseRemove(IReadOnlyList<string> names)
@@ -94,9 +100,7 @@ public sealed class ClusterMembers(HostSession session)
     /// <param name="renameInCib">Gives constraints and fence devices the new name.</param>
     public void Replace(string old, NewNode node, Action renameInCib)
     {
-        // Afterwards a service may be moving, and a refusal would leave the cluster without either node.
-        new SecondCopies(session, node.Name).End(session.Peers.Members, replaced: old);
-        Remove([old], isReplaced: true);
+        RemoveForSuccessor(old, node);
         session.Emit(Report.Info(
             "replaced-node-removed",
             $"{old:node} has been removed. If the next steps fail, continue with 'cluster node rename-cib' and 'cluster node add'"));
@@ -106,6 +110,48 @@ public sealed class ClusterMembers(HostSession session)
             $"fence devices keep their addresses and plugs: check that they switch {node.Name:node}"));
         Add(node);
     }
+
+    /// <summary>The first half of a replacement, after <see cref="CheckReplacement"/>.</summary>
+    internal void RemoveForSuccessor(string old, NewNode node)
+    {
+        // Afterwards a service may be moving, and a refusal would leave the cluster without either node.
+        CopiesOn(node.Name).End(session.Peers.Members, replaced: old);
+        Remove([old], isReplaced: true);
+    }
+
+    /// <summary>Takes the steps that a killed command may have left out after it has taken a node out of corosync.conf.</summary>
+    internal void FinishRemoval(string old)
+    {
+        var ring = session.ReadRing();
+        var members = session.Peers.Reach(ring.NodeNames);
+        session.Peers.Claim(members);
+        ResendRing(members, conf => conf.NodeNames.Contains(old, StringComparer.Ordinal));
+        if (session.Peers.Local.Status()?.Nodes.Any(node => node.Name == old) == true) Forget(members, [old]);
+        var files = Peers.Try(old, host => session.Peers.Ask(host, HostCall.Of("check_host")));
+        if (files.Failure is null && !files.Value.IsTrueAt("cluster_configuration_exists")) return;
+
+        // The node's id is no longer on record. It is the lowest free one, unless an earlier removal has left a gap.
+        _idsStillHeld.Add($"{FreeId(ring)}");
+        WarnOfKeptFiles(old);
+    }
+
+    /// <summary>Takes the steps that a killed command may have left out after it has put a node into corosync.conf.</summary>
+    internal void FinishAddition(string node)
+    {
+        var members = session.Peers.Reach(session.Peers.Members);
+        session.Peers.Claim(members);
+        CopiesOn(node).End(members);
+        ResendRing(members, conf => !conf.NodeNames.Contains(node, StringComparer.Ordinal));
+    }
+
+    private void ResendRing(List<string> members, Func<CorosyncConf, bool> isBehind)
+    {
+        var files = Peers.Each(members, host => CorosyncConf.Parse(session.Peers.Call(host, "get_corosync_conf")));
+        RingChange.SendOwn(session, files.Where(file => file.Value is null || isBehind(file.Value)).Select(file => file.Name));
+        RingChange.Reload(session.Peers, members);
+    }
+
+    private SecondCopies CopiesOn(string host) => new(session, host) { WarnsOfMissingUnits = WarnsOfMissingUnits };
 
     /// <summary>Renames a node in the ring and in the CIB. Its services move away meanwhile.</summary>
     public void Rename(string old, string name, Action renameInCib, TimeSpan? wait)
@@ -227,9 +273,17 @@ public sealed class ClusterMembers(HostSession session)
         foreach (var name in names.Except(leaving, StringComparer.Ordinal))
         {
             _idsStillHeld.Add(nodesBefore.Find(node => node.NodeName == name)?["nodeid"]);
-            session.Emit(Report.Warning(
-                "removed-node-keeps-files", $"{name:node} still has the cluster's files: run 'cluster destroy' there"));
+            WarnOfKeptFiles(name);
         }
+    }
+
+    private void WarnOfKeptFiles(string name) => session.Emit(Report.Warning(
+        "removed-node-keeps-files", $"{name:node} still has the cluster's files: run 'cluster destroy' there"));
+
+    private int FreeId(CorosyncConf conf)
+    {
+        var taken = conf.Nodes.Select(other => other["nodeid"]).Concat(_idsStillHeld).ToList();
+        return Enumerable.Range(1, int.MaxValue).First(number => !taken.Contains($"{number}"));
     }
 
     /// <summary>Puts a new node into a configuration, and checks its host.</summary>
@@ -251,8 +305,7 @@ public sealed class ClusterMembers(HostSession session)
                 "node-address-count", $"the cluster has {links.Count:links} link(s): give one 'addr=' for each");
         }
 
-        var taken = conf.Nodes.Select(other => other["nodeid"]).Concat(_idsStillHeld).ToList();
-        var id = Enumerable.Range(1, int.MaxValue).First(number => !taken.Contains($"{number}"));
+        var id = FreeId(conf);
         var node = conf.Require("nodelist").Add("node");
         foreach (var (link, address) in links.Zip(addresses)) node.Set($"ring{link}_addr", address);
         node.Keys.AddRange([new("name", name), new("nodeid", $"{id}")]);

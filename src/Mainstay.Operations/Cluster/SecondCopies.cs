@@ -14,6 +14,9 @@ internal sealed class SecondCopies(HostSession session, string host)
 {
     private readonly List<string> _missingUnits = [];
 
+    /// <summary>Whether a unit that the host lacks is worth a warning. It is not if the caller brings the units.</summary>
+    public bool WarnsOfMissingUnits { get; init; } = true;
+
     /// <summary>Stops and disables the units. A refusal comes before the first change.</summary>
     /// <param name="members">The nodes to ask for the copy in use.</param>
     /// <param name="replaced">The node whose constraints the host is going to get, if any.</param>
@@ -39,7 +42,7 @@ internal sealed class SecondCopies(HostSession session, string host)
 
     private void WarnOfMissingUnits()
     {
-        if (_missingUnits.Count == 0) return;
+        if (_missingUnits.Count == 0 || !WarnsOfMissingUnits) return;
         session.Emit(Report.Warning(
             "second-copy-possible",
             $"{host:node} cannot take over all services, because it lacks {Message.Join(ListStyle.And, _missingUnits):units}: "

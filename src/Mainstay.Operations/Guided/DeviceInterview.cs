@@ -1,3 +1,4 @@
+using System.Net;
 using Mainstay.Agents;
 using Mainstay.Agents.Fencing;
 using Mainstay.Cib.Secrets;
@@ -100,7 +101,13 @@ internal sealed class DeviceInterview(FencingWish wish, AgentMetadata agent, Int
     {
         foreach (var host in hosts) RefuseSecondDevice(host.Name, BoardOf(host.Name));
         var addresses = hosts.ToDictionary(host => host.Name, AddressOfBoard, StringComparer.Ordinal);
-        var others = setting.Present.Where(device => !hosts.Any(host => device == BoardOf(host.Name)));
+        foreach (var host in hosts.Where(host => IPAddress.TryParse(addresses[host.Name], out _)))
+        {
+            DoubtPlace(host.Name, host.Machine.BmcAddress, addresses[host.Name]);
+        }
+
+        var others = setting.Present.Except(
+            hosts.Select(host => setting.IsReplacedRunning ? OwnBoardOf(host.Name) : BoardOf(host.Name)).OfType<EnabledFenceDevice>());
         var taken = others.SelectMany(device => device.Parameters.Where(pair => pair.Key is "ip" or "ipaddr"), (device, pair) =>
             KeyValuePair.Create(device.Id, pair.Value));
         RefuseDuplicates(addresses.Concat(taken.DistinctBy(pair => pair.Value, StringComparer.Ordinal)));
@@ -156,13 +163,15 @@ internal sealed class DeviceInterview(FencingWish wish, AgentMetadata agent, Int
         var device = new EnabledFenceDevice(id, agent.Name, parameters);
         var list = ReadPlugs(device);
         var plugs = Merge(FenceDevice.Parse(id, agent.Name, parameters, []).HostMap);
-        if (setting.Replaced is { } old) plugs.Remove(old);
-        foreach (var host in hosts.Where(host => wish.Map.ContainsKey(host.Name) || !plugs.ContainsKey(host.Name)))
+        foreach (var host in hosts)
         {
-            plugs[host.Name] = PlugOf(host, list);
+            // A kept plug may be that of an earlier host with the same name.
+            if (wish.Map.ContainsKey(host.Name) || !plugs.ContainsKey(host.Name)) plugs[host.Name] = PlugOf(host, list);
+            DoubtPlace(host.Name, list.Find(host), plugs[host.Name]);
         }
 
-        RefuseDuplicates(plugs);
+        RefuseDuplicates(plugs.Where(plug => plug.Key != setting.Replaced || setting.IsReplacedRunning));
+        if (setting.Replaced is { } old) plugs.Remove(old);
         if (plugs.Values.FirstOrDefault(plug => plug.AsSpan().ContainsAny(" \t\n;")) is { } split)
         {
             throw CommandFailure.Of(
@@ -243,21 +252,20 @@ internal sealed class DeviceInterview(FencingWish wish, AgentMetadata agent, Int
 
     private string PlugOf(SurveyedHost host, PlugList list)
     {
-        var listed = list.Find(host);
         var typed = wish.Map.GetValueOrDefault(host.Name)
-            ?? listed
+            ?? list.Find(host)
             ?? setting.Dialogue.Ask(Message.Of("fencing-ask-plug", $"Plug of {host.Name:node}"))
             ?? throw CommandFailure.Of(
                 "fencing-plug-unknown", $"no single plug has the name of {host.Name:node}: give --map {host.Name:_}=PLUG,...");
-        var plug = list.Resolve(typed) ?? throw CommandFailure.Of(
+        return list.Resolve(typed) ?? throw CommandFailure.Of(
             "fencing-plug-unlisted", $"the device does not list '{typed:plug}': choose one of its plugs for {host.Name:node}");
-        if (listed is not null && listed != plug)
-        {
-            setting.Emit(Report.Warning(
-                "fencing-plug-doubt", $"the device has {host.Name:node} at {listed:listed}, and not at {plug:plug}: check --map"));
-        }
+    }
 
-        return plug;
+    private void DoubtPlace(string node, string? listed, string plug)
+    {
+        if (listed is null || listed == plug) return;
+        setting.Emit(Report.Warning(
+            "fencing-plug-doubt", $"the device has {node:node} at {listed:listed}, and not at {plug:plug}: check --map"));
     }
 
     private void Complete(Dictionary<string, string> parameters)

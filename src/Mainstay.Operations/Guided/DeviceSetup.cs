@@ -46,6 +46,7 @@ internal sealed class DeviceSetup(HostSession session, ClusterFacts cluster, ISe
             Members = new FencingCoverage(cluster).Nodes,
             FencingTimeout = TimeSpan.FromMilliseconds(cluster.State.Options.Values!.Milliseconds("fencing-timeout")),
             Replaced = Replaced,
+            IsReplacedRunning = cluster.Members.Exists(node => node.Name == Replaced),
         };
         var devices = new DeviceInterview(wish, agent, setting).Run(hosts);
 

@@ -14,10 +14,11 @@ public sealed class GuidedCreation(HostSession session, ClusterWish wish, ISetup
 {
     private static readonly TimeSpan s_joinLimit = TimeSpan.FromMinutes(5);
 
-    private readonly HostIntroduction _introduction = new(session, wish, dialogue);
     private readonly List<string> _nodes = wish.Plan.Nodes.ConvertAll(node => node.Name);
 
     private string Name => wish.Plan.ClusterName;
+
+    private HostIntroduction Introduction => field ??= new(session, wish.Access, dialogue, AddressOf);
 
     private string OwnNode => _nodes.Find(session.Peers.IsLocal) ?? throw CommandFailure.Of(
         "create-on-other-host", $"this host, {session.Paths.Name:host}, is none of the nodes: run the command on one of them");
@@ -38,7 +39,7 @@ public sealed class GuidedCreation(HostSession session, ClusterWish wish, ISetup
         }
 
         var others = _nodes.Append(MissingArbiter).OfType<string>().Except([OwnNode], StringComparer.Ordinal);
-        var strangers = Peers.Each(others, _introduction.IsIntroduced).Where(host => !host.Value).Select(host => host.Name).ToList();
+        var strangers = Peers.Each(others, Introduction.IsIntroduced).Where(host => !host.Value).Select(host => host.Name).ToList();
         if (!hasRun && strangers.Count == 0) CheckHosts();
         var verdict = Message.Of("create-verdict", "unknown. The preview cannot simulate the command's work on the hosts.");
         if (!dialogue.Approve([.. DescribePlan(strangers, hasRun, isComplete)], verdict)) return;
@@ -80,7 +81,7 @@ public sealed class GuidedCreation(HostSession session, ClusterWish wish, ISetup
         throw CommandFailure.Of(
             "create-other-cluster",
             $"this host belongs to the cluster {conf.ClusterName:cluster} of {Message.Join(ListStyle.And, conf.NodeNames):nodes}: "
-            + $"'mainstay cluster node add' gives that cluster another node",
+            + $"'mainstay cluster add' gives that cluster another node",
             ReportCategory.AlreadyExists);
     }
 
@@ -93,20 +94,7 @@ public sealed class GuidedCreation(HostSession session, ClusterWish wish, ISetup
 
     private IEnumerable<Message> DescribePlan(List<string> strangers, bool hasRun, bool isComplete)
     {
-        if (strangers.Count > 0)
-        {
-            var hosts = Message.Join(ListStyle.And, strangers);
-            yield return wish switch
-            {
-                { AsksForPassword: true } => Message.Of(
-                    "create-plan-password", $"Introduce this host to {hosts:hosts} by a password. Only then can they be checked."),
-                { UsesSsh: true } => Message.Of(
-                    "create-plan-ssh", $"Introduce this host to {hosts:hosts} through ssh. Only then can they be checked."),
-                _ => Message.Of(
-                    "create-plan-invite", $"Introduce this host to {hosts:hosts} by invitations. Only then can they be checked."),
-            };
-        }
-
+        if (strangers.Count > 0) yield return wish.Access.Describe(strangers);
         if (!hasRun)
         {
             if (session.IsForced) yield return Message.Of("create-plan-replace", "Stop and replace any cluster that the hosts belong to.");
@@ -129,9 +117,21 @@ public sealed class GuidedCreation(HostSession session, ClusterWish wish, ISetup
     private void Introduce(List<string> strangers)
     {
         var remedy = Message.Of("create-not-introduced", "the cluster was not changed: run the same command again afterwards");
-        new RepeatableSteps(session, remedy)
-            .Take(Message.Of("create-step-introduce", "Introducing the hosts"), () => _introduction.Introduce(strangers));
+        new RepeatableSteps(session, remedy).Take(Message.Of("create-step-introduce", "Introducing the hosts"), () =>
+        {
+            if (wish.Access.AsksForPassword) UseOwnAddress();
+            Introduction.Introduce(strangers);
+        });
     }
+
+    // Whoever gives addresses may have names that the other hosts cannot resolve.
+    private void UseOwnAddress()
+    {
+        var own = session.Peers.StartAgent(OwnNode);
+        if (own.Address == OwnNode) session.Peers.Known.Change([own with { Address = AddressOf(OwnNode) }]);
+    }
+
+    private string AddressOf(string host) => wish.Plan.Nodes.Find(node => node.Name == host).Addresses?[0] ?? host;
 
     private void SetUp()
     {

@@ -51,9 +51,9 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
     }
 
     /// <summary>Says how each node is fenced, and returns those whose fencing no drill has proven.</summary>
-    public List<string> ShowCoverage()
+    public static List<string> ShowCoverage(HostSession session)
     {
-        var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
+        var cluster = ClusterFacts.ReadLive(session.Context, isBrief: true);
         var coverage = new FencingCoverage(cluster);
         var covered = coverage.Nodes.Except(coverage.Uncovered, StringComparer.Ordinal).ToList();
         var unproven = covered.FindAll(node => FencingProof.Read(cluster.Cib, cluster.Means, node).PassedAt is null);

@@ -5,10 +5,8 @@ using Mainstay.Operations.Logins;
 namespace Mainstay.Operations.Guided;
 
 /// <summary>Gets a token for another host: by a password, or by an invitation that ssh fetches or the administrator pastes.</summary>
-internal sealed class HostIntroduction(HostSession session, ClusterWish wish, ISetupDialogue dialogue)
+internal sealed class HostIntroduction(HostSession session, HostAccess access, ISetupDialogue dialogue, Func<string, string> addressOf)
 {
-    private const string InviteScript = "PATH=$PATH:/usr/sbin; [ $(id -u) = 0 ] || set -- sudo -n; exec \"$@\" mainstay host invite";
-
     /// <summary>Whether this host can administer another one already.</summary>
     public bool IsIntroduced(string host) => Peers.Try(host, name => session.Peers.Call(name, "check_auth")).Failure is null;
 
@@ -20,7 +18,7 @@ internal sealed class HostIntroduction(HostSession session, ClusterWish wish, IS
             OnAuthorized = host => session.Emit(Report.Info("create-authorized", $"{host.Name:host}: Authorized")),
         };
         var missing = new List<string>();
-        foreach (var host in wish.AsksForPassword ? LogIn(logins, hosts) : hosts)
+        foreach (var host in access.AsksForPassword ? LogIn(logins, hosts) : hosts)
         {
             if ((FetchInvitation(host) ?? AskForInvitation(host)) is { } invited) logins.Join(invited, invited.Token!);
             else missing.Add(host);
@@ -46,12 +44,11 @@ internal sealed class HostIntroduction(HostSession session, ClusterWish wish, IS
     /// <summary>Asks for passwords until all hosts have accepted one or the answer is empty. Returns the other hosts.</summary>
     private List<string> LogIn(HostLogins logins, List<string> hosts)
     {
-        UseOwnAddress();
         while (hosts.Count > 0 && dialogue.Ask(AskForPassword(hosts), isSecret: true) is { } password)
         {
             try
             {
-                var places = hosts.ConvertAll(host => HostLogins.HostAt(host, AddressOf(host)));
+                var places = hosts.ConvertAll(host => HostLogins.HostAt(host, addressOf(host)));
                 logins.LogIn(places, () => new HostCredentials(HostPermissions.Superuser, password));
                 return [];
             }
@@ -70,46 +67,13 @@ internal sealed class HostIntroduction(HostSession session, ClusterWish wish, IS
     private static Message AskForPassword(List<string> hosts) => Message.Of(
         "create-ask-password", $"Password of hacluster on {Message.Join(ListStyle.And, hosts):hosts}, or nothing to use invitations");
 
-    // Whoever gives addresses may have names that the other hosts cannot resolve.
-    private void UseOwnAddress()
-    {
-        var name = wish.Plan.Nodes.Select(node => node.Name).First(session.Peers.IsLocal);
-        var own = session.Peers.StartAgent(name);
-        if (own.Address == name) session.Peers.Known.Change([own with { Address = AddressOf(name) }]);
-    }
-
-    private string AddressOf(string host) => wish.Plan.Nodes.Find(node => node.Name == host).Addresses?[0] ?? host;
-
-    private string[] Shells()
-    {
-        if (!wish.UsesSsh) return [];
-        if (wish.RemoteShell is { } named) return [named];
-        var ssh = dialogue.CanAsk ? "ssh -o ConnectTimeout=15" : "ssh -o ConnectTimeout=15 -o BatchMode=yes";
-
-        // Under sudo, the keys and the known hosts are usually those of the administrator's own account.
-        return session.Context.Environment("SUDO_USER") is { } user and not "root"
-            ? [$"runuser -u {ShellScript.Quote(user)} -- {ssh}", ssh]
-            : [ssh];
-    }
-
     private KnownHost? FetchInvitation(string host)
     {
-        var target = HostAddresses.Resolve(host).Count > 0 ? host : AddressOf(host);
-        var reasons = new List<string>();
-        foreach (var shell in Shells())
-        {
-            string[] arguments = ["-c", $"exec {shell} \"$@\"", "sh", target, $"sh -c {ShellScript.Quote(InviteScript)}"];
-            var result = HostProgram.Run("sh", arguments, cancellation: session.Context.Cancellation);
-            if (result.Code == 0 && ReadInvitation(host, AddressOf(host), result.Output) is { } invited) return invited;
-            reasons.Add(result.Error.Trim());
-        }
-
-        foreach (var reason in reasons.Distinct(StringComparer.Ordinal))
-        {
-            session.Emit(Report.Warning("create-ssh-failed", $"ssh has brought no invitation from {host:host}: {reason:reason}"));
-        }
-
-        return null;
+        if (!access.UsesSsh) return null;
+        var target = HostAddresses.Resolve(host).Count > 0 ? host : addressOf(host);
+        var ssh = new SshInvitation(host, target, dialogue, session.Emit) { Cancellation = session.Context.Cancellation };
+        var output = ssh.Fetch(access.RemoteShell, session.Context.Environment("SUDO_USER"));
+        return output is null ? null : ReadInvitation(host, addressOf(host), output);
     }
 
     private KnownHost? AskForInvitation(string host)
@@ -117,7 +81,7 @@ internal sealed class HostIntroduction(HostSession session, ClusterWish wish, IS
         var question = Message.Of("create-ask-invitation", $"Run 'mainstay host invite' on {host:host}, and paste its last line here");
         while (dialogue.Ask(question) is { } line)
         {
-            if (ReadInvitation(host, AddressOf(host), line) is { } invited) return invited;
+            if (ReadInvitation(host, addressOf(host), line) is { } invited) return invited;
         }
 
         return null;

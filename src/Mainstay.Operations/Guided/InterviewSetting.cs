@@ -20,4 +20,7 @@ internal sealed record InterviewSetting(ISetupDialogue Dialogue, IDeviceContact 
 
     /// <summary>The node that leaves for the new host, which takes its device but neither its plug nor its board; or null.</summary>
     public string? Replaced { get; init; }
+
+    /// <summary>Whether the replaced node still runs, so that its plug or board cannot be that of the new host.</summary>
+    public bool IsReplacedRunning { get; init; }
 }

@@ -12,6 +12,9 @@ public sealed record HostOptions
     /// <summary>Hosts that do not answer are left out.</summary>
     public bool SkipOffline { get; init; }
 
+    /// <summary>A host that is left out without a warning if it does not answer; or null.</summary>
+    public string? ExpectedOffline { get; init; }
+
     /// <summary>Each call to another host is reported.</summary>
     public bool ReportsCalls { get; init; }
 

@@ -182,7 +182,7 @@ public sealed class Peers : IDisposable
     {
         var answers = Each(names, name => Call(name, "check_auth"));
         var findings = new Findings(_session);
-        foreach (var answer in answers.Where(answer => answer.Failure is not null))
+        foreach (var answer in answers.Where(answer => answer.Failure is not null && answer.Name != _session.Options.ExpectedOffline))
         {
             if (_session.Options.SkipOffline)
             {

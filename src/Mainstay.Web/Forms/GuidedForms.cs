@@ -35,6 +35,19 @@ public sealed class GuidedForms(Words words, ClusterView state) : FormKit(words,
         };
     }
 
+    /// <summary><c>cluster add</c>.</summary>
+    public ChangeForm AddNode() => NewNode(T("Add a node"), "cluster add") with
+    {
+        Introduction = T("The host needs the package and a running node agent. It gets fencing and the files of the services."),
+    };
+
+    /// <summary><c>cluster replace</c>.</summary>
+    public ChangeForm ReplaceNode(string old) => NewNode($"{T("Replace with another host")}: {old}", "cluster replace", old) with
+    {
+        Introduction = T("{0} will leave the cluster for good. The new host needs the package and a running node agent.", old),
+        IsDangerous = true,
+    };
+
     /// <summary><c>fencing setup</c>.</summary>
     public ChangeForm SetUpFencing()
     {
@@ -147,6 +160,37 @@ public sealed class GuidedForms(Words words, ClusterView state) : FormKit(words,
 
     private static ChangeForm Wizard(string title, Func<FormValues, IEnumerable<FormField>> fields, Func<FormValues, ChangeStep> step) =>
         new(title, fields, values => ChangeForm.Steps(step(values))) { IsGuided = true, Scope = ApiScopes.Hosts };
+
+    private ChangeForm NewNode(string title, string command, params string[] leading)
+    {
+        FormField[] fields =
+        [
+            Name(),
+            new("addresses", T("Addresses, one for each link")),
+            .. Advanced(
+                new("plug", T("Plug or address of the board"), Help: T("The wizard asks if it cannot find it.")),
+                Flag("fencing", T("Extend the fencing to the host"))),
+        ];
+        ChangeStep Step(FormValues values)
+        {
+            var name = values.Word("id");
+            var addresses = values.Words("addresses").Select(address => "addr=" + address);
+            var step = ChangeStep.Of(command, [.. leading, name, .. addresses]).With("ask-password");
+            if (values.Flag("fencing") == false) return step.With("without-fencing");
+            return values.Optional("plug") is { } plug ? step.With("map", $"{name}={plug}") : step;
+        }
+
+        return Wizard(title, _ => fields, Step) with
+        {
+            Initial = new FormValues().With(("fencing", "true")),
+            RiskOfForce = new(
+                T("If the host belongs to another cluster, this stops its services there, and replaces its configuration."),
+                values => [values.Word("id")]),
+            Next = (values, now) => now.Health?.Fencing.Any(node => node.Node == values.Word("id") && node.Means.Count == 0) == true
+                ? new GuidedForms(Words, now).SetUpFencing()
+                : null,
+        };
+    }
 
     private static ChangeStep WithList(ChangeStep step, string option, IEnumerable<string> items) =>
         string.Join(',', items) is { Length: > 0 } list ? step.With(option, list) : step;

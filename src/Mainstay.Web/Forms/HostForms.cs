@@ -7,30 +7,10 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
         "password", T("Password of hacluster there"),
         Help: T("Leave it empty if the hosts are already authorized with each other."), Kind: FieldKind.Secret);
 
-    private FormField Addresses => new("addresses", T("Addresses, one for each link"));
-
     private FormField RemoteName => Name() with { Help = T("The host needs the package and a running node agent.") };
 
     private FormField RemoteAddress => new(
         "addresses", T("Address"), Help: T("Leave it empty if the nodes can resolve the name."));
-
-    public ChangeForm AddNode() => new(T("Add a node"), _ => [Name(), Addresses, Password], values =>
-    {
-        var node = NodeOf(values, "id");
-        var addition = ChangeStep.Of("cluster node add", Addressed(node)).With("start").With("wait").With("enable");
-        return ChangeForm.Steps([.. Trust(values, [node]), addition]);
-    })
-    {
-        Outline = values => new(
-            T("{0} will join the cluster, and services may move to it.", values.Word("id")),
-            DescribeLinks(NodeOf(values, "id"))),
-        RiskOfForce = new(
-            T("If the host belongs to another cluster, this stops its services there, and replaces its configuration."),
-            values => [values.Word("id")]),
-        Next = (values, now) => now.Health?.Fencing.Any(node => node.Node == values.Word("id") && node.Means.Count == 0) == true
-            ? new GuidedForms(Words, now).SetUpFencing()
-            : null,
-    };
 
     public ChangeForm RemoveNode(MemberView node)
     {
@@ -217,13 +197,6 @@ public sealed class HostForms(Words words, ClusterView state) : FormKit(words, s
                 T("Keep the missing nodes off until they can reach {0} again.", State.Node)),
         };
     }
-
-    private string DescribeLinks(string[] node) => node switch
-    {
-        [var name, var address] when address != name => T("{0} has one link at {1}, and no spare link.", name, address),
-        [_] or [_, _] => T("{0} has no spare link.", node[0]),
-        _ => T("{0} has the links {1}.", node[0], Words.Names(node[1..], shownMax: 8)),
-    };
 
     // An empty value removes a name.
     private static IEnumerable<string> Differences(IReadOnlyDictionary<string, string> before, Dictionary<string, string> after) =>

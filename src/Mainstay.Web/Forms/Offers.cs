@@ -46,6 +46,12 @@ public sealed partial class Offers(Visitor visitor)
 
         if (node.State != "unclean") yield return fencing;
         if (node.State == "offline" && ConfirmOff(name) is { } confirmation) yield return confirmation;
+        if (!node.IsRemote && name != State.Node)
+        {
+            var replacement = new GuidedForms(visitor.Words, State).ReplaceNode(name);
+            yield return Form(T("Replace with another host"), name, ApiScopes.Hosts, replacement);
+        }
+
         yield return Form(T("Remove from the cluster"), name, ApiScopes.Hosts, Hosts.RemoveNode(node));
     }
 

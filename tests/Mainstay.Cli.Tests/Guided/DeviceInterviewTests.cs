@@ -24,6 +24,7 @@ public sealed class DeviceInterviewTests : ISetupDialogue, IDeviceContact
 
     private readonly List<Report> _reports = [];
     private bool _agrees;
+    private bool _isReplacedRunning;
     private (string Host, int Port) _untrusted;
 
     FenceResult IDeviceContact.Run(EnabledFenceDevice device, string action) =>
@@ -177,13 +178,25 @@ public sealed class DeviceInterviewTests : ISetupDialogue, IDeviceContact
 
     [Theory]
     [InlineData(true, "ip=a pcmk_host_list=n1", "ip=b pcmk_host_list=n2")]
-    [InlineData(false, "ip=pdu pcmk_host_map=n1:a;n3:c", "ip=pdu pcmk_host_map=n2:b;n3:c")]
+    [InlineData(false, "ip=pdu pcmk_host_map=n1:a;n3:c", "ip=pdu pcmk_host_map=n3:c;n2:b")]
     public void A_successor_gets_the_device_of_its_node_but_not_its_plug(bool isBoard, string present, string expected)
     {
         var device = DeviceOfSecondNode(isBoard ? s_board : s_switch, present, replaced: "n1");
 
         Assert.Equal("old", device.Id);
         Assert.Equal(Pairs(expected), device.Parameters);
+    }
+
+    [Theory]
+    [InlineData(true, "ip=b pcmk_host_list=n1")]
+    [InlineData(false, "ip=pdu pcmk_host_map=n1:b")]
+    public void A_successor_gets_the_place_of_its_node_only_if_that_node_is_off(bool isBoard, string present)
+    {
+        EnabledFenceDevice Replace() => DeviceOfSecondNode(isBoard ? s_board : s_switch, present, replaced: "n1");
+        Assert.True(Replace().Covers("n2"));
+        _isReplacedRunning = true;
+
+        Assert.Equal("fencing-place-shared", Assert.Single(Assert.Throws<CommandFailure>(Replace).Reports).Code);
     }
 
     [Fact]
@@ -213,6 +226,7 @@ public sealed class DeviceInterviewTests : ISetupDialogue, IDeviceContact
             Members = ["n1", "n2"],
             FencingTimeout = TimeSpan.FromSeconds(60),
             Replaced = replaced,
+            IsReplacedRunning = _isReplacedRunning,
         };
         var machine = new MachineSurvey(MachineKind.Unknown, [], HasBmc: false, BmcAddress: null, []);
         return Assert.Single(new DeviceInterview(wish, agent, setting).Run([new SurveyedHost("n2", machine, Watchdog: null!)]));

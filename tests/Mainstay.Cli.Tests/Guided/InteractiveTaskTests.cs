@@ -14,6 +14,8 @@ public sealed class InteractiveTaskTests
 
     [Theory]
     [InlineData("cluster create", "c n1")]
+    [InlineData("cluster add", "n3")]
+    [InlineData("cluster replace", "n2 n3")]
     [InlineData("fencing setup", "ipmi")]
     [InlineData("protect", "nginx")]
     [InlineData("cluster rolling run", "true")]
@@ -29,6 +31,8 @@ public sealed class InteractiveTaskTests
 
     [Theory]
     [InlineData("cluster create", "remote-shell")]
+    [InlineData("cluster add", "remote-shell")]
+    [InlineData("cluster replace", "password-file")]
     [InlineData("fencing setup", "password-file")]
     public void An_option_that_names_a_program_or_a_file_is_only_for_the_terminal(string command, string option)
     {

@@ -22,7 +22,7 @@ internal sealed class PcsOptions
         "without-watchdog", "yes",
         "fence", "reboot", "return",
         "accept-data-loss", "accept-unsafe-tables", "discard", "no-auto-rebuild", "confirm-stopped", "switch-off",
-        "ask-password", "drill", "no-ssh", "preview",
+        "ask-password", "drill", "no-ssh", "preview", "without-fencing",
     ];
 
     // Options of older versions. No command has them: OldSyntax turns them into today's.

@@ -27,6 +27,7 @@ internal static class TaskHelp
         [
             ("resource move RESOURCE [NODE]", "Move a service to another node"),
             ("node standby|unstandby NODE", "Empty a node for maintenance, or use it again"),
+            ("cluster add NODE", "Add a host, with its fencing and files"),
             ("drill", "Prove that fencing works, by resetting a node"),
         ]),
         ("Recover",

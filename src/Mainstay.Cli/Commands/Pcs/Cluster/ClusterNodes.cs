@@ -116,6 +116,7 @@ internal static class ClusterNodes
 
     private static int RunAddition(PcsSession session, AddNodeStep addition)
     {
+        if (!session.IsPcs && session.Peers.AreStrangers([addition.Node.Name])) AdviseGuidedCommand(session, addition);
         if (addition.Replaced is { } old) ReplaceNode(session, old, addition.Node);
         else new ClusterMembers(session.Hosts).Add(addition.Node);
 
@@ -123,6 +124,15 @@ internal static class ClusterNodes
         var startsAtBoot = addition.StartsAtBoot || (addition.Replaced is not null && session.Peers.Local.Ring.IsEnabled);
         if (startsAtBoot) new ClusterDaemons(session.Hosts).Enable([addition.Node.Name], includesAgent: true);
         return addition.Start is { } start ? ClusterServices.RunStart(session, start) : 0;
+    }
+
+    private static void AdviseGuidedCommand(PcsSession session, AddNodeStep addition)
+    {
+        var name = addition.Node.Name;
+        var command = ShellScript.Words(addition.Replaced is { } old ? ["replace", old, name] : ["add", name]);
+        session.Emit(Report.Warning(
+            "node-add-has-guide",
+            $"'mainstay cluster {command:command}' would also introduce the host, extend the fencing and copy the services' files"));
     }
 
     private static void ReplaceNode(PcsSession session, string old, NewNode successor)
@@ -147,7 +157,8 @@ internal static class ClusterNodes
         return 0;
     }
 
-    private static NewNode ReadNode(PcsSession session, IReadOnlyList<string> args)
+    /// <summary>Reads <c>NODE [addr=A]... [watchdog=P] [device=P]...</c>.</summary>
+    public static NewNode ReadNode(PcsSession session, IReadOnlyList<string> args)
     {
         var pairs = PcsArguments.PairList(args.Skip(1));
         PcsArguments.CheckNames(pairs.Select(pair => pair.Key), ["addr", "device", "watchdog"], "node ");

@@ -265,6 +265,7 @@ internal static class ClusterDeclarations
     /// <summary>The commands, in the order of the manual.</summary>
     public static PcsCommand[] All() =>
     [
-        GuidedDeclarations.CreateCluster, Setup, Start, Stop, Kill, Enable, Disable, Destroy, Auth, ShowStatus, Report, Run, Copy, Diff,
+        GuidedDeclarations.CreateCluster, GuidedDeclarations.AddNode, GuidedDeclarations.ReplaceNode,
+        Setup, Start, Stop, Kill, Enable, Disable, Destroy, Auth, ShowStatus, Report, Run, Copy, Diff,
     ];
 }

@@ -23,7 +23,7 @@ internal static class ClusterNodeDeclarations
             for each link. `watchdog=` and `device=` are for a cluster that uses watchdogs or sbd.
 
             More nodes need more votes, so the command refuses if the running nodes would lose quorum. Remember to give
-            the new node a fence device.
+            the new node a fence device. `cluster add` does that too, and copies the files of the services.
 
             If the host runs a second copy of a service of `mainstay protect`, the command stops and disables it.
             """,
@@ -91,7 +91,7 @@ internal static class ClusterNodeDeclarations
             If that node starts the cluster at boot, the new one does so too.
 
             The attributes and capacities of OLD are lost. Fence devices keep their addresses and plugs, so check with
-            `stonith test` that they switch the new host.
+            `stonith test` that they switch the new host. `cluster replace` also takes care of fencing and the services' files.
             """,
         Options = [EnableNode, StartNode, NoWatchdogValidation, WaitForNode, SkipOffline],
         Examples =

@@ -7,6 +7,8 @@ namespace Mainstay.Cli.Commands.Pcs.Declarations;
 /// <summary>The commands that lead from bare hosts to a protected service.</summary>
 internal static class GuidedDeclarations
 {
+    private const string NewNode = "NODE [addr=ADDRESS]... [watchdog=PATH] [device=PATH]...";
+
     public static PcsCommand CreateCluster => new("cluster create", "NAME (NODE [addr=ADDRESS]...)...", GuidedCommands.CreateCluster)
     {
         Summary = "Turn hosts that have the package into a running cluster",
@@ -14,23 +16,51 @@ internal static class GuidedDeclarations
         Effect = CommandEffect.ChangesHosts,
         Description = """
             Run it on one of the nodes. It introduces the hosts to each other through your ssh, which checks their host
-            keys as usual. Where ssh fails, it asks for the line that `host invite` prints there. It then checks the hosts,
-            sets the cluster up with good defaults, and starts it now and at every boot.
+            keys as usual. sudo may ask for its password there. Where ssh fails, it asks for the line that `host invite`
+            prints there. It then checks the hosts, sets the cluster up with good defaults, and starts it now and at every boot.
 
             If the command is interrupted, run it again. On a finished cluster, it changes nothing.
             """,
         Options =
         [
             Valued("arbiter", "HOST", "Let this further host decide which half of the nodes goes on. It needs the package too."),
-            Valued("remote-shell", "COMMAND", "Use this instead of ssh, as in 'ssh -l admin'. That user needs sudo without a password.")
-                with { Access = OptionAccess.LocalOnly },
-            Flag("ask-password", "Do not try ssh, and ask for the password of hacluster. The node agents of the hosts must run."),
-            Flag("no-ssh", "Do not try ssh, and ask for invitations."),
+            .. Introduction,
             Flag("without-watchdog", "Do not switch self-fencing on, even if the hosts have watchdogs."),
             Flag("force", "Go on in spite of failed checks. This stops and replaces any cluster that the hosts belong to."),
             .. Approval,
         ],
         Examples = [new("cluster create shop node1 node2 node3"), new("cluster create shop node1 node2 --arbiter node3", "Two nodes")],
+    };
+
+    public static PcsCommand AddNode => new("cluster add", NewNode, GuidedCommands.AddNode)
+    {
+        Summary = "Make a host a node, with fencing and the files of the services",
+        Permission = CommandPermission.Hosts,
+        Effect = CommandEffect.ChangesHosts,
+        Description = """
+            Run it on a running node. It introduces the host through your ssh, checks it, and names the packages that it
+            lacks. It extends the fencing to the host, adds it, copies the files of protected services, and starts it now
+            and at every boot. Give one `addr=` for each link. `watchdog=` and `device=` are for watchdogs and sbd.
+
+            If the command is interrupted, run it again. `cluster node add` takes only the step of adding.
+            """,
+        Options = NewNodeOptions,
+        Examples = [new("cluster add node3"), new("cluster add node3 --map node3=192.0.2.23 --yes", "Name its board, and ask nothing")],
+    };
+
+    public static PcsCommand ReplaceNode => new("cluster replace", $"OLD {NewNode}", GuidedCommands.ReplaceNode)
+    {
+        Summary = "Put a new host in the place of a node, with fencing and the files of the services",
+        Permission = CommandPermission.Hosts,
+        Effect = CommandEffect.ChangesHosts,
+        Description = """
+            Run it on a node that stays. It checks the new host, removes OLD, and goes on as `cluster add` does. OLD may be
+            off. The new node gets its constraints, but neither its attributes nor its plug or board.
+
+            If the command is interrupted, run it again. For a reinstalled host, use `cluster node rejoin`.
+            """,
+        Options = NewNodeOptions,
+        Examples = [new("cluster replace node2 node4")],
     };
 
     public static PcsCommand SetUpFencing => new(
@@ -42,9 +72,10 @@ internal static class GuidedDeclarations
         Description = """
             Without a method, the command says what the hosts can use, and asks. NAME=VALUE gives a parameter of the fence
             agent, and the command asks for the missing ones. It finds the plug of each node in the device's own list, logs
-            in, and asks for each node's power. It keeps the password as a secret, outside the configuration.
+            in through TLS where the agent has it, and asks for each node's power. It keeps the password as a secret, outside
+            the configuration. For a self-signed certificate, give ssl_insecure=1.
 
-            Only a drill proves that the device switches the right host. Run the command again after you add a node.
+            Only a drill proves that the device switches the right host. `cluster add` extends the fencing to a new node.
             """,
         Options =
         [
@@ -105,6 +136,28 @@ internal static class GuidedDeclarations
         Options = Approval,
         Examples = [new("unprotect nginx")],
     };
+
+    private static CommandOption[] Introduction =>
+    [
+        Valued("remote-shell", "COMMAND", "Use this instead of ssh, as in 'ssh -l admin'. That user needs sudo.")
+            with { Access = OptionAccess.LocalOnly },
+        Flag("ask-password", "Do not try ssh, and ask for the password of hacluster. The node agents of the hosts must run."),
+        Flag("no-ssh", "Do not try ssh, and ask for invitations."),
+    ];
+
+    private static CommandOption[] NewNodeOptions =>
+    [
+        .. Introduction,
+        Valued("map", "NODE=VALUE", "The plug of the new node, or the address of its management board."),
+        Valued("password-file", "FILE", "Read the password of its fence device from this file, if it differs from the others'.")
+            with { Access = OptionAccess.LocalOnly },
+        Flag("without-fencing", "Leave the fence devices as they are. Run `fencing setup` afterwards."),
+        Flag("drill", "Then reset the new node, to prove its fencing."),
+        CommonOptions.NoWatchdogValidation,
+        CommonOptions.SkipOffline,
+        Flag("force", "Go on in spite of missing packages or failed checks. This replaces any cluster that the host belongs to."),
+        .. Approval,
+    ];
 
     private static CommandOption[] Approval =>
     [

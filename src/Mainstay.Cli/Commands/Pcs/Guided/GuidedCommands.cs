@@ -16,20 +16,24 @@ internal static class GuidedCommands
     {
         RequireRealCluster(session);
         var options = session.Options;
-        options.CheckExclusive("no-ssh", "remote-shell");
-        options.CheckExclusive("ask-password", "remote-shell");
+        var access = ReadAccess(options);
         var plan = SetupSyntax.Parse(session, args);
         plan.UsesQuarantine = true;
         var wish = new ClusterWish(plan, new SetupChoices { WithoutWatchdog = options.Has("without-watchdog") })
         {
             Arbiter = options["arbiter"],
-            UsesSsh = !options.Has("no-ssh") && !options.Has("ask-password"),
-            AsksForPassword = options.Has("ask-password"),
-            RemoteShell = options["remote-shell"],
+            Access = access,
         };
         new GuidedCreation(session.Hosts, wish, Dialogues.Of(session)).Run();
         return 0;
     }
+
+    /// <summary><c>cluster add NODE</c>.</summary>
+    public static int AddNode(PcsSession session, IReadOnlyList<string> args) => Join(session, args, replaced: null);
+
+    /// <summary><c>cluster replace OLD NODE</c>.</summary>
+    public static int ReplaceNode(PcsSession session, IReadOnlyList<string> args) =>
+        args is [var old, ..] ? Join(session, [.. args.Skip(1)], old) : throw new UsageFailure();
 
     /// <summary><c>fencing setup [METHOD] [NAME=VALUE...]</c>.</summary>
     public static int SetUpFencing(PcsSession session, IReadOnlyList<string> args)
@@ -47,7 +51,7 @@ internal static class GuidedCommands
         }
 
         if (session.Options.Has("preview")) return 0;
-        OfferDrill(session, fencing.ShowCoverage(), question => fencing.HasChanged && dialogue.Agrees(question));
+        OfferDrill(session, GuidedFencing.ShowCoverage(session.Hosts), question => fencing.HasChanged && dialogue.Agrees(question));
         session.Emit(Report.Info("guided-next-step", $"Next step: {"mainstay protect UNIT --address ADDRESS":command}"));
         return 0;
     }
@@ -78,6 +82,35 @@ internal static class GuidedCommands
         RequireRealCluster(session);
         new ServiceRelease(session.Hosts, Dialogues.Of(session)).Run(name);
         return 0;
+    }
+
+    private static int Join(PcsSession session, IReadOnlyList<string> args, string? replaced)
+    {
+        if (args.Count == 0 || PcsArguments.IsPair(args[0])) throw new UsageFailure();
+        RequireRealCluster(session);
+        var options = session.Options;
+        options.CheckExclusive("without-fencing", "map");
+        options.CheckExclusive("without-fencing", "password-file");
+        var fencing = options.Has("without-fencing") ? null : ReadFencing(session, []);
+        var wish = new NodeWish(ClusterNodes.ReadNode(session, args), replaced, ReadAccess(options), fencing);
+        var dialogue = Dialogues.Of(session);
+        var hasChanged = new GuidedAddition(session.Hosts, wish, dialogue).Run();
+        if (options.Has("preview")) return 0;
+        var unproven = GuidedFencing.ShowCoverage(session.Hosts).FindAll(node => node == wish.Node.Name);
+        OfferDrill(session, unproven, question => hasChanged && dialogue.Agrees(question));
+        return 0;
+    }
+
+    private static HostAccess ReadAccess(PcsOptions options)
+    {
+        options.CheckExclusive("no-ssh", "remote-shell");
+        options.CheckExclusive("ask-password", "remote-shell");
+        return new HostAccess
+        {
+            UsesSsh = !options.Has("no-ssh") && !options.Has("ask-password"),
+            AsksForPassword = options.Has("ask-password"),
+            RemoteShell = options["remote-shell"],
+        };
     }
 
     private static void RequireRealCluster(PcsSession session)
