@@ -10,6 +10,9 @@ internal sealed class ActionTime(TimeProvider time, TimeSpan timeout, Cancellati
 
     public TimeSpan Elapsed => time.GetElapsedTime(_start);
 
+    /// <summary>The part of the timeout that has passed, from 0 to 1.</summary>
+    public double Used => Elapsed / timeout;
+
     /// <summary>Whether the action has to answer now. After its timeout, its own result and reason would not count.</summary>
     public bool IsNearlyOver => Elapsed >= timeout * 3 / 4 && Elapsed >= timeout - ReserveMax;
 

@@ -45,6 +45,9 @@ public sealed class AgentRuntime : IAsyncDisposable
     /// <summary>The address resources that the cluster manages on this node. It is empty outside a manager.</summary>
     public IReadOnlySet<string> ManagedAddresses { get; set; } = new HashSet<string>(StringComparer.Ordinal);
 
+    /// <summary>Lets the last run of a timer follow it to other nodes; null outside a manager.</summary>
+    public TimerStamps? TimerStamps { get; set; }
+
     /// <summary>Installed agents and their meta-data.</summary>
     public AgentCatalog Catalog { get; }
 

@@ -46,6 +46,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
     private readonly Executor _executor;
     private readonly UnitGuardWatch? _unitGuards;
     private readonly ManagedAddressWatch _managedAddresses;
+    private readonly TimerStampWatch? _timerStamps;
     private readonly AgentBridge _agents;
     private readonly RemoteBridge _remotes;
     private readonly AlertDispatcher _alerts;
@@ -98,6 +99,8 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         _executor = new Executor(_runtime, fencer) { Guards = arguments.IsHostsOwn ? UnitGuards.OfHost(_runtime) : null };
         _unitGuards = _executor.Guards is { } guards ? new UnitGuardWatch(guards, identity.NodeName) : null;
         _managedAddresses = new ManagedAddressWatch(_runtime, identity.NodeName);
+        _timerStamps = _unitGuards is null ? null : new TimerStampWatch(identity.NodeName, change => Loop.Post(new RequestInput(change)));
+        _runtime.TimerStamps = _timerStamps?.Stamps;
         _agents = new AgentBridge(fencer, _executor, new FenceTimes(arguments.StateDirectory), Loop, logger);
         var remoteSettings = RemoteSettings.Read(Environment.GetEnvironmentVariable);
         _remotes = new RemoteBridge(new RemoteServices(Loop, identity, remoteSettings, _runtime.Catalog, fencer, logger));
@@ -180,6 +183,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             Task.Run(() => _agents.LiftAddressBansAsync(_stopping.Token)),
             Task.Run(ServeLibrariesAsync),
             _unitGuards?.RunAsync(_stopping.Token) ?? Task.Delay(Timeout.Infinite, _stopping.Token),
+            _timerStamps?.RunAsync(_stopping.Token) ?? Task.Delay(Timeout.Infinite, _stopping.Token),
             new IdleTrimmer().RunAsync(_stopping.Token),
             _sbd?.RunAsync(Loop, Identity.NodeName, _stopping.Token) ?? Task.Delay(Timeout.Infinite, _stopping.Token),
         ];
@@ -268,6 +272,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         _ring.Flush();
         _unitGuards?.Follow(Loop.Views);
         _managedAddresses.Follow(Loop.Views);
+        _timerStamps?.Follow(Loop.Views);
     }
 
     /// <inheritdoc/>

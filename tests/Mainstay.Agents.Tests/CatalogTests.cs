@@ -43,7 +43,7 @@ public sealed class CatalogTests : IAsyncDisposable
         Assert.Equal(["A", "B"], await _shop.Runtime.Catalog.ListAgentsAsync(AgentStandard.Ocf, "test", CancellationToken.None));
         Assert.Empty(await _shop.Runtime.Catalog.ListAgentsAsync(AgentStandard.Ocf, "../test", CancellationToken.None));
         Assert.Equal(
-            ["Address", "Dummy", "HttpCheck", "HttpServer"],
+            ["Address", "CommandCheck", "Dummy", "HttpCheck", "HttpServer", "PortCheck"],
             await _shop.Runtime.Catalog.ListAgentsAsync(AgentStandard.Ocf, "mainstay", CancellationToken.None));
     }
 

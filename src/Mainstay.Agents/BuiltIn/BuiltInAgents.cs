@@ -52,7 +52,9 @@ internal static class BuiltInAgents
 {
     public const string Provider = "mainstay";
 
-    private static readonly IBuiltInAgent[] Agents = [new AddressAgent(), new DummyAgent(), new HttpCheckAgent(), new HttpServerAgent()];
+    private static readonly IBuiltInAgent[] Agents =
+        [new AddressAgent(), CheckAgent.Command, new DummyAgent(), CheckAgent.Http, new HttpServerAgent(), CheckAgent.Port];
+
     private static readonly IBuiltInFenceAgent[] FenceAgents = [new ProcessFenceAgent()];
 
     public static IEnumerable<string> Types => Agents.Select(a => a.Type);

@@ -31,11 +31,21 @@ internal enum ReplyShape
 
     /// <summary>An array of (file, state).</summary>
     UnitFiles,
+
+    /// <summary>One variant with an array of strings in it.</summary>
+    VariantStrings,
+
+    /// <summary>An array of loaded units: their names.</summary>
+    UnitNames,
 }
 
 /// <summary>A method call to be made.</summary>
 internal sealed record BusCall(
-    string Destination, string Path, string Interface, string Member, IReadOnlyList<string> Arguments, ReplyShape Shape);
+    string Destination, string Path, string Interface, string Member, IReadOnlyList<string> Arguments, ReplyShape Shape)
+{
+    /// <summary>A number that follows the other arguments.</summary>
+    public int? LastArgument { get; init; }
+}
 
 /// <summary>An answer: values, or an error's name and message.</summary>
 internal sealed record BusReply(string ErrorName, string ErrorMessage, IReadOnlyList<string> Values)
@@ -191,6 +201,7 @@ internal sealed unsafe class SdBusConnection : IDisposable
                 Marshal.FreeCoTaskMem(text);
             }
 
+            if (result >= 0 && call.LastArgument is { } number) result = sd_bus_message_append_basic(message, (byte)'i', &number);
             if (result >= 0) result = sd_bus_send(_bus, message, &cookie);
             sd_bus_message_unref(message);
         }
@@ -270,9 +281,37 @@ internal sealed unsafe class SdBusConnection : IDisposable
                 }
 
                 return files;
+            case ReplyShape.VariantStrings:
+                return ReadStrings(message);
+            case ReplyShape.UnitNames:
+                return ReadUnitNames(message);
             default:
                 return [];
         }
+    }
+
+    private static List<string> ReadStrings(nint message)
+    {
+        var texts = new List<string>();
+        if (sd_bus_message_enter_container(message, (byte)'v', "as") <= 0) return texts;
+        if (sd_bus_message_enter_container(message, (byte)'a', "s") <= 0) return texts;
+        while (ReadString(message, 's') is { Length: > 0 } text) texts.Add(text);
+        return texts;
+    }
+
+    private static List<string> ReadUnitNames(nint message)
+    {
+        const string Fields = "ssssssouso";
+        var names = new List<string>();
+        if (sd_bus_message_enter_container(message, (byte)'a', $"({Fields})") <= 0) return names;
+        while (sd_bus_message_enter_container(message, (byte)'r', Fields) > 0)
+        {
+            names.Add(ReadString(message, 's'));
+            _ = sd_bus_message_skip(message, Fields[1..]);
+            _ = sd_bus_message_exit_container(message);
+        }
+
+        return names;
     }
 
     private static int ReadNumber(nint message, char type)

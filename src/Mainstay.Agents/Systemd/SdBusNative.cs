@@ -78,6 +78,9 @@ internal static unsafe partial class SdBusNative
     [LibraryImport(Library, StringMarshalling = StringMarshalling.Utf8)]
     internal static partial int sd_bus_message_enter_container(nint message, byte type, string contents);
 
+    [LibraryImport(Library, StringMarshalling = StringMarshalling.Utf8)]
+    internal static partial int sd_bus_message_skip(nint message, string types);
+
     [LibraryImport(Library)]
     internal static partial int sd_bus_message_exit_container(nint message);
 

@@ -1,5 +1,6 @@
 using Mainstay.Agents.Processes;
 using Mainstay.Agents.Queueing;
+using Mainstay.Cib;
 
 namespace Mainstay.Agents.Systemd;
 
@@ -7,6 +8,9 @@ namespace Mainstay.Agents.Systemd;
 /// <remarks>An instance carries out one action.</remarks>
 internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action, CancellationToken cancellationToken)
 {
+    /// <summary>Stands for the state of a unit that needs a process, and that systemd calls active without one.</summary>
+    private const string WithoutProcess = "no process is left";
+
     private static readonly TimeSpan DefaultWait = TimeSpan.FromSeconds(100);
 
     /// <summary>The end of a unit triggers its monitor, so its last lines are at most this old.</summary>
@@ -20,6 +24,8 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
 
     private ProcessIdentity? _mainProcess;
     private bool _hasCrashed;
+
+    private HeldUnits Held => field ??= new HeldUnits(runtime, action, _time, cancellationToken);
 
     /// <summary>
     /// Runs the action, and retries it if systemd or the bus disconnects, as during an update. The actions are
@@ -116,7 +122,9 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         var loadState = await _systemd.GetPropertyAsync(unitPath, "LoadState", cancellationToken);
         if (loadState.Values is ["not-found"]) return NotFound(_unit);
         UnitGuards.LiftOnHost(_unit);
-        WriteDropIn();
+        Held.ForgetStop();
+        await WriteDropInAsync();
+        runtime.TimerStamps?.Exchange(_unit);
         var job = await _systemd.RunJobAsync("StartUnit", _unit, cancellationToken, FreeFromStoppingManagerAsync);
         var started = Judge(action, _unit, job);
         if (started.ExitCode != OcfExitCode.Success) return started;
@@ -140,18 +148,18 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
     {
         foreach (var manager in UnitDropIn.Managers)
         {
-            var path = await _systemd.LoadUnitAsync(manager, cancellationToken);
-            if (path.IsError || (await ReadStateAsync(path.Values[0])).Values is not ["deactivating"]) continue;
+            var state = await _systemd.ReadAsync(manager, "ActiveState", ReplyShape.VariantString, cancellationToken);
+            if (state.Values is not ["deactivating"]) continue;
             if (UnitDropIn.Remove(_unit)) await _systemd.ReloadAsync(cancellationToken);
         }
     }
 
     // A service without the drop-in is better than none.
-    private void WriteDropIn()
+    private async Task WriteDropInAsync()
     {
         try
         {
-            UnitDropIn.Write(_unit);
+            UnitDropIn.Write(_unit, await UnitDropIn.FollowsManagerAsync(_unit, unit => ListAsync(unit, "After")));
             _ = _systemd.ReloadAsync(CancellationToken.None);
         }
         catch (IOException error) when (!Shortage.Is(error))
@@ -163,8 +171,12 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         }
     }
 
+    private async Task<IReadOnlyList<string>> ListAsync(string unit, string property) =>
+        (await _systemd.ReadAsync(unit, property, ReplyShape.VariantStrings, cancellationToken)).Values;
+
     private async Task<RunOutcome> ExplainEndAsync(string unitPath, string state)
     {
+        if (state == WithoutProcess) return RunOutcome.Done(OcfExitCode.Generic, $"{_unit} has no process after its start: see its log");
         var wasMet = await _systemd.GetPropertyAsync(unitPath, "ConditionResult", cancellationToken, ReplyShape.VariantBoolean);
         var failed = await _systemd.GetPropertyAsync(unitPath, "Conditions", cancellationToken, ReplyShape.FailedConditions);
 
@@ -182,6 +194,19 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
 
     private async Task<RunOutcome> StopAsync(string unitPath)
     {
+        Held.BeginStop();
+        var stopped = await StopOwnUnitAsync(unitPath);
+        runtime.TimerStamps?.Exchange(_unit);
+        if (stopped.ExitCode != OcfExitCode.Success) return stopped;
+        var left = await Held.EndAsync(unitPath);
+        if (left.IsError) return NoConnection(left);
+        if (left.Values is [var unit, ..]) return RunOutcome.Done(OcfExitCode.Generic, $"{unit} still runs after the stop of {_unit}");
+        Held.ForgetStop();
+        return stopped;
+    }
+
+    private async Task<RunOutcome> StopOwnUnitAsync(string unitPath)
+    {
         _life.NoteStop();
         var main = await _systemd.GetServicePropertyAsync(unitPath, "MainPID", ReplyShape.VariantProcessId, cancellationToken);
         if (IsTransientError(main)) return NoConnection(main);
@@ -195,7 +220,7 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
             if (stopped.ExitCode != OcfExitCode.Success && job.Values is not ["canceled"]) return stopped;
             var state = await ReadStateAsync(unitPath);
             if (state.IsError) return NoConnection(state);
-            if (IsDown(state.Values[0])) return await AwaitMainProcessAsync();
+            if (IsDown(state.Values[0]) || await IsRevivedByResourceAsync()) return await AwaitMainProcessAsync();
             if (_time.IsNearlyOver)
             {
                 return RunOutcome.Done(OcfExitCode.Generic, $"{_unit} is {state.Values[0]} after its stop: find out what starts it again");
@@ -203,6 +228,29 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
 
             await _time.PauseAsync();
         }
+    }
+
+    /// <summary>A busy socket starts its service again at once. The stop of that socket's own resource then ends the service.</summary>
+    private async Task<bool> IsRevivedByResourceAsync()
+    {
+        if (_mainProcess is { } process && await IsAliveAsync(process)) return false;
+        string[] starters = [.. await ListAsync(_unit, "TriggeredBy"), .. await ListAsync(_unit, "UpheldBy")];
+        return await IsAnyActiveAsync(starters.Where(UnitDropIn.Exists));
+    }
+
+    /// <summary>A service may end while it has no clients, because its socket starts it again.</summary>
+    private async Task<bool> IsIdleAsync() => UnitDropIn.Exists(_unit)
+        && await IsAnyActiveAsync((await ListAsync(_unit, "TriggeredBy")).Where(unit => Path.GetExtension(unit) == ".socket"));
+
+    private async Task<bool> IsAnyActiveAsync(IEnumerable<string> units)
+    {
+        foreach (var unit in units)
+        {
+            var state = await _systemd.ReadAsync(unit, "ActiveState", ReplyShape.VariantString, cancellationToken);
+            if (state.Values is ["active"]) return true;
+        }
+
+        return false;
     }
 
     /// <summary>systemd also calls a stop done if it may not kill the service, or has given up on it.</summary>
@@ -234,13 +282,16 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
     private async Task<RunOutcome> MonitorAsync(string unitPath)
     {
         if (action.IsRecurring) _systemd.Watch(unitPath, action.ResourceId);
+        if (action.IsRecurring && UnitDropIn.IsOutdated(_unit)) await WriteDropInAsync();
+        _life.NeedsProcess = action.IsRecurring && CibBoolean.IsTrue(action.Parameters.GetValueOrDefault(ProtectedUnits.NeedsProcess));
+        runtime.TimerStamps?.Exchange(_unit);
         TimeSpan? downSince = null;
         while (true)
         {
             var reply = await ReadStateAsync(unitPath);
             if (reply.IsError) return NoConnection(reply);
             var state = reply.Values[0];
-            if (IsActive(state))
+            if (IsActive(state) || (state == "inactive" && await IsIdleAsync()))
             {
                 _life.NoteRunning();
                 return RunOutcome.Done(OcfExitCode.Success);
@@ -248,6 +299,7 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
 
             if (IsDown(state))
             {
+                if (Held.IsStopUnfinished) return RunOutcome.Done(OcfExitCode.Generic, $"what {_unit} has started may still run");
                 downSince ??= runtime.Elapsed();
                 if (await HasEndedAsync(unitPath, downSince.Value)) return RunOutcome.Done(OcfExitCode.NotRunning, state);
             }
@@ -283,7 +335,13 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         return (await ReadStateAsync(unitPath)).Values is [var state] && !IsDown(state);
     }
 
-    private Task<BusReply> ReadStateAsync(string unitPath) => _systemd.GetPropertyAsync(unitPath, "ActiveState", cancellationToken);
+    private async Task<BusReply> ReadStateAsync(string unitPath)
+    {
+        var state = await _systemd.GetPropertyAsync(unitPath, "ActiveState", cancellationToken);
+        if (!_life.NeedsProcess || state.Values is not ["active"]) return state;
+        var group = await _systemd.GetServicePropertyAsync(unitPath, "ControlGroup", ReplyShape.VariantString, cancellationToken);
+        return group.Values is [var name] && ControlGroup.HasProcess(name) == false ? state with { Values = [WithoutProcess] } : state;
+    }
 
     private static RunOutcome Pending() => RunOutcome.Failed(OcfExitCode.Pending, ExecutionStatus.Pending, string.Empty);
 
@@ -296,7 +354,7 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
         $"No DBus connection: {reply.ErrorMessage}");
 
     /// <summary>Whether the error means that the bus or systemd is temporarily unavailable.</summary>
-    private static bool IsTransientError(BusReply reply) => reply.ErrorName is SdBusConnection.Disconnected
+    internal static bool IsTransientError(BusReply reply) => reply.ErrorName is SdBusConnection.Disconnected
         or "org.freedesktop.DBus.Error.NoReply" or "org.freedesktop.DBus.Error.Disconnected" or "org.freedesktop.DBus.Error.ServiceUnknown"
         or "org.freedesktop.DBus.Error.NameHasNoOwner" or "org.freedesktop.DBus.Error.NoServer" or "org.freedesktop.DBus.Error.Timeout";
 

@@ -17,6 +17,7 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
     private const string ManagerPath = "/org/freedesktop/systemd1";
     private const string UnitInterface = "org.freedesktop.systemd1.Unit";
     private const string ServiceInterface = "org.freedesktop.systemd1.Service";
+    private const string SocketInterface = "org.freedesktop.systemd1.Socket";
     private const string JobInterface = "org.freedesktop.systemd1.Job";
     private const string PropertiesInterface = "org.freedesktop.DBus.Properties";
     private const int RememberedJobsMax = 256;
@@ -43,7 +44,7 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
 
     /// <summary>The unit of an agent type: <c>.service</c> is appended if no known suffix is given.</summary>
     public static string UnitName(string type) =>
-        Array.Exists(Suffixes, s => type.EndsWith(s, StringComparison.Ordinal)) ? type : type + ".service";
+        Path.GetExtension(type) is var suffix && (suffix == ".target" || Suffixes.Contains(suffix)) ? type : type + ".service";
 
     /// <summary>Whether a unit is a template without an instance (<c>getty@.service</c>): nothing that could run.</summary>
     public static bool IsTemplate(string unit) => unit.LastIndexOf('.') is > 0 and var dot && unit[dot - 1] == '@';
@@ -71,6 +72,34 @@ internal sealed class SystemdManager(Action<string> log) : IAsyncDisposable
     public Task<BusReply> GetServicePropertyAsync(
         string unitPath, string property, ReplyShape shape, CancellationToken cancellationToken) =>
         CallAsync(new BusCall(Service, unitPath, PropertiesInterface, "Get", [ServiceInterface, property], shape), cancellationToken);
+
+    /// <summary>A property of the unit of a name.</summary>
+    public async Task<BusReply> ReadAsync(string unit, string property, ReplyShape shape, CancellationToken cancellationToken)
+    {
+        var path = await LoadUnitAsync(unit, cancellationToken);
+        return path.IsError ? path : await GetPropertyAsync(path.Values[0], property, cancellationToken, shape);
+    }
+
+    /// <summary>Whether a socket starts an instance of its service for each connection.</summary>
+    public Task<BusReply> GetAcceptAsync(string unitPath, CancellationToken cancellationToken) => CallAsync(
+        new BusCall(Service, unitPath, PropertiesInterface, "Get", [SocketInterface, "Accept"], ReplyShape.VariantBoolean),
+        cancellationToken);
+
+    /// <summary>The names of all units that systemd has in its memory.</summary>
+    public Task<BusReply> ListLoadedAsync(CancellationToken cancellationToken) =>
+        CallManagerAsync("ListUnits", [], ReplyShape.UnitNames, cancellationToken);
+
+    /// <summary>Queues the stop of a unit, and does not wait for it.</summary>
+    public Task<BusReply> QueueStopAsync(string unit, CancellationToken cancellationToken) =>
+        CallManagerAsync("StopUnit", [unit, "replace"], ReplyShape.ObjectPath, cancellationToken);
+
+    /// <summary>Kills all processes of a unit.</summary>
+    public Task<BusReply> KillAsync(string unit, CancellationToken cancellationToken) => CallAsync(
+        new BusCall(Service, ManagerPath, ManagerInterface, "KillUnit", [unit, "all"], ReplyShape.Empty)
+        {
+            LastArgument = Processes.NativeMethods.SIGKILL,
+        },
+        cancellationToken);
 
     /// <summary>Reports changes of a resource's unit to <see cref="UnitChanged"/> while the connection lasts.</summary>
     public void Watch(string unitPath, string resource)

@@ -62,8 +62,7 @@ public sealed class UnitGuards : IDisposable
         {
             try
             {
-                var path = await systemd.LoadUnitAsync(unit, cancellationToken);
-                var state = path.IsError ? path : await systemd.GetPropertyAsync(path.Values[0], "ActiveState", cancellationToken);
+                var state = await systemd.ReadAsync(unit, "ActiveState", ReplyShape.VariantString, cancellationToken);
                 return state is { IsError: false, Values: ["inactive" or "failed"] };
             }
             catch (Exception error) when (Shortage.Is(error))

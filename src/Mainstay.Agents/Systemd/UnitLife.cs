@@ -18,6 +18,9 @@ internal sealed class UnitLife
     /// <summary>How long the unit has to stay up before its next start counts as a success.</summary>
     public TimeSpan ProofTime { get; private set; }
 
+    /// <summary>Whether the unit counts as ended without a process, although systemd calls it active.</summary>
+    public bool NeedsProcess { get; set; }
+
     public void NoteStart(TimeSpan now)
     {
         _startedAt = now;

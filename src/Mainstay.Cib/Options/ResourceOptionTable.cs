@@ -14,11 +14,11 @@ public static class ResourceOptionTable
     private static readonly string[] s_otherMeta =
     [
         "description", "provides", "restart-type", "interval-origin", "remote-node", "remote-addr", "remote-port",
-        "remote-connect-timeout", "remote-allow-migrate", "notify", "container",
+        "remote-connect-timeout", "remote-allow-migrate", "notify", "container", ProtectedUnits.HeldMeta,
     ];
 
     private static readonly string[] s_otherCollectiveMeta =
-        ["master-max", "master-node-max", "collocated"];
+        ["master-max", "master-node-max", "collocated", ProtectedUnits.ExcludedMeta];
 
     /// <summary>Meta-attributes of primitives.</summary>
     public static IEnumerable<ClusterOption> Meta { get; } =

@@ -2,7 +2,10 @@ using System.Xml.Linq;
 
 namespace Mainstay.Cib;
 
-/// <summary>The units of a group that <c>protect</c> has made, in the order of their start. Its constraint marks such a group.</summary>
+/// <summary>
+/// The units of a group that <c>protect</c> has made. Its constraint marks such a group. The members come in the order of their
+/// start, after the units that they only hold. A stop in the reverse order therefore ends a timer before its job.
+/// </summary>
 public sealed record ProtectedUnits(string Group, IReadOnlyList<string> Units)
 {
     /// <summary>Ends the id of the constraint that allows a group on all members.</summary>
@@ -14,6 +17,30 @@ public sealed record ProtectedUnits(string Group, IReadOnlyList<string> Units)
     /// <summary>Ends the id of the constraint that <c>unprotect</c> adds first.</summary>
     public const string ReleaseSuffix = "being-released";
 
+    /// <summary>The meta attribute of a member that lists the units which its own unit starts, separated by spaces.</summary>
+    public const string HeldMeta = "held-units";
+
+    /// <summary>The meta attribute of a group that lists the units which an administrator has left out, separated by spaces.</summary>
+    public const string ExcludedMeta = "excluded-units";
+
+    /// <summary>The parameter of a monitor that makes it fail if an active unit has no process.</summary>
+    public const string NeedsProcess = "needs_process";
+
+    /// <summary>The units that the unit of a member starts, such as the job of a timer. Some of them are members too.</summary>
+    public static string[] HeldBy(EffectiveResource member) => Split(member.Meta(HeldMeta));
+
+    /// <summary>Reads a list of units. Their names become names of files, so a word that could be a path is left out.</summary>
+    public static string[] Split(string? list) =>
+        [.. (list ?? "").Split(' ').Where(word => word is [not ('.' or '-'), ..] && !word.Contains('/', StringComparison.Ordinal))];
+
+    /// <summary>Whether <c>protect</c> has made a group.</summary>
+    public static bool IsProtected(XDocument cib, string group) => Limits(cib).Where(IsMark).Any(limit => limit.Value("rsc") == group);
+
+    /// <summary>Whether a monitor of a member fails if its unit has no process.</summary>
+    public static bool WatchesProcesses(EffectiveResource member) => member.Operations.Elements(EffectiveResource.ParameterSet)
+        .Elements("nvpair")
+        .Any(pair => pair.Value("name") == NeedsProcess && CibBoolean.IsTrue(pair.Value("value")));
+
     /// <summary>The protected services for which the cluster probes a node.</summary>
     public static IEnumerable<ProtectedUnits> On(XDocument cib, string node) =>
         from id in Limits(cib).Where(IsMark).Select(limit => limit.Value("rsc")).OfType<string>().Distinct(StringComparer.Ordinal)
@@ -22,7 +49,9 @@ public sealed record ProtectedUnits(string Group, IReadOnlyList<string> Units)
         where top.Id() == id
         let units = top.Elements("primitive").Select(EffectiveResource.Of).Where(member => member.Class == "systemd")
         where units.Any()
-        select new ProtectedUnits(id, [.. units.Select(member => member.Type!)]);
+        let types = units.Select(member => member.Type!).ToList()
+        let held = units.SelectMany(HeldBy).Except(types.Concat(types.Select(type => $"{type}.service")), StringComparer.Ordinal)
+        select new ProtectedUnits(id, [.. held, .. types]);
 
     /// <summary>The nodes to which a group is limited. The set is empty if it may run on all members.</summary>
     public static HashSet<string?> NodesOf(XDocument cib, string group) =>

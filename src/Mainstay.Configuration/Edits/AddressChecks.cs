@@ -4,16 +4,20 @@ using EffectiveResource = Mainstay.Cib.EffectiveResource;
 namespace Mainstay.Configuration.Edits;
 
 /// <summary>
-/// Keeps the HTTP check of a group aimed at that group's address. A check of a former address fails on every node, and so stops
+/// Keeps the check of a group aimed at that group's address. A check of a former address fails on every node, and so stops
 /// the service.
 /// </summary>
-internal static class AddressChecks
+public static class AddressChecks
 {
     private const string Target = "connect_to";
 
     /// <summary>The IP address of a resource of <c>ocf:mainstay:Address</c>; null for any other resource.</summary>
     public static string? AddressOf(XElement resource) =>
         IsOfAgent(resource, "Address") ? EffectiveResource.Of(resource).Parameter("ip")?.Split('/')[0] : null;
+
+    /// <summary>Whether a resource asks a server for an answer.</summary>
+    public static bool IsCheck(XElement resource) =>
+        IsOfAgent(resource, "HttpCheck") || IsOfAgent(resource, "PortCheck") || IsOfAgent(resource, "CommandCheck");
 
     /// <summary>Lets the checks beside an address follow its change.</summary>
     public static void Follow(ICibDraft draft, XElement address, string before)
@@ -49,7 +53,7 @@ internal static class AddressChecks
     private static string Literal(string address) => address.Contains(':', StringComparison.Ordinal) ? $"[{address}]" : address;
 
     /// <summary>Replaces the host of a URL if it is the old address, and keeps the rest as it was written.</summary>
-    private static string WithHost(string url, string before, string after)
+    public static string WithHost(string url, string before, string after)
     {
         var start = url.IndexOf("//", StringComparison.Ordinal) + "//".Length;
         var length = url.AsSpan(start).IndexOfAny("/?#") is >= 0 and var end ? end : url.Length - start;
@@ -60,7 +64,7 @@ internal static class AddressChecks
     }
 
     private static string? TargetOf(XElement resource) =>
-        IsOfAgent(resource, "HttpCheck") ? EffectiveResource.Of(resource).Parameter(Target) : null;
+        IsCheck(resource) ? EffectiveResource.Of(resource).Parameter(Target) : null;
 
     private static bool IsOfAgent(XElement resource, string type) =>
         resource.Text("provider") == "mainstay" && resource.Text("type") == type;

@@ -75,6 +75,7 @@ internal sealed record ShellAnswer(string Stdout, string Stderr, int Code);
 [JsonSerializable(typeof(ServiceSurveyRequest))]
 [JsonSerializable(typeof(ServiceSurvey))]
 [JsonSerializable(typeof(UrlCheck))]
+[JsonSerializable(typeof(CommandCheck))]
 [JsonSerializable(typeof(UrlVerdict))]
 [JsonSerializable(typeof(UnitChangeRequest))]
 [JsonSerializable(typeof(IReadOnlyList<string>))]

@@ -62,6 +62,10 @@ public static class OwnCalls
     public static OwnCall<UrlCheck, UrlVerdict> CheckUrl =>
         new("mainstay_check_url", RequestFormats.Json<UrlCheck>(), AnswerFormats.Json<UrlVerdict>());
 
+    /// <summary>Tries the command of a service's check as root. Releases before 0.5.0 lack it.</summary>
+    public static OwnCall<CommandCheck, UrlVerdict> CheckCommand =>
+        new("mainstay_check_command", RequestFormats.Json<CommandCheck>(), AnswerFormats.Json<UrlVerdict>());
+
     /// <summary>Changes a systemd unit that the cluster takes over or gives back.</summary>
     public static OwnCall<UnitChangeRequest, NoData> ChangeUnit =>
         new("mainstay_change_unit", RequestFormats.Json<UnitChangeRequest>(), AnswerFormats.None);

@@ -12,6 +12,7 @@ internal static class SetupCalls
         Reading(OwnCalls.Machine, Full, _ => MachineSurvey.OfThisHost()),
         Reading(OwnCalls.Service, Full, ServiceSurvey.Of),
         Reading(OwnCalls.CheckUrl, Full, check => check.RunAsync(clock).GetAwaiter().GetResult()),
+        Changing(OwnCalls.CheckCommand, Full, check => check.RunAsync(clock).GetAwaiter().GetResult()),
         Changing(OwnCalls.ChangeUnit, Full, request => new HostUnit(request.Unit).Apply(request.Change)) with { Details = DetailsOf },
     ];
 

@@ -26,6 +26,17 @@ internal static class AddressSurvey
         return oldest.Equals(address) ? AddressUse.Own : AddressUse.Additional;
     }
 
+    /// <summary>The command that removes an address from this host, or null if the host lacks it.</summary>
+    public static string? RemovalOf(string text)
+    {
+        if (!IPAddress.TryParse(text, out var address)) return null;
+        var commands = from card in NetworkInterface.GetAllNetworkInterfaces()
+                       from own in card.GetIPProperties().UnicastAddresses
+                       where own.Address.Equals(address)
+                       select $"ip address delete {address}/{own.PrefixLength} dev {card.Name.Split(':')[0]}";
+        return commands.FirstOrDefault();
+    }
+
     private static bool IsReserved(IPAddress address, int prefixLength)
     {
         if (address.AddressFamily != AddressFamily.InterNetwork || prefixLength > 30) return false;

@@ -19,6 +19,9 @@ public enum UnitChange
 
     /// <summary>The unit loses that drop-in.</summary>
     RemoveDropIn,
+
+    /// <summary>The unit restarts. Releases before 0.5.0 do nothing.</summary>
+    Restart,
 }
 
 /// <summary>One change of one unit.</summary>
@@ -27,7 +30,9 @@ public sealed record UnitChangeRequest(string Unit, UnitChange Change);
 /// <summary>A user's systemd unit on this host, which the cluster takes over or gives back.</summary>
 public sealed class HostUnit
 {
-    private const string Properties = "Id,LoadState,ActiveState,Type,RemainAfterExit,TimeoutStartUSec,TimeoutStopUSec,TriggeredBy";
+    private const string AdministratorFolder = "/etc/systemd/system";
+    private const string Mask = "/dev/null";
+    private const string Generated = "generated";
 
     private readonly string _name;
 
@@ -66,43 +71,55 @@ public sealed class HostUnit
 
     internal UnitFacts Describe()
     {
-        var shown = Show(OwnName());
-        var name = shown("Id");
+        var shown = ShownUnit.Read(OwnName());
+        var name = shown.Name;
+        var wantedBy = shown.Units("WantedBy", "RequiredBy").ToList();
+
+        // systemctl takes the link that masks a dependency for one that enables the unit.
+        var isEnabled = wantedBy.Exists(UnitFamily.IsHostTarget) || (EnableState(name) == "enabled" && !BootMasks(name).Any());
         return new UnitFacts(
             name,
-            shown("LoadState"),
-            IsActive(shown("ActiveState")),
-            IsEnabled: HostProgram.Run("systemctl", ["is-enabled", name]).Output.Trim() == "enabled",
+            shown["LoadState"],
+            shown.IsActive,
+            isEnabled,
             UnitDropIn.Exists(name),
-            IsOneShot: shown("Type") == "oneshot",
-            RemainsAfterExit: shown("RemainAfterExit") == "yes",
-            SecondsOf(shown("TimeoutStartUSec")),
-            SecondsOf(shown("TimeoutStopUSec")),
-            [.. shown("TriggeredBy").Split(' ', StringSplitOptions.RemoveEmptyEntries).Where(unit => IsActive(Show(unit)("ActiveState")))]);
+            IsOneShot: shown["Type"] == "oneshot",
+            RemainsAfterExit: shown["RemainAfterExit"] == "yes",
+            SecondsOf(shown["TimeoutStartUSec"]),
+            SecondsOf(shown["TimeoutStopUSec"]),
+            [.. shown.Units("TriggeredBy").Where(unit => ShownUnit.Read(unit).IsActive)])
+        {
+            Holds = new UnitFamily(ShownUnit.Read).Behind(shown),
+            WantedBy = wantedBy,
+            HidesCrash = shown.OutlivesItsProcesses,
+            HasProcess = shown.HasProcess,
+        };
     }
 
     internal void Apply(UnitChange change)
     {
         switch (change)
         {
-            case UnitChange.Disable: ChangeFiles(Disable); break;
-            case UnitChange.Enable: HostProgram.Require("systemctl", "enable", _name); break;
+            case UnitChange.Disable: Disable(); break;
+            case UnitChange.Enable: ChangeFiles(Enable); break;
             case UnitChange.Stop: HostProgram.Require("systemctl", "stop", _name); break;
-            case UnitChange.AddDropIn: ChangeFiles(() => UnitDropIn.Write(_name)); break;
+            case UnitChange.Restart: HostProgram.Require("systemctl", "restart", _name); break;
+            case UnitChange.AddDropIn: ChangeFiles(() => UnitDropIn.Write(_name, FollowsManager())); break;
             case UnitChange.RemoveDropIn: ChangeFiles(() => UnitDropIn.Remove(_name)); break;
         }
     }
 
-    private static string LinkOf(string unit) => $"/etc/systemd/system/{unit}";
+    private static string LinkOf(string unit) => Path.Combine(AdministratorFolder, unit);
 
-    private static bool IsActive(string state) => state is not ("inactive" or "failed");
+    private static string EnableState(string unit) => HostProgram.Run("systemctl", ["is-enabled", unit]).Output.Trim();
 
-    private static Func<string, string> Show(string unit)
-    {
-        var lines = HostProgram.Require("systemctl", "show", $"--property={Properties}", unit).Split('\n');
-        var values = lines.Select(line => line.Split('=', 2)).ToLookup(parts => parts[0], parts => parts[^1], StringComparer.Ordinal);
-        return property => values[property].FirstOrDefault("");
-    }
+    private static IEnumerable<string> BootMasks(string unit) => Directory.GetDirectories(AdministratorFolder, "*.target.*")
+        .Select(folder => Path.Combine(folder, unit))
+        .Where(link => new FileInfo(link).LinkTarget == Mask);
+
+    private bool FollowsManager() => UnitDropIn
+        .FollowsManagerAsync(_name, unit => Task.FromResult<IReadOnlyList<string>>([.. ShownUnit.Read(unit).Units("After")]))
+        .GetAwaiter().GetResult();
 
     // If the unit's file lies outside systemd's folders, systemd takes its alias for a second unit, which could run beside it.
     private string OwnName()
@@ -119,12 +136,41 @@ public sealed class HostUnit
         return HostProgram.Require("systemctl", "daemon-reload");
     });
 
-    // systemctl also removes the link by which systemd finds a unit file outside its own folders.
     private void Disable()
+    {
+        ChangeFiles(RemoveLinks);
+
+        // systemctl cannot remove the links of a generator or a package, such as that of a quadlet. A link in /etc masks them.
+        var shown = ShownUnit.Read(_name);
+        var links = shown.Units("WantedBy").Where(UnitFamily.IsHostTarget).SelectMany(NamesOf).Select(target => $"{target}.wants")
+            .Concat(shown.Units("RequiredBy").Where(UnitFamily.IsHostTarget).SelectMany(NamesOf).Select(target => $"{target}.requires"))
+            .Select(folder => Path.Combine(AdministratorFolder, folder, shown.Name))
+            .ToList();
+        if (links.Count > 0) ChangeFiles(() => links.ForEach(WriteMask));
+
+        // A link can also lie in the folder of an alias, such as default.target.
+        static IEnumerable<string> NamesOf(string target) => ShownUnit.Read(target).Units("Names");
+    }
+
+    private static void WriteMask(string link)
+    {
+        Directory.CreateDirectory(Path.GetDirectoryName(link)!);
+        File.Delete(link);
+        File.CreateSymbolicLink(link, Mask);
+    }
+
+    // systemctl also removes the link by which systemd finds a unit file outside its own folders.
+    private void RemoveLinks()
     {
         var link = LinkOf(_name);
         var target = new FileInfo(link).LinkTarget;
-        HostProgram.Require("systemctl", "disable", "--no-reload", _name);
+        if (EnableState(_name) != Generated) HostProgram.Require("systemctl", "disable", "--no-reload", _name);
         if (target is not null && !File.Exists(link)) File.CreateSymbolicLink(link, target);
+    }
+
+    private void Enable()
+    {
+        foreach (var link in BootMasks(_name).ToList()) File.Delete(link);
+        if (EnableState(_name) != Generated) HostProgram.Require("systemctl", "enable", "--no-reload", _name);
     }
 }

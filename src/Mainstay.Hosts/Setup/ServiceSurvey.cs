@@ -10,12 +10,18 @@ public sealed record ServiceSurveyRequest(IReadOnlyList<string> Units, string? A
 /// <param name="Mount">What is mounted.</param>
 public sealed record ServiceSurvey(IReadOnlyList<UnitFacts> Units, AddressUse Address, FileSystemIdentity? Disk, MountUse Mount)
 {
+    /// <summary>The command that removes the address from this host; null if the host lacks it, or runs an earlier release.</summary>
+    public string? AddressRemoval { get; init; }
+
     /// <summary>Inspects this host, and changes nothing.</summary>
     public static ServiceSurvey Of(ServiceSurveyRequest request) => new(
         [.. request.Units.Select(unit => new HostUnit(unit).Describe())],
         request.Address is { } address ? AddressSurvey.Of(address) : AddressUse.Free,
         request.Device is { } device ? DiskSurvey.Identify(device) : null,
-        request is { Device: { } source, Directory: { } directory } ? DiskSurvey.MountOf(source, directory) : MountUse.None);
+        request is { Device: { } source, Directory: { } directory } ? DiskSurvey.MountOf(source, directory) : MountUse.None)
+    {
+        AddressRemoval = request.Address is { } held ? AddressSurvey.RemovalOf(held) : null,
+    };
 }
 
 /// <summary>A systemd unit on one host.</summary>
@@ -39,7 +45,20 @@ public sealed record UnitFacts(
     bool RemainsAfterExit,
     int? StartSeconds,
     int? StopSeconds,
-    IReadOnlyList<string> Triggers);
+    IReadOnlyList<string> Triggers)
+{
+    /// <summary>The units that it starts. Releases before 0.5.0 send null, and none of the other properties.</summary>
+    public IReadOnlyList<HeldUnit>? Holds { get; init; }
+
+    /// <summary>The units that pull it in.</summary>
+    public IReadOnlyList<string>? WantedBy { get; init; }
+
+    /// <summary>Whether it would stay active after a crash.</summary>
+    public bool HidesCrash { get; init; }
+
+    /// <summary>Whether it has a process now.</summary>
+    public bool HasProcess { get; init; }
+}
 
 /// <summary>The type and the UUID of a file system.</summary>
 public sealed record FileSystemIdentity(string Type, string? Uuid);

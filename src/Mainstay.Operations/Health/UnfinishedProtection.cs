@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Hosts.Setup;
 using ProtectedUnits = Mainstay.Cib.ProtectedUnits;
 
 namespace Mainstay.Operations.Health;
@@ -35,7 +36,16 @@ internal static class UnfinishedProtection
 
     private static string? NotedCommand(XElement group) => group.Text(Description) is { } text && IsPlainCommand(text) ? text : null;
 
+    // A check can be a command for root. Quotes can split any word, and an option can be shortened.
+    private static bool HasCommandCheck(string text)
+    {
+        var words = text.Replace("'", "", StringComparison.Ordinal).Split([' ', '='], StringSplitOptions.RemoveEmptyEntries);
+        return words.Zip(words.Skip(1)).Any(pair =>
+            pair.First.StartsWith("--c", StringComparison.Ordinal) && pair.Second != "URL" && UrlCheck.Parse(pair.Second) is null);
+    }
+
     // Whoever may edit the group must not be able to offer root another command.
     private static bool IsPlainCommand(string text) => text.StartsWith(CommandStart, StringComparison.Ordinal)
+        && !HasCommandCheck(text)
         && text.All(letter => char.IsAsciiLetterOrDigit(letter) || " _-./:,@=+%'".Contains(letter, StringComparison.Ordinal));
 }

@@ -18,8 +18,10 @@ internal sealed class ProtectionForecast(HostSession session, ClusterFacts prese
 {
     private readonly Findings _findings = new(session);
     private readonly HashSet<string?> _members = [.. plan.Members.Select(member => member.Id)];
-    private bool _stopsOthers = plan.Changes(UnitChange.Stop).Any();
+    private bool _stopsOthers = plan.Changes(UnitChange.Stop).Any() || plan.Difference?.Interrupts(plan.Home?.Name) == true;
     private bool _hasWarnings;
+
+    private IEnumerable<string> AllowedNodes => plan.Wish.Nodes.Count > 0 ? plan.Wish.Nodes : plan.Hosts.Select(host => host.Name);
 
     /// <summary>The verdict for a preview, after <see cref="Check"/>.</summary>
     public Message Verdict => (_stopsOthers, _hasWarnings) switch
@@ -33,13 +35,17 @@ internal sealed class ProtectionForecast(HostSession session, ClusterFacts prese
     /// <exception cref="CommandFailure">The service would not stay or start, or a node could not run it.</exception>
     public List<Message> Check(XDocument draft)
     {
-        CheckFencing();
+        var addsDisk = plan.NewMembers.Any(member => member.Agent == ServiceGroup.DiskAgent);
+        if (plan.Difference is null or { ChangesNodes: true } || addsDisk) CheckFencing();
         var found = new SimulationScenario { Results = [.. RunningMembers()] };
         var input = PlannedFuture.Upgraded(CibSource.Of(session.Context).WithStatusForPrediction(draft));
         var future = new ClusterFacts(AssumedEvents.Inject(input, present.Planning, found), present.Time);
-        var lines = CheckPlacement(Planner.Plan(future.Cib, future.Planning));
+
+        // A service that is down can be changed, because the change may be its repair.
+        var lines = plan is { Difference: not null, Home: null } ? [] : CheckPlacement(Planner.Plan(future.Cib, future.Planning));
         CheckReadiness(future);
-        if (plan.Members.FirstOrDefault(member => member.Agent == ServiceGroup.DiskAgent) is { } disk) RehearseProbe(disk);
+        var disks = plan.Difference is { ChangesNodes: false } ? plan.NewMembers : plan.Members;
+        if (disks.FirstOrDefault(member => member.Agent == ServiceGroup.DiskAgent) is { } disk) RehearseProbe(disk);
         _findings.StopIfAny();
         return lines;
     }
@@ -76,10 +82,10 @@ internal sealed class ProtectionForecast(HostSession session, ClusterFacts prese
     {
         var members = schedule.State.FindResource(plan.Name)!.Children;
         var places = members.Select(member => member.IsManaged ? Plan.WillRunOn(member)?.Name : null).ToList();
-        var wanted = plan.Home?.Name ?? places[0];
+        var wanted = plan.Home is { } kept && plan.Difference?.Leaves(kept.Name) != true ? kept.Name : places[0];
         if (places.Exists(place => place is null || place != wanted) || !schedule.State.HasQuorum)
         {
-            var nodes = Message.Join(ListStyle.Or, plan.Home is { } home ? [home.Name] : plan.Hosts.Select(host => host.Name));
+            var nodes = Message.Join(ListStyle.Or, plan.Home is { } home && home.Name == wanted ? [home.Name] : AllowedNodes);
             throw CommandFailure.Of(
                 "protect-would-not-run",
                 $"the cluster would not run the service on {nodes:nodes}: look for standby, maintenance or a missing quorum in "
@@ -112,19 +118,30 @@ internal sealed class ProtectionForecast(HostSession session, ClusterFacts prese
         }
     }
 
+    /// <summary>Whether a service has an issue with and without the change. That is no reason to refuse the change.</summary>
+    private bool IsOld(ReadinessIssue issue)
+    {
+        if (plan.Difference is not { Present: var before } difference) return false;
+        var isOldMember = before.Members.Exists(member => member.Id == issue.Resource);
+        var isOldNode = before.Nodes.Count == 0 || before.Nodes.Contains(issue.Node);
+        var isOfAddress = difference.ChangesAddress && (issue.Resource == before.AddressMember?.Id || issue.Subject == before.Ip);
+        return isOldNode && (issue.Resource is null || isOldMember) && !isOfAddress;
+    }
+
     private void CheckReadiness(ClusterFacts future)
     {
         var disabled = plan.Changes(UnitChange.Disable).ToHashSet();
         var issues = ReadinessSurvey.Of(session.Context, future).Run(future, hosts: []).Issues
             .Where(issue => issue.Resource is null || _members.Contains(issue.Resource))
-            .Where(issue => issue.Kind != ReadinessIssueKind.Stray)
+            .Where(issue => issue.Kind is not (ReadinessIssueKind.Stray or ReadinessIssueKind.Certificate))
             .Where(issue => issue.Kind != ReadinessIssueKind.StartsAtBoot || !disabled.Contains((issue.Node, issue.Subject ?? "")))
             .ToList();
         foreach (var issue in issues)
         {
             _hasWarnings = true;
             var report = Report.Error("protect-not-ready", $"{ReadinessRules.FindingOf(issue).Summary:problem} ({issue.Command:command})");
-            if (issue is { Kind: ReadinessIssueKind.Difference } or { Kind: ReadinessIssueKind.Unknown, Resource: not null })
+            var isDoubt = issue is { Kind: ReadinessIssueKind.Difference } or { Kind: ReadinessIssueKind.Unknown, Resource: not null };
+            if (isDoubt || IsOld(issue))
             {
                 session.Emit(report.AsWarning());
             }
@@ -138,7 +155,7 @@ internal sealed class ProtectionForecast(HostSession session, ClusterFacts prese
         // The copy on this node may be the idle one that the package has started.
         var stopped = plan.Changes(UnitChange.Stop).Select(step => step.Node).ToList();
         var differ = issues.Exists(issue => issue.Kind == ReadinessIssueKind.Difference && stopped.Contains(issue.Node));
-        if (!differ || plan.Wish.From is not null || plan.Home!.HoldsAddressOrDisk) return;
+        if (!differ || plan.Difference is not null || plan.Wish.From is not null || plan.Home!.HoldsAddressOrDisk) return;
         _findings.Add(Report.Error("protect-copies-differ", "the running copies differ: name the node that keeps the service in --from"));
     }
 }

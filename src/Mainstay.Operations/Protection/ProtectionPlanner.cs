@@ -14,10 +14,16 @@ namespace Mainstay.Operations.Protection;
 /// <param name="ownNode">The node on which the command runs.</param>
 internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish wish, List<ServiceHost> hosts, string? ownNode)
 {
-    private static readonly string[] s_vitalPrefixes =
-        ["mainstay-", "systemd-", "dbus", "sbd.", "ssh.", "sshd.", "NetworkManager.", "networking.", "network.", "wicked", "chrony"];
-
     private readonly Findings _findings = new(receiver);
+
+    /// <summary>The units that the surveys describe.</summary>
+    public ServiceUnits Found { get; init; } = ServiceUnits.None;
+
+    /// <summary>The service if it is protected already.</summary>
+    public PresentService? Present { get; init; }
+
+    /// <summary>The node on which the cluster runs units of that service.</summary>
+    public string? Place { get; init; }
 
     private IReadOnlyList<UnitFacts> Units => hosts[0].Survey.Units;
 
@@ -28,10 +34,11 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
         _findings.StopIfAny();
         var name = wish.Name ?? ServiceGroup.IdOf(Path.GetFileNameWithoutExtension(Units[0].Name));
         var complete = wish.Disk is { Type: null } disk ? wish with { Disk = disk with { Type = hosts[0].Survey.Disk?.Type } } : wish;
-        var members = ServiceGroup.MembersFor(name, complete, [.. Units.Select(WithLongestLimits)]);
-        var plan = new ProtectionPlan(name, complete, hosts, members, CountPresent(cib, name, members), Home: null);
+        var members = ServiceGroup.MembersFor(name, complete, [.. Units.Select(WithLongestLimits)], Found);
+        if (Present is { } present) return PlanChange(cib, present, complete, members);
+        var plan = new ProtectionPlan(name, complete, hosts, members, CountPresent(cib, name, members), Home: null) { Units = Found };
         if (!plan.AddsUnits) return plan with { Home = FindCopyOfCluster() };
-        RefuseRivals(cib, plan);
+        RefuseRivals(cib, plan.NewMembers);
         var home = ChooseHome(ServiceGroup.PinnedNode(cib, name) ?? ownNode);
         CheckStarters();
         if (home is { RunsUnit: true }) CheckAdoption(home);
@@ -42,6 +49,26 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
     }
 
     private static Message Names(IEnumerable<ServiceHost> some) => Message.Join(ListStyle.And, some.Select(host => host.Name));
+
+    private ProtectionPlan PlanChange(XDocument cib, PresentService present, ProtectionWish complete, List<NewPrimitive> wanted)
+    {
+        var members = wanted.ConvertAll(member => member with { Id = present.Counterpart(member)?.Id ?? member.Id });
+        var difference = new ServiceDifference(present, complete, members);
+        var home = hosts.Find(host => host.Name == Place);
+        var plan = new ProtectionPlan(present.Name, complete, hosts, members, present.Members.Count, home ?? FindCopyOfCluster())
+        {
+            Units = Found,
+            Difference = difference,
+        };
+        if (!difference.ChangesParts) return plan;
+        plan = plan with { Home = home };
+        var isNewAddress = complete.Ip is not null && complete.Ip != present.Ip;
+        RefuseRivals(cib, plan.NewMembers.Union(members.Where(member => isNewAddress && member.Agent == ServiceGroup.AddressAgent)));
+        if (isNewAddress) CheckAddress(complete.Ip!, home);
+        if (present.Disk is null && complete.Disk is { } disk) CheckDisk(disk, home);
+        _findings.StopIfAny();
+        return plan;
+    }
 
     private int CountPresent(XDocument cib, string name, List<NewPrimitive> members)
     {
@@ -54,7 +81,7 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
             && !(hasUnits && members.Skip(present.Count).Any(member => member.Agent.Standard == AgentStandard.Systemd));
         return isBeginning ? present.Count : throw CommandFailure.Of(
             "protect-exists",
-            $"{name:id} exists with other settings: run 'mainstay unprotect {name:_}' first, which leaves it running, or give --name",
+            $"{name:id} exists with other units or settings: name one of its units too, or choose another name with --name",
             ReportCategory.AlreadyExists);
 
         static bool IsSame(EffectiveResource present, NewPrimitive wanted) => present.Id == wanted.Id
@@ -62,11 +89,11 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
             && wanted.Parameters.All(pair => present.Parameter(pair.Key) == pair.Value);
     }
 
-    private static void RefuseRivals(XDocument cib, ProtectionPlan plan)
+    private static void RefuseRivals(XDocument cib, IEnumerable<NewPrimitive> members)
     {
         foreach (var other in EffectiveResource.Primitives(CibTree.FindSection(cib, "resources")))
         {
-            var part = plan.NewMembers.Select(member => SharedPart(other, member)).OfType<string>().FirstOrDefault();
+            var part = members.Select(member => SharedPart(other, member)).OfType<string>().FirstOrDefault();
             if (part is null) continue;
             throw CommandFailure.Of(
                 "protect-other-resource",
@@ -96,9 +123,20 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
     private UnitFacts WithLongestLimits(UnitFacts unit, int index)
     {
         var copies = hosts.ConvertAll(host => host.Survey.Units[index]);
-        return unit with { StartSeconds = Longest(copy => copy.StartSeconds), StopSeconds = Longest(copy => copy.StopSeconds) };
+        var jobs = hosts.SelectMany(host => host.Jobs).Where(job => Found.Held[unit.Name].Contains(job.Name));
 
-        int? Longest(Func<UnitFacts, int?> limit) => copies.Exists(copy => limit(copy) is null) ? null : copies.Max(limit);
+        // The start of a wrapper waits for the units behind it, and its stop for its jobs.
+        var awaited = Path.GetExtension(unit.Name) is ".service" or ".target"
+            ? hosts.SelectMany(host => host.Survey.Units).Where(other => Found.Held[unit.Name].Contains(other.Name))
+            : [];
+        return unit with
+        {
+            StartSeconds = Longest([.. copies, .. awaited], copy => copy.StartSeconds),
+            StopSeconds = Longest([.. copies, .. jobs], copy => copy.StopSeconds),
+        };
+
+        static int? Longest(List<UnitFacts> all, Func<UnitFacts, int?> limit) =>
+            all.Exists(one => limit(one) is null) ? null : all.Max(limit);
     }
 
     private void CheckUnits()
@@ -114,7 +152,7 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
                     + $"or name the other nodes in --nodes"));
             }
 
-            if (s_vitalPrefixes.Any(prefix => unit.Name.StartsWith(prefix, StringComparison.Ordinal)))
+            if (UnitFamily.IsVital(unit.Name))
             {
                 _findings.Add(Report.Error("protect-unit-vital", $"every node needs {unit.Name:unit}, so it cannot run on only one"));
             }
@@ -133,26 +171,40 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
                     + $"give your job a systemd timer, and protect only that"));
             }
 
-            if (Path.GetExtension(unit.Name) == ".target")
+            if (Path.GetExtension(unit.Name) == ".target" && Units.Count == 1 && unit.LoadState == "loaded" && !Found.Held[unit.Name].Any())
             {
-                _findings.Add(Report.Error("protect-unit-target", $"the cluster cannot watch {unit.Name:unit}: name its services instead"));
+                _findings.Add(Report.Error(
+                    "protect-unit-target", $"{unit.Name:unit} starts no unit that only it uses: name its services instead"));
             }
         }
+
+        CheckReleases();
+    }
+
+    private void CheckReleases()
+    {
+        var isNewCheck = wish.Url is { } check && UrlCheck.Parse(check) is not { Scheme: "http" or "https" } && check != Present?.Check;
+        var old = hosts.FindAll(host => host.Survey.Units[0].Holds is null);
+        if (old.Count == 0 || !(isNewCheck || Units.Any(unit => Path.GetExtension(unit.Name) == ".target"))) return;
+        _findings.Add(Report.Error(
+            "protect-needs-upgrade", $"the release on {Names(old):nodes} knows no targets, and only checks by HTTP: upgrade it first"));
     }
 
     private void CheckStarters()
     {
         var triggers = hosts.SelectMany(host => host.Survey.Units).SelectMany(unit => unit.Triggers);
-        foreach (var trigger in triggers.Except(Units.Select(unit => unit.Name), StringComparer.Ordinal))
+        foreach (var trigger in triggers.Except([.. Units.Select(unit => unit.Name), .. wish.ExcludedUnits], StringComparer.Ordinal))
         {
             _findings.Add(Report.Error(
                 "protect-unit-triggered", $"{trigger:unit} could start the service on a second node: name that unit too, or disable it"));
         }
 
-        foreach (var unit in Units.Where(unit => unit.IsOneShot))
+        foreach (var (index, unit) in Units.Index().Where(entry => entry.Item.IsOneShot && wish.Url is null))
         {
+            if (Found.Held[unit.Name].Intersect(Found.Members).Any() || hosts.Exists(host => host.Survey.Units[index].HasProcess)) continue;
             receiver.Emit(Report.Warning(
-                "protect-unit-one-shot", $"{unit.Name:unit} has Type=oneshot, so its monitor cannot notice that a process has died"));
+                "protect-unit-one-shot",
+                $"{unit.Name:unit} has Type=oneshot and no process now, so its monitor may not notice a crash: add --check"));
         }
     }
 

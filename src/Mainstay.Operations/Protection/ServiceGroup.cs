@@ -8,11 +8,13 @@ using ProtectedUnits = Mainstay.Cib.ProtectedUnits;
 namespace Mainstay.Operations.Protection;
 
 /// <summary>Edits the group of a protected service in a copy of the CIB.</summary>
-internal sealed class ServiceGroup(OperationContext context, XDocument original, string name) : ResourceDraft(context, original)
+internal sealed partial class ServiceGroup(OperationContext context, XDocument original, string name) : ResourceDraft(context, original)
 {
     public static readonly AgentId AddressAgent = new(AgentStandard.Ocf, "mainstay", "Address");
     public static readonly AgentId DiskAgent = new(AgentStandard.Ocf, "heartbeat", "Filesystem");
-    public static readonly AgentId CheckAgent = new(AgentStandard.Ocf, "mainstay", "HttpCheck");
+    public static readonly AgentId PageAgent = new(AgentStandard.Ocf, "mainstay", "HttpCheck");
+    public static readonly AgentId PortAgent = new(AgentStandard.Ocf, "mainstay", "PortCheck");
+    public static readonly AgentId CommandAgent = new(AgentStandard.Ocf, "mainstay", "CommandCheck");
     public static readonly AgentId AnchorAgent = new(AgentStandard.Ocf, "mainstay", "Dummy");
 
     private const string AnchorSuffix = "anchor";
@@ -28,7 +30,7 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
     /// <summary>
     /// The members in their order. The address comes first, because a running service can then be added behind it without a restart.
     /// </summary>
-    public static List<NewPrimitive> MembersFor(string group, ProtectionWish wish, IReadOnlyList<UnitFacts> units)
+    public static List<NewPrimitive> MembersFor(string group, ProtectionWish wish, IReadOnlyList<UnitFacts> units, ServiceUnits found)
     {
         var members = new List<NewPrimitive>();
         if (wish.Address is { } address)
@@ -47,18 +49,25 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
             members.Add(new($"{group}-files", DiskAgent, parameters, Pairs(), []));
         }
 
-        members.AddRange(units.Select(OfUnit));
+        members.AddRange(units.Select(unit => OfUnit(unit, found.Held[unit.Name])));
         if (wish.Url is { } url)
         {
-            var parameters = Pairs(("url", url));
+            var command = CommandCheck.Parse(url);
+            var agent = UrlCheck.Parse(url) is { Scheme: "tcp" or "tls" } ? PortAgent : PageAgent;
+            var parameters = command is null ? Pairs(("url", url)) : Pairs(("command", command));
             if (wish.Ip is { } ip) parameters["connect_to"] = ip;
 
             // A failure of the check restarts its container, and counts against that resource.
-            members.Add(new($"{group}-check", CheckAgent, parameters, Pairs(("container", IdOf(units[0].Name))), []));
+            var meta = Pairs(("container", IdOf(units[0].Name)));
+            members.Add(new($"{group}-check", command is null ? agent : CommandAgent, parameters, meta, []));
         }
 
         return members;
     }
+
+    /// <summary>Whether a member asks the service for an answer.</summary>
+    public static bool IsCheck(NewPrimitive member) =>
+        member.Agent == PageAgent || member.Agent == PortAgent || member.Agent == CommandAgent;
 
     /// <summary>Whether a member only marks the node of a service that has no address and no file system.</summary>
     public static bool IsAnchor(XElement member, string group) =>
@@ -76,20 +85,17 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
     }
 
     /// <summary>Adds those of some members that the group lacks. The first one creates the group.</summary>
-    public ServiceGroup Extend(IEnumerable<NewPrimitive> members, IReadOnlyList<string> nodes)
+    public ServiceGroup Extend(IEnumerable<NewPrimitive> members, ProtectionWish wish)
     {
         var isNew = Element is null;
         var present = Element?.Elements("primitive").Count() ?? 0;
         List<string> added = [.. members.Skip(present).Select(member => Add(member).Id())];
         if (added.Count > 0) GroupEdits.AddMembers(this, name, added, position: null);
-        CibTree.FindById(Cib, $"{name}-{PinSuffix}")?.Remove();
-        if (Element is { } group) UnfinishedProtection.RemoveNote(group);
+        Unpin();
+        Exclude(wish);
         if (!isNew) return this;
         if (ServiceDefaults.MissingIn(Cib) is { Count: > 0 } defaults) ResourceEdits.SetMeta(this, Element!, defaults);
-
-        // Nobody has checked the other nodes, and a unit of the same name may have another job there.
-        if (nodes.Count > 0) AddRule(Outside(nodes, ProtectedUnits.NodesSuffix) with { Discovery = "never" });
-        else AddRule(Rule(name, ProtectedUnits.MembersSuffix, "#kind", "ne", "cluster") with { Discovery = "never" });
+        Limit(wish.Nodes);
         return this;
     }
 
@@ -125,7 +131,7 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
     }
 
     // A stop that times out gets its node fenced. systemd grants its limit to the stop command, and then again to SIGTERM.
-    private static NewPrimitive OfUnit(UnitFacts unit)
+    private static NewPrimitive OfUnit(UnitFacts unit, IEnumerable<string> held)
     {
         var type = unit.Name.EndsWith(".service", StringComparison.Ordinal) ? Path.GetFileNameWithoutExtension(unit.Name) : unit.Name;
         NewOperation[] operations =
@@ -137,10 +143,18 @@ internal sealed class ServiceGroup(OperationContext context, XDocument original,
 
         // A package can start the unit on a second node. The cluster then stops only one of the two copies.
         var meta = Pairs(("multiple-active", "stop_unexpected"));
+        if (held.Any()) meta[ProtectedUnits.HeldMeta] = string.Join(' ', held);
         return new(IdOf(unit.Name), new AgentId(AgentStandard.Systemd, "", type), Pairs(), meta, operations);
 
         static NewOperation Operation(string action, string interval, int? seconds) =>
             new(action, Pairs(("interval", interval), ("timeout", $"{Math.Max(LeastSeconds, seconds ?? UnlimitedSeconds)}s")));
+    }
+
+    // Nobody has checked the other nodes, and a unit of the same name may have another job there.
+    private void Limit(IReadOnlyList<string> nodes)
+    {
+        if (nodes.Count > 0) AddRule(Outside(nodes, ProtectedUnits.NodesSuffix) with { Discovery = "never" });
+        else AddRule(Rule(name, ProtectedUnits.MembersSuffix, "#kind", "ne", "cluster") with { Discovery = "never" });
     }
 
     private NewLocationRule Outside(IEnumerable<string> nodes, string suffix) =>

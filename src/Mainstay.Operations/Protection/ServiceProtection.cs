@@ -1,5 +1,6 @@
 using System.Net;
 using System.Xml.Linq;
+using Mainstay.Agents;
 using Mainstay.Api;
 using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Setup;
@@ -17,7 +18,7 @@ namespace Mainstay.Operations.Protection;
 /// <c>protect</c>: gives systemd units to the cluster. The group grows at its end, and each part has to work before the next is added.
 /// A running service is therefore never restarted, and a repetition goes on where the group ends.
 /// </summary>
-public sealed class ServiceProtection(HostSession session, ProtectionWish wish, ISetupDialogue dialogue)
+public sealed partial class ServiceProtection(HostSession session, ProtectionWish wish, ISetupDialogue dialogue)
 {
     private const int RunningAnswerSeconds = 10;
     private const int StartingAnswerSeconds = 120;
@@ -29,10 +30,11 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
     /// <summary>Shows the plan, and carries it out.</summary>
     public void Run()
     {
-        wish.Check();
+        wish.CheckWords();
         var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
         var cib = Store.Read();
-        var plan = new ProtectionPlanner(session, wish, Survey(ChooseNodes(cluster)), cluster.Status?.Node).Plan(cib);
+        var inquiry = new ProtectionInquiry(session, cluster, cib);
+        var plan = inquiry.Plan(wish);
         if (Group(cib, plan).IsBeingReleased)
         {
             throw CommandFailure.Of("protect-being-released", $"finish 'mainstay unprotect {plan.Name:group}' first");
@@ -44,19 +46,22 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
         }
         else
         {
-            if (plan is { AddsUnits: true, Wish.Disk: { } disk }) RequireDiskUnusedElsewhere(cluster, plan, disk);
-            var draft = Group(cib, plan).Extend(plan.Members, wish.Nodes);
-            var warnings = draft.Check();
-            var forecast = new ProtectionForecast(session, cluster, plan);
-            var effects = plan.AddsUnits ? forecast.Check(draft.Cib) : [];
-            warnings.ForEach(session.Emit);
-            if (!dialogue.Approve([.. plan.Describe(cib), .. effects], forecast.Verdict)) return;
+            if (!Approve(cluster, cib, plan)) return;
             Apply(plan);
+
+            // Only a running service shows which of its units have processes.
+            if (plan is { Difference: null, Home: not { RunsUnit: true } }) WatchFoundProcesses(plan);
+            if (plan is { Difference: not null, Home: null } && !IsActive(plan))
+            {
+                session.Emit(Report.Warning(
+                    "protect-changed-down", $"{plan.Name:group} is changed, but does not run: 'mainstay explain {plan.Name:_}' says why"));
+                return;
+            }
         }
 
-        var node = AwaitGroup(plan);
+        var node = AwaitGroup(plan.Name);
         session.Emit(Report.Info("protect-done", $"{plan.Name:group} runs on {node:node}, under the cluster's control."));
-        if (wish.Ip is { } ip) WarnUnlessListening(plan, node, ip);
+        if (plan.Wish.Ip is { } ip) WarnUnlessListening(plan, node, ip);
         session.Emit(Report.Info("guided-next-step", $"Next step: {$"mainstay drill failover {plan.Name}":command}"));
     }
 
@@ -65,32 +70,34 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
 
     private ServiceGroup Group(XDocument cib, ProtectionPlan plan) => new(_context, cib, plan.Name);
 
-    private List<string> ChooseNodes(ClusterFacts cluster)
+    private void Edit(ProtectionPlan plan, Func<ServiceGroup, ServiceGroup> edit) => Store.Rewrite(cib => edit(Group(cib, plan)).Cib);
+
+    private void Settle() => ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout);
+
+    private List<ServiceHost> Survey(IEnumerable<string> nodes, ProtectionPlan plan) =>
+        ProtectionInquiry.Survey(session, nodes, plan.Wish, plan.Units);
+
+    private bool Approve(ClusterFacts cluster, XDocument cib, ProtectionPlan plan)
     {
-        var members = new FencingCoverage(cluster).Nodes;
-        var nodes = wish.Nodes.Count > 0 ? [.. wish.Nodes] : members;
-        foreach (var node in nodes)
-        {
-            if (!members.Contains(node)) throw new CommandFailure(UnknownObject.Node(node, members).Reports);
-            if (cluster.Members.Exists(member => member.Name == node)) continue;
-            throw CommandFailure.Of(
-                "protect-node-absent", $"{node:node} is not online, so it cannot be checked: start it, or name the other nodes in --nodes");
-        }
-
-        var ring = session.ReadRing().Nodes.SelectMany(node => node.Addresses).SelectMany(link => HostAddresses.Resolve(link.Address));
-        if (wish.Ip is not { } ip || !ring.Intersect(HostAddresses.Resolve(ip)).Any()) return nodes;
-        throw CommandFailure.Of("protect-address-of-ring", $"{ip:address} is the address of a node: choose a free address");
+        var addsDisk = plan.Difference is { } change ? change.Present.Disk is null : plan.AddsUnits;
+        if (addsDisk && plan.Wish.Disk is { } disk) RequireDiskUnusedElsewhere(cluster, plan, disk);
+        if (plan.Difference is not null) PrepareChange(cluster, plan, plan.Difference);
+        var draft = plan.Difference is null
+            ? Group(cib, plan).Extend(plan.Members, plan.Wish)
+            : Group(cib, plan).Change(plan, plan.Difference);
+        var warnings = draft.Check();
+        var forecast = new ProtectionForecast(session, cluster, plan);
+        var effects = plan.Difference?.ChangesParts ?? plan.AddsUnits ? forecast.Check(draft.Cib) : [];
+        warnings.ForEach(session.Emit);
+        return dialogue.Approve([.. plan.Describe(cib), .. effects], forecast.Verdict);
     }
-
-    private List<ServiceHost> Survey(IEnumerable<string> nodes) =>
-        Peers.All(nodes, node => new ServiceHost(node, session.Peers.AskThisRelease(node, OwnCalls.Service.With(wish.Question))));
 
     // The cluster never probes the nodes that --nodes leaves out.
     private void RequireDiskUnusedElsewhere(ClusterFacts cluster, ProtectionPlan plan, ServiceDisk disk)
     {
         var others = new FencingCoverage(cluster).Nodes.Except(plan.Hosts.Select(host => host.Name), StringComparer.Ordinal);
         var call = OwnCalls.Needs.With(new HostCheckRequest([new HostNeed(HostNeedKind.NotInFstab, disk.Directory)]));
-        foreach (var host in Survey(others).Where(host => host.Survey.Disk is not null))
+        foreach (var host in Survey(others, plan).Where(host => host.Survey.Disk is not null))
         {
             var isInFstab = Peers.One(host.Name, node => session.Peers.Ask(node, call))[0].IsMet != true;
             if (host.Survey.Mount == MountUse.None && !isInFstab) continue;
@@ -104,9 +111,15 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
     {
         var nodes = plan.Hosts.Select(host => host.Name).ToList();
         session.Peers.Claim(nodes);
-        if (!Survey(nodes).SelectMany(RunningParts).SequenceEqual(plan.Hosts.SelectMany(RunningParts)))
+        if (!Survey(nodes, plan).SelectMany(RunningParts).SequenceEqual(plan.Hosts.SelectMany(RunningParts)))
         {
             throw CommandFailure.Of("protect-overtaken", "the service has started or stopped since the plan: run the command again");
+        }
+
+        if (plan.Difference is { } difference)
+        {
+            ApplyChange(plan, difference);
+            return;
         }
 
         var steps = new RepeatableSteps(session, Message.Of(
@@ -114,12 +127,19 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
             $"the protection is not complete: run the command again, or undo it with 'mainstay unprotect {plan.Name:group}'"));
         if (plan is { AddsUnits: true, Home: { } home }) Prepare(plan, home, steps);
         steps.Take(Message.Of("protect-step-units", "Giving the service to the cluster"), () => HandOver(plan));
-        if (!plan.NewMembers.Any(member => member.Agent == ServiceGroup.CheckAgent)) return;
-        steps.Take(Message.Of("protect-step-check", "Adding the check of the URL"), () =>
+        if (!plan.NewMembers.Any(ServiceGroup.IsCheck)) return;
+        steps.Take(Message.Of("protect-step-check", "Adding the check"), () =>
         {
-            RequireAnswer(AwaitGroup(plan), StartingAnswerSeconds);
-            Store.Rewrite(cib => Group(cib, plan).Extend(plan.Members, wish.Nodes).Cib);
+            RequireAnswer(plan, AwaitGroup(plan.Name), StartingAnswerSeconds);
+            Edit(plan, group => group.Extend(plan.Members, plan.Wish));
         });
+    }
+
+    private void WatchFoundProcesses(ProtectionPlan plan)
+    {
+        if (!plan.Hosts.Any(host => host.Survey.Units.Any(unit => unit.HidesCrash))) return;
+        var running = plan with { Home = Survey([AwaitGroup(plan.Name)], plan)[0] };
+        if (running.WatchedProcesses is [_, ..] units) Edit(plan, group => group.WatchProcesses(units));
     }
 
     /// <summary>Brings the address or anchor to the running service, and tries the URL. A failure takes it away again.</summary>
@@ -133,22 +153,22 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
                 : Message.Of("protect-step-address", $"Starting the address on {home.Name:node}");
             steps.Take(title, () =>
             {
-                Store.Rewrite(cib => Group(cib, plan).Extend(plan.Members.Take(1), wish.Nodes).Pin(home.Name, wish).Cib);
-                ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout);
+                Edit(plan, group => group.Extend(plan.Members.Take(1), plan.Wish).Pin(home.Name, wish));
+                Settle();
             });
         }
 
         try
         {
-            if (plan.HasLeadingMember) AwaitGroup(plan);
-            if (wish.Url is not null && home.Survey.Units.All(unit => unit.IsActive)) RequireAnswer(home.Name, RunningAnswerSeconds);
+            if (plan.HasLeadingMember) AwaitGroup(plan.Name);
+            if (home.Survey.Units.All(unit => unit.IsActive)) RequireAnswer(plan, home.Name, RunningAnswerSeconds);
         }
         catch (CommandFailure) when (!_context.Cancellation.IsCancellationRequested && plan.HasLeadingMember)
         {
             // Clients may use an address that the host had before, so the cluster must not stop that one.
             if (home.Survey.Address == AddressUse.Additional) new ServiceRelease(session, dialogue).Forget(plan.Name);
-            else Store.Rewrite(cib => Group(cib, plan).Remove().Cib);
-            ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout);
+            else Edit(plan, group => group.Remove());
+            Settle();
             session.Emit(Report.Info("protect-rolled-back", "The change is rolled back, and the service runs on as before."));
             throw;
         }
@@ -158,13 +178,13 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
     {
         Change(plan, UnitChange.Stop, isAtHome: false);
         Change(plan, UnitChange.Disable, isAtHome: false);
-        var withoutCheck = plan.Members.Where(member => member.Agent != ServiceGroup.CheckAgent);
-        Store.Rewrite(cib => Group(cib, plan).Extend(withoutCheck, wish.Nodes).Cib);
+        var withoutCheck = plan.Members.Where(member => !ServiceGroup.IsCheck(member));
+        Edit(plan, group => group.Extend(withoutCheck, plan.Wish).WatchProcesses(plan.WatchedProcesses));
 
         // Until the cluster has the service, only systemd would start it after a boot.
         Change(plan, UnitChange.Disable, isAtHome: true);
         Change(plan, UnitChange.AddDropIn, isAtHome: true);
-        AwaitGroup(plan);
+        AwaitGroup(plan.Name);
     }
 
     private void Change(ProtectionPlan plan, UnitChange change, bool isAtHome)
@@ -180,12 +200,7 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
     // Many of Debian's servers listen only on loopback until they are configured.
     private void WarnUnlessListening(ProtectionPlan plan, string node, string ip)
     {
-        var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
-        var request = new ReadinessQuestions(cluster, cluster).For(cluster.State.FindNode(node)!, includesHost: false);
-        var sockets = Peers.Try(node, host => ReadinessSurvey.Call(_context, host, request)).Value?.Listeners ?? [];
-        var bound = sockets.Where(socket => plan.Members.Any(member => member.Id == socket.Resource))
-            .Select(socket => socket.Port.Address)
-            .ToHashSet(StringComparer.Ordinal);
+        var bound = FindListeners(plan, node).Select(socket => socket.Port.Address).ToHashSet(StringComparer.Ordinal);
         if (bound.Count == 0 || bound.Overlaps([null, $"{IPAddress.Parse(ip)}"])) return;
         session.Emit(Report.Warning(
             "protect-not-listening",
@@ -193,29 +208,41 @@ public sealed class ServiceProtection(HostSession session, ProtectionWish wish, 
             + $"{Message.Join(ListStyle.And, bound.OfType<string>()):addresses}: change its configuration on all nodes"));
     }
 
-    private void RequireAnswer(string node, int seconds)
+    private List<ListeningSocket> FindListeners(ProtectionPlan plan, string node)
     {
-        var verdict = Peers.One(node, host => session.Peers.Ask(host, OwnCalls.CheckUrl.With(new UrlCheck(wish.Url!, wish.Ip, seconds))));
-        if (verdict.Problem is not { } problem) return;
-        throw CommandFailure.Of("protect-url-silent", $"the URL fails on {node:node} ({problem:reason}): correct --check or the server");
+        var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
+        var request = new ReadinessQuestions(cluster, cluster).For(cluster.State.FindNode(node)!, includesHost: false);
+        var sockets = Peers.Try(node, host => ReadinessSurvey.Call(_context, host, request)).Value?.Listeners ?? [];
+        return [.. sockets.Where(socket => plan.Members.Any(member => member.Id == socket.Resource))];
     }
 
-    /// <summary>Waits for the cluster, and returns the node on which all members run.</summary>
-    private string AwaitGroup(ProtectionPlan plan)
+    // The value of a check that is kept as a secret is not known here.
+    private void RequireAnswer(ProtectionPlan plan, string node, int seconds)
     {
-        ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout);
+        if (plan.Wish.Url is not { } check || check.EndsWith(SecretFiles.Marker, StringComparison.Ordinal)) return;
+        var call = CommandCheck.Parse(check) is { } command
+            ? OwnCalls.CheckCommand.With(new CommandCheck(command, plan.Wish.Ip, seconds))
+            : OwnCalls.CheckUrl.With(new UrlCheck(check, plan.Wish.Ip, seconds));
+        if (Peers.One(node, host => session.Peers.Ask(host, call)).Problem is not { } problem) return;
+        throw CommandFailure.Of("protect-url-silent", $"the check fails on {node:node} ({problem:reason}): correct --check or the server");
+    }
+
+    /// <summary>Waits for the cluster, and returns the node on which all members of a group run.</summary>
+    private string AwaitGroup(string group)
+    {
+        Settle();
         var state = ClusterFacts.ReadLive(_context, isBrief: true).State;
-        var members = ResourceStatus.Find(state, plan.Name).SelectMany(ResourceStatus.Primitives).ToList();
+        var members = ResourceStatus.Find(state, group).SelectMany(ResourceStatus.Primitives).ToList();
         var down = members.Find(member => member is not { ActiveNodes.Count: 1, IsFailed: false, IsManaged: true });
         if (down is null && members.Count > 0) return members[0].ActiveNodes[0].Name;
-        var id = down?.Id ?? plan.Name;
+        var id = down?.Id ?? group;
         var failures = state.FailedOperations.Where(failure => members.Exists(member => member.Id == failure.ResourceId));
         var causes = failures.Select(failure => Report.Error(
             "protect-failure", $"{failure.ResourceId:resource} has failed on {failure.Node.Name:node}: {failure.ExitReason:reason}"));
         var outcome = Report.Error(
             "protect-not-running",
             $"{id:resource} does not run under the cluster's control: 'mainstay explain {id:_}' says why. After a repair, run "
-            + $"'mainstay resource cleanup {plan.Name:group}'");
+            + $"'mainstay resource cleanup {group:group}'");
         throw new CommandFailure([.. causes, outcome]);
     }
 }

@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Configuration.Edits;
 using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Setup;
 using Mainstay.Operations.Guided;
@@ -32,6 +33,11 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
 
         var members = group.Elements("primitive").Select(CibTree.Effective).ToList();
         CheckGroup(cib, group, members);
+        if (CibTree.FindResource(cib, ServiceGroup.StageOf(group.Id())) is not null)
+        {
+            throw CommandFailure.Of("unprotect-being-changed", $"a change of {group.Id():group} is not complete: repeat 'protect' first");
+        }
+
         var disk = members.Find(member => member.Type == ServiceGroup.DiskAgent.Type);
         var question = new ServiceSurveyRequest(
             [.. members.Where(member => member.Class == "systemd").Select(member => UnitDefinition.NameOf(member.Type!))],
@@ -77,9 +83,10 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
     private static void CheckGroup(XDocument cib, XElement group, List<EffectiveResource> members)
     {
         var others = members.Where(member => member.Class != "systemd" && !ServiceGroup.IsAnchor(member.Element, group.Id()))
+            .Where(member => !AddressChecks.IsCheck(member.Element))
             .Select(member => member.Type)
             .ToList();
-        string[] known = [ServiceGroup.AddressAgent.Type, ServiceGroup.DiskAgent.Type, ServiceGroup.CheckAgent.Type];
+        string[] known = [ServiceGroup.AddressAgent.Type, ServiceGroup.DiskAgent.Type];
         if (group.Name != "group" || others.Intersect(known, StringComparer.Ordinal).Count() < others.Count)
         {
             throw CommandFailure.Of(
@@ -170,5 +177,9 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
         session.Emit(home is { RunsUnit: true }
             ? Report.Info("unprotect-done", $"{id:group} runs on {home.Name:node}, outside the cluster.")
             : Removed(id));
+        if (home?.Survey.AddressRemoval is not { } removal) return;
+        session.Emit(Report.Info(
+            "unprotect-address-stays",
+            $"To remove {question.Address:address} now, run this on {home.Name:node}: {removal:command}"));
     }
 }

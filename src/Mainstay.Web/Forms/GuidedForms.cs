@@ -79,21 +79,26 @@ public sealed class GuidedForms(Words words, ClusterView state) : FormKit(words,
     {
         FormField[] fields =
         [
-            new("units", T("Units of systemd"), IsRequired: true, T("Such as nginx. Several units start in the given order.")),
+            new("units", T("Units of systemd"), IsRequired: true, T("Such as nginx, or a timer. A protected unit changes its service.")),
             new("address", T("Address of the service"), Help: T("A free IP address that moves with the service, such as 192.0.2.10.")),
-            new("check", T("URL to check"), Help: T("The cluster restarts the service if this URL does not answer for 20 s.")),
+            new("check", T("Check of the service"))
+            {
+                Help = T("A URL, tcp://HOST:PORT, tls://HOST:PORT, or command:COMMAND, which runs as root."),
+            },
             .. Advanced(
                 new("filesystem", T("Shared disk or NFS export")) { Placeholder = "/dev/disk/by-id/…" },
                 new("directory", T("Mount point")),
                 new("fstype", T("File system type"), Help: T("Leave it empty for a disk.")),
                 new("name", T("Name"), Help: T("The default is the name of the first unit.")),
                 new("from", T("Node that keeps the service (--from)")) { Choices = Members.Select(node => node.Name) },
-                new("nodes", T("Nodes"), Help: T("Leave it empty for all nodes."))),
+                new("remove", T("Parts to remove"), Help: T("The words address and check, or the names of units.")),
+                new("nodes", T("Nodes"), Help: T("Leave it empty for all nodes, or for no change. The word all ends a limit."))),
         ];
         static ChangeStep Step(FormValues values)
         {
             var step = ChangeStep.Of("protect", values.Words("units"));
             step = WithOptions(step, values, "address", "check", "filesystem", "directory", "fstype", "name", "from");
+            step = WithList(step, "remove", values.Words("remove"));
             return WithList(step, "nodes", values.Words("nodes"));
         }
 

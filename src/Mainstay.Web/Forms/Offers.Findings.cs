@@ -20,6 +20,7 @@ public sealed partial class Offers
         "revisions-damaged", "sbd-disk-unreadable", "sbd-needs-disks", "sbd-not-watching", "sbd-timeout-too-short", "secret-differs",
         "secret-missing", "secret-not-copied", "service-not-ready", "service-outside-cluster", "service-starts-at-boot", "socket-missing",
         "standby-differs", "storage-fails", "ticket-expired", "would-not-rejoin",
+        "service-certificate-expires",
     ];
 
     private static readonly string[] s_needDecision =
@@ -120,6 +121,11 @@ public sealed partial class Offers
         { Code: "service-down" or "service-unpromoted" or "ticket-elsewhere" or "runs-twice" or "possible-copy" } =>
             Explain("resources", finding.Resource),
         { Code: "move-constraint" } => Command(T("Clear moves"), "resource clear", finding.Resource),
+        { Code: "service-unwatched" } when finding.Command?.Split(' ') is ["mainstay", "protect", var unit] => Form(
+            T("Protect the service"),
+            finding.Resource,
+            ApiScopes.Hosts,
+            new GuidedForms(visitor.Words, State).Protect().With(("units", unit.Trim('\'')))),
         { Code: "service-unmonitored" or "service-unwatched" or "timeout-too-short" or "claimed-twice" or "database-parameter" } =>
             Editor(T("Edit"), finding.Resource, editors => editors.EditAsync(DefinitionKind.Resource, finding.Resource)),
         _ => null,

@@ -136,6 +136,10 @@ public sealed class ProtectionPlanTests : IReportReceiver
     [InlineData("getty@", null, "unit-name-invalid")]
     [InlineData("web", "localhost:80", "check-url-invalid")]
     [InlineData("web", "http://ann:secret@localhost/", "check-url-invalid")]
+    [InlineData("web", "tcp://localhost", "check-url-invalid")]
+    [InlineData("web", "command: ", "check-url-invalid")]
+    [InlineData("web", "command:true\nfalse", "check-url-invalid")]
+    [InlineData("web", "tls://192.0.2.1:443", "protect-url-foreign")]
     [InlineData("web", "http://192.0.2.1/", "protect-url-foreign")]
     public void Wrong_words_are_refused_before_a_host_is_asked(string unit, string? url, string code)
     {

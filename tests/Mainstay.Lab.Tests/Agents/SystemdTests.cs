@@ -17,7 +17,7 @@ public sealed class SystemdTests
         Assert.Equal("active", lab.Shell("n1", "systemctl is-active nginx").Trim());
         Assert.Equal("no", lab.Shell("n1", "systemctl show -P Restart nginx").Trim());
         Assert.Contains("mainstay-manager.service", lab.Shell("n1", "systemctl show -P Before nginx"));
-        Assert.Equal("644 755", lab.Shell("n1", "cd /run/systemd/system/nginx.service.d; echo $(stat -c %a 50-mainstay.conf) $(stat -c %a .)").Trim());
+        Assert.Equal("644 755", lab.Shell("n1", "cd /run/systemd/system/nginx.service.d; echo $(stat -c %a zzz-mainstay.conf) $(stat -c %a .)").Trim());
         Run(lab, "systemd:nginx", "start", 0);
         Run(lab, "systemd:nginx", "monitor", 0);
 
@@ -27,7 +27,7 @@ public sealed class SystemdTests
         Run(lab, "systemd:nginx", "stop", 0);
         Run(lab, "systemd:nginx", "stop", 0);
         Run(lab, "systemd:nginx", "monitor", 7);
-        Assert.Equal(2, lab.Try("n1", "ls", "/run/systemd/system/nginx.service.d/50-mainstay.conf").ExitCode);
+        Assert.Equal(2, lab.Try("n1", "ls", "/run/systemd/system/nginx.service.d/zzz-mainstay.conf").ExitCode);
     }
 
     [Fact]

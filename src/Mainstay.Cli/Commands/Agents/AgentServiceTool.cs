@@ -6,7 +6,7 @@ using Mainstay.Hosts.Setup;
 namespace Mainstay.Cli.Commands.Agents;
 
 /// <summary>
-/// <c>mainstay agent-service</c>: the processes that <c>ocf:mainstay:HttpServer</c> and <c>ocf:mainstay:HttpCheck</c> start.
+/// <c>mainstay agent-service</c>: the processes that <c>ocf:mainstay:HttpServer</c> and the agents for checks start.
 /// </summary>
 internal sealed class AgentServiceTool : ITool
 {
@@ -14,16 +14,21 @@ internal sealed class AgentServiceTool : ITool
 
     private const string Usage =
         "usage: mainstay agent-service http --ip ADDRESS --port PORT --state FILE [--node NAME] [--resource ID]\n"
-        + "       mainstay agent-service check --seconds N [--ip ADDRESS] <URL\n";
+        + "       mainstay agent-service check --seconds N [--ip ADDRESS] <URL\n"
+        + "       mainstay agent-service run --seconds N [--ip ADDRESS] <COMMAND\n";
 
     /// <inheritdoc/>
     public int Run(ToolContext context, IReadOnlyList<string> args)
     {
         string[] known = ["ip", "port", "state", "node", "resource", "seconds"];
         var options = OptionReader.Read([.. known.Select(name => Option.Valued(name))], args);
-        if (options is { Rest: ["check"], Error: null } && ushort.TryParse(options["seconds"], out var seconds))
+        if (options is { Rest: ["check" or "run"], Error: null } && ushort.TryParse(options["seconds"], out var seconds))
         {
-            return Check(context, new UrlCheck(InputFile.ReadLine(context) ?? "", options["ip"], seconds));
+            var subject = InputFile.ReadLine(context) ?? "";
+            var check = options.Rest[0] == "run"
+                ? new CommandCheck(subject, options["ip"], seconds).RunAsync(context.Clock)
+                : new UrlCheck(subject, options["ip"], seconds).RunAsync(context.Clock);
+            return Report(context, check.GetAwaiter().GetResult());
         }
 
         if (options is not { Rest: ["http"], Error: null })
@@ -52,10 +57,10 @@ internal sealed class AgentServiceTool : ITool
         return HttpService.RunAsync(service, context.Cancellation).GetAwaiter().GetResult();
     }
 
-    private static int Check(ToolContext context, UrlCheck check)
+    private static int Report(ToolContext context, UrlVerdict verdict)
     {
-        if (check.RunAsync(context.Clock).GetAwaiter().GetResult().Problem is not { } problem) return 0;
-        context.Out.WriteLine(problem);
-        return OcfExitCode.NotRunning;
+        if (verdict.Problem is not { } problem) return 0;
+        (verdict.IsUnknown ? context.Error : context.Out).WriteLine(problem);
+        return verdict.IsUnknown ? OcfExitCode.NotInstalled : OcfExitCode.NotRunning;
     }
 }

@@ -11,6 +11,7 @@ internal sealed class PcsOptions
         "output-format", "request-timeout", "show-as", "spare", "to", "token", "until",
         "address", "data", "login-file", "max-lag", "nodes", "read-address", "replace", "replication",
         "arbiter", "check", "directory", "filesystem", "fstype", "map", "password-file", "remote-shell",
+        "remove",
     ];
 
     private static readonly string[] s_flags =

@@ -113,13 +113,14 @@ internal static class UtilityDeclarations
         Examples = [new("agent run ocf:heartbeat:IPaddr2 monitor ip=192.0.2.10")],
     };
 
-    private static OwnCommand AgentService => new("agent-service", "http | check")
+    private static OwnCommand AgentService => new("agent-service", "http | check | run")
     {
-        Summary = "Run the process of the built-in agent HttpServer or HttpCheck",
+        Summary = "Run the process of the built-in agent HttpServer, or of a check",
         Permission = CommandPermission.LocalOnly,
         Effect = CommandEffect.ChangesHosts,
         Description = """
-            The agents `ocf:mainstay:HttpServer` and `ocf:mainstay:HttpCheck` start this command. You do not need to run it yourself.
+            The agents `HttpServer`, `HttpCheck`, `PortCheck` and `CommandCheck` of the provider `mainstay` start this command.
+            You do not need to run it yourself.
             """,
         Options =
         [

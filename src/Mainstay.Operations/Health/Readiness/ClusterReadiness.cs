@@ -37,6 +37,9 @@ public enum ReadinessIssueKind
 
     /// <summary>Another host also has the address of the service.</summary>
     AddressConflict,
+
+    /// <summary>The certificate of the running service has expired, or expires soon.</summary>
+    Certificate,
 }
 
 /// <summary>Something that stands between a node and a service. Without a resource, it concerns the whole node.</summary>
@@ -44,7 +47,11 @@ public sealed record ReadinessIssue(
     ReadinessIssueKind Kind, string? Resource, string Node, string? Subject, Message Reason, string Command);
 
 /// <summary>Whether the state of a systemd unit on a node would show a crash of its service.</summary>
-public sealed record UnitWatch(string Unit, string Node, bool ShowsCrash);
+public sealed record UnitWatch(string Unit, string Node, bool ShowsCrash)
+{
+    /// <inheritdoc cref="ServiceAnswer.Insight"/>
+    public Probes.UnitInsight? Insight { get; init; }
+}
 
 /// <summary>The result of asking the nodes whether they could run their services. It holds no digests of files.</summary>
 /// <param name="Services">For each node, the primitives that it may have to run.</param>

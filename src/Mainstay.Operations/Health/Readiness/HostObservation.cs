@@ -53,6 +53,9 @@ public enum ObservationKind
 
     /// <summary>Another host answers for the address of the service.</summary>
     AddressConflict,
+
+    /// <summary>The certificate that a running server shows.</summary>
+    Certificate,
 }
 
 /// <summary>How sure it is that a service needs a thing. A node on which the service works settles the doubt.</summary>

@@ -18,6 +18,9 @@ public sealed record ServiceAnswer(IReadOnlyList<HostObservation> Observations, 
 {
     /// <summary>Whether the service's systemd unit would show a crash. It is null for other agents, and from an earlier release.</summary>
     public bool? ShowsCrash { get; init; }
+
+    /// <summary>What the unit hides from its monitor. Only a node that runs it tells that.</summary>
+    public Probes.UnitInsight? Insight { get; init; }
 }
 
 /// <summary>A port of a service. The address is null for all addresses.</summary>

@@ -17,7 +17,7 @@ internal sealed class ReadinessJudge(ReadinessQuestions questions)
         .. from entry in _services
            where entry.Service.ShowsCrash is not null
            let unit = UnitDefinition.NameOf(entry.Question.Agent.Split(':', 2)[^1])
-           select new UnitWatch(unit, entry.Node, entry.Service.ShowsCrash!.Value),
+           select new UnitWatch(unit, entry.Node, entry.Service.ShowsCrash!.Value) { Insight = entry.Service.Insight },
     ];
 
     public void Add(string node, ReadinessRequest request, ReadinessAnswer answer)

@@ -48,6 +48,7 @@ internal sealed class ServiceComparison(ServiceOnNode own, ServiceOnNode? model)
             ObservationKind.StartsAtBoot => ReadinessIssueKind.StartsAtBoot,
             ObservationKind.Stray => ReadinessIssueKind.Stray,
             ObservationKind.AddressConflict => ReadinessIssueKind.AddressConflict,
+            ObservationKind.Certificate => ReadinessIssueKind.Certificate,
             ObservationKind.Replication => ReadinessIssueKind.Unfit,
             ObservationKind.Unchecked => ReadinessIssueKind.Unknown,
             _ => Weigh(found, other),

@@ -122,6 +122,8 @@ internal sealed class ReadinessRules(ClusterFacts cluster, HealthSurvey? survey)
             "health-stray", $"The cluster has not started {resource:resource} on {issue.Node:node}, but {issue.Reason:reason}")),
         ReadinessIssueKind.AddressConflict => ("address-conflict", Warning, Message.Of(
             "health-address-conflict", $"Clients of {resource:resource} may not reach {issue.Node:node}: {issue.Reason:reason}")),
+        ReadinessIssueKind.Certificate => ("service-certificate-expires", Warning, Message.Of(
+            "health-service-certificate", $"Renew the certificate that {resource:resource} sees: {issue.Reason:reason}")),
         ReadinessIssueKind.Unordered => ("service-unordered", Warning, Message.Of(
             "health-unordered", $"{resource:resource} could start too early: {issue.Reason:reason}")),
         _ => ("readiness-unknown", Unknown, Message.Of(

@@ -20,7 +20,7 @@ internal static class VerdictRules
         {
             Resource = fact.Resource,
             Subject = fact.Kind == FactKind.Unit ? UnitSubject : "monitor",
-            Evidence = fact.Kind == FactKind.Unit ? [UnitAdvice] : [],
+            Evidence = fact.Kind == FactKind.Unit ? [AdviceFor(fact)] : [],
             Command = command,
         };
 
@@ -36,11 +36,23 @@ internal static class VerdictRules
         return service with { DownSince = outages.Select(outage => outage.Since).Append(memory.DownSince(service.Name)).Min() };
     }
 
-    private static Message UnitAdvice => Message.Of(
-        "health-unit-blind-advice", "Protect the unit that has the processes. If the service has none, accept this finding.");
+    private static bool IsRepairable(VerdictFact fact) => fact.Summary.Code is "fact-unit-workers" or "fact-unit-processes";
+
+    private static bool IsOverridden(VerdictFact fact) => fact.Summary.Code == "fact-unit-restarts";
+
+    private static Message AdviceFor(VerdictFact fact)
+    {
+        if (IsRepairable(fact)) return Message.Of("health-unit-repair-advice", "The command adds the monitors, and restarts nothing.");
+        if (IsOverridden(fact)) return Message.Of("health-unit-restarts-advice", "Remove Restart= from the last drop-in on each node.");
+        return Message.Of(
+            "health-unit-blind-advice", "Protect the unit that has the processes. If the service has none, accept this finding.");
+    }
 
     private static string? CommandFor(ClusterFacts cluster, VerdictFact fact) => fact switch
     {
+        _ when IsRepairable(fact) => HealthRules.Command("mainstay protect", UnitOf(cluster, fact)),
+        _ when IsOverridden(fact) => HealthRules.Command("systemctl cat", UnitOf(cluster, fact)),
+
         // An accepted finding stays in the list, as a notice.
         { Kind: FactKind.Unit } and ({ State: FactState.Unwatched } or { Source: FactSource.Configuration }) =>
             HealthRules.Command("systemctl list-dependencies", UnitOf(cluster, fact)),

@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Configuration.Edits;
 using Mainstay.Operations.Failover;
 using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Health.Readiness.Probes;
@@ -6,6 +7,7 @@ using Mainstay.Operations.Health.Rules;
 using Mainstay.Scheduler;
 using static Mainstay.Api.FactState;
 using EffectiveResource = Mainstay.Cib.EffectiveResource;
+using ProtectedUnits = Mainstay.Cib.ProtectedUnits;
 
 namespace Mainstay.Operations.Health.Verdicts;
 
@@ -28,7 +30,7 @@ internal sealed class WatchFacts(ClusterFacts cluster, HealthSurvey? survey)
         List<VerdictFact> facts = [OfMonitor(name, instance, node)];
         var unit = UnitDefinition.NameOf(instance.AgentType ?? "");
         var isUnit = instance.AgentClass == "systemd" || (instance.AgentClass == "service" && (survey is null || _units.Contains(unit)));
-        if (isUnit) facts.Add(OfUnit(name, unit, node));
+        if (isUnit) facts.Add(OfUnit(name, unit, node, Definitions[ResourceFamily.ConfiguredId(instance)].FirstOrDefault()));
         return facts.ConvertAll(fact => fact with { Resource = name, Node = node.Name });
     }
 
@@ -104,10 +106,12 @@ internal sealed class WatchFacts(ClusterFacts cluster, HealthSurvey? survey)
     }
 
     // Another node's unit stands in for that of a node which cannot be asked. A difference between them is a finding of its own.
-    private VerdictFact OfUnit(string name, string unit, ClusterNode node)
+    private VerdictFact OfUnit(string name, string unit, ClusterNode node, EffectiveResource? definition)
     {
         var known = _units[unit].FirstOrDefault(watch => watch.Node == node.Name) ?? _units[unit].FirstOrDefault();
-        if (known is { ShowsCrash: false } && VerdictRules.HasNoProcess(cluster, name))
+        var insight = _units[unit].Select(watch => watch.Insight).FirstOrDefault(found => found is not null);
+        var remedy = known is { ShowsCrash: false } && definition is not null ? OfBlindUnit(unit, definition, insight) : null;
+        if (remedy is null && known is { ShowsCrash: false } && VerdictRules.HasNoProcess(cluster, name))
         {
             var accepted = Message.Of(
                 "fact-unit-accepted", $"An administrator has confirmed that {unit:unit} has no process that could crash.");
@@ -118,6 +122,10 @@ internal sealed class WatchFacts(ClusterFacts cluster, HealthSurvey? survey)
         {
             null => (Missing, Message.Of(
                 "fact-unit-uninspected", $"No recent inspection says whether systemd would notice a crash of {unit:unit}.")),
+            _ when insight is { RestartsItself: true } => (Unwatched, Message.Of(
+                "fact-unit-restarts",
+                $"A drop-in of {unit:unit} sets Restart= after the cluster's own, so the monitor of {name:resource} can miss a crash.")),
+            _ when remedy is { } found => found,
             { ShowsCrash: false } => (Unwatched, Message.Of(
                 "fact-unit-blind",
                 $"The unit {unit:unit} stays active without a process, so the monitor of {name:resource} cannot notice a crash.")),
@@ -127,5 +135,34 @@ internal sealed class WatchFacts(ClusterFacts cluster, HealthSurvey? survey)
         {
             AgeMs = known is null ? null : survey!.AgeAt(cluster.Time),
         };
+    }
+
+    /// <summary>Says what else watches a unit that hides a crash, or what <c>protect</c> could add; null for neither.</summary>
+    private (FactState, Message)? OfBlindUnit(string unit, EffectiveResource definition, UnitInsight? insight)
+    {
+        var group = definition.Element.Parent!;
+        var isProtected = ProtectedUnits.IsProtected(cluster.Cib.Xml, group.Text("id") ?? "");
+        var watched = Definitions.SelectMany(all => all).Where(other => other.Class is "systemd" or "service")
+            .Select(other => UnitDefinition.NameOf(other.Type ?? ""))
+            .ToList();
+        var workers = insight?.Workers ?? [];
+        var excluded = ProtectedUnits.Split(EffectiveResource.Of(group).Meta(ProtectedUnits.ExcludedMeta));
+        var missed = workers.Except([.. watched, .. excluded], StringComparer.Ordinal).ToList();
+        var watchesProcesses = ProtectedUnits.WatchesProcesses(definition);
+        if (isProtected && missed.Count > 0)
+        {
+            var names = Message.Join(ListStyle.And, missed);
+            return (Unwatched, Message.Of("fact-unit-workers", $"{unit:unit} starts {names:units}, whose crash no monitor would notice."));
+        }
+
+        if (isProtected && insight is { HasProcess: true } && !watchesProcesses)
+        {
+            return (Unwatched, Message.Of("fact-unit-processes", $"{unit:unit} would stay active after a crash of its processes."));
+        }
+
+        var hasWorkers = missed.Count == 0 && workers.Concat(ProtectedUnits.HeldBy(definition)).Intersect(watched).Any();
+        var hasCheck = group.Name == "group" && group.Elements().Any(AddressChecks.IsCheck);
+        if (!watchesProcesses && !hasWorkers && !hasCheck) return null;
+        return (Holds, Message.Of("fact-unit-covered", $"The cluster would notice a crash of the processes behind {unit:unit}."));
     }
 }

@@ -95,7 +95,7 @@ internal static class GuidedDeclarations
         ],
     };
 
-    public static PcsCommand Protect => new("protect", "UNIT... [--address ADDRESS] [--check URL]", GuidedCommands.Protect)
+    public static PcsCommand Protect => new("protect", "UNIT... [--address ADDRESS] [--check CHECK]", GuidedCommands.Protect)
     {
         Summary = "Keep a systemd service running on one of the nodes",
         Permission = CommandPermission.Hosts,
@@ -103,7 +103,11 @@ internal static class GuidedDeclarations
         Description = """
             Checks that every node could run the units, disables them at boot, and puts them into a group with monitors.
             The units start in the given order. A running service is adopted without a restart. If it runs on several
-            nodes, the command stops all copies but one.
+            nodes, the command stops all copies but one. It also takes the units behind a wrapper or a target, the jobs
+            of a timer, and the sockets of a service.
+
+            A repetition with another address, unit, check or list of nodes shows the difference and applies it. What it
+            leaves out stays as it is; `--remove` takes a part away.
 
             The cluster copies no files, so install and configure the service on all nodes first. If the command is
             interrupted, run it again.
@@ -114,10 +118,15 @@ internal static class GuidedDeclarations
             Valued("filesystem", "DEVICE", "A shared disk or an NFS export that moves with the service."),
             Valued("directory", "FOLDER", "The mount point of the file system."),
             Valued("fstype", "TYPE", "The type of the file system. A disk needs none."),
-            Valued("check", "URL", "Count the service as failed if this URL gives no status below 500 for 20 s."),
+            Valued(
+                "check",
+                "CHECK",
+                "Count the service as failed if this fails for 20 s: an http:// or https:// URL, tcp://HOST:PORT, tls://HOST:PORT, "
+                + "or command:COMMAND, which runs as root."),
+            Valued("remove", "PART,...", "Do without these parts: address, check, or the names of units."),
             Valued("name", "NAME", "The name of the group. The default is that of the first unit."),
             Valued("from", "NODE", "The node that keeps the service if it runs on several. The default is this node."),
-            Valued("nodes", "NODE,...", "The nodes that may run the service. The default is all cluster nodes."),
+            Valued("nodes", "NODE,...", "The nodes that may run the service, or all. The default is all cluster nodes."),
             Flag("force", "Go on although a node is not ready."),
             .. Approval,
         ],
@@ -131,7 +140,8 @@ internal static class GuidedDeclarations
         Effect = CommandEffect.ChangesHosts,
         Description = """
             SERVICE is the group, or one of its units. The service keeps running on its node, and is enabled at boot there
-            unless it has a file system. Its address and file system stay only until that node boots.
+            unless it has a file system. Its address and file system stay only until that node boots. The command prints how to
+            remove the address earlier.
             """,
         Options = Approval,
         Examples = [new("unprotect nginx")],

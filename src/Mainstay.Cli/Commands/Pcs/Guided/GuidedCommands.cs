@@ -70,6 +70,7 @@ internal static class GuidedCommands
             Url = options["check"],
             From = options["from"],
             Nodes = ListOf(options["nodes"]),
+            Without = ListOf(options["remove"]),
         };
         new ServiceProtection(session.Hosts, wish, Dialogues.Of(session)).Run();
         return 0;

@@ -65,6 +65,12 @@ internal static partial class AgentProbe
             case { Provider: "mainstay", Type: "Address" } or { Provider: "heartbeat", Type: "IPaddr" or "IPaddr2" }:
                 NetworkAgentProbe.CheckAddress(probe, isOwnAgent: agent.Provider == "mainstay");
                 break;
+            case { Provider: "mainstay", Type: "HttpCheck" or "PortCheck" }:
+                WatchProbe.CheckCertificate(probe);
+                break;
+            case { Provider: "mainstay", Type: "CommandCheck" }:
+                WatchProbe.CheckCommand(probe, parameters.Programs);
+                break;
             case { Provider: "heartbeat", Type: "Filesystem" }:
                 new FileSystemProbe(probe).Check();
                 break;

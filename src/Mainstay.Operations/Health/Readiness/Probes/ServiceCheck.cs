@@ -26,7 +26,10 @@ internal sealed class ServiceCheck(ProbeTools tools, ServiceQuestion question)
     /// <inheritdoc cref="ServiceAnswer.ShowsCrash"/>
     public bool? ShowsCrash { get; set; }
 
-    public ServiceAnswer Answer() => new([.. _observations.Values], [.. Ports.Distinct()]) { ShowsCrash = ShowsCrash };
+    /// <inheritdoc cref="ServiceAnswer.Insight"/>
+    public UnitInsight? Insight { get; set; }
+
+    public ServiceAnswer Answer() => new([.. _observations.Values], [.. Ports.Distinct()]) { ShowsCrash = ShowsCrash, Insight = Insight };
 
     /// <summary>Whether a file or a unit is met for the first time. They can include each other in a circle.</summary>
     public bool IsNew(string name) => _visited.Add(name);

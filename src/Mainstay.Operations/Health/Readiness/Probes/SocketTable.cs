@@ -10,8 +10,13 @@ internal static partial class SocketTable
     [GeneratedRegex("""\("(?<program>[^"]*)",pid=(?<pid>\d+)""", RegexOptions.NonBacktracking)]
     private static partial Regex Holder { get; }
 
-    public static List<ListeningSocket> Read(ProbeTools tools) =>
-        Parse(tools.Run("ss", "-Hlntup").OrFail("'ss'"), pid => ResourceOf(tools, pid));
+    public static List<ListeningSocket> Read(ProbeTools tools)
+    {
+        var sockets = Parse(tools.Run("ss", "-Hlntup").OrFail("'ss'"), pid => ResourceOf(tools, pid));
+        return sockets.ConvertAll(socket => socket is { Program: "systemd", Resource: null }
+            ? socket with { Resource = ResourceOfSocketUnit(tools, socket.Port) }
+            : socket);
+    }
 
     /// <summary>Reads the output of <c>ss -Hlntup</c>.</summary>
     public static List<ListeningSocket> Parse(string output, Func<string, string?> resourceOfProcess)
@@ -31,6 +36,14 @@ internal static partial class SocketTable
 
         return [.. sockets.Distinct()];
     }
+
+    // Only systemd holds the port of a socket whose service is idle. Each line has the address, and then the unit.
+    private static string? ResourceOfSocketUnit(ProbeTools tools, ServicePort port) =>
+        tools.Run("systemctl", "list-sockets", "--no-legend").Output.Split('\n')
+            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            .Where(words => words is [var address, _, ..] && ListenSetting.Parse(address).ToPort(port.Protocol) == port)
+            .Select(words => tools.ProviderOf(ProvisionKind.Unit, words[1]))
+            .FirstOrDefault(resource => resource is not null);
 
     private static string? ResourceOf(ProbeTools tools, string pid)
     {

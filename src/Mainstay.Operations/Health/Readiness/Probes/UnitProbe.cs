@@ -7,7 +7,7 @@ namespace Mainstay.Operations.Health.Readiness.Probes;
 internal sealed class UnitProbe(ServiceCheck probe, string unit)
 {
     private const string Properties = "LoadState,ActiveState,UnitFileState,FragmentPath,DropInPaths,Requires,"
-        + "Requisite,BindsTo,WantedBy,RequiredBy,TriggeredBy";
+        + "Requisite,BindsTo,WantedBy,RequiredBy,TriggeredBy,Restart";
 
     public static bool HasSystemd => Directory.Exists("/run/systemd/system");
 
@@ -27,6 +27,8 @@ internal sealed class UnitProbe(ServiceCheck probe, string unit)
     {
         CheckStart(Need.Required);
         if (Files.Count > 0) probe.ShowsCrash = Path.GetExtension(unit) != ".target" && !Definition.OutlivesItsProcesses;
+        var hasDropIn = State["DropInPaths"].Any(file => Path.GetFileName(file) == UnitDropIn.OwnName);
+        WatchProbe.CheckUnit(probe, unit, restartsItself: hasDropIn && Property("Restart") is not ("no" or ""));
         if (Definition.IsOn("RefuseManualStart"))
         {
             Note(unit, Need.Required, Message.Of("ready-unit-refuses", $"{unit:unit} has RefuseManualStart=yes"));
@@ -84,7 +86,7 @@ internal sealed class UnitProbe(ServiceCheck probe, string unit)
         var folder = $"/etc/systemd/system/{unit}.d";
         var added = Directory.Exists(folder) ? Directory.GetFiles(folder, "*.conf") : [];
         var dropIns = added.Concat(State["DropInPaths"])
-            .Where(file => Path.GetFileName(file) is not ("50-mainstay.conf" or "50-pacemaker.conf" or UnitGuards.DropInName))
+            .Where(file => Path.GetFileName(file) is var name && name != UnitGuards.DropInName && !UnitDropIn.IsOfCluster(name))
             .DistinctBy(Path.GetFileName, StringComparer.Ordinal)
             .OrderBy(Path.GetFileName, StringComparer.Ordinal);
         return [.. State["FragmentPath"].Concat(dropIns).Where(File.Exists)];

@@ -1,0 +1,153 @@
+using System.Xml.Linq;
+using Mainstay.Agents;
+using Mainstay.Configuration.Edits;
+using Mainstay.Operations.Health;
+using EffectiveResource = Mainstay.Cib.EffectiveResource;
+using ProtectedUnits = Mainstay.Cib.ProtectedUnits;
+
+namespace Mainstay.Operations.Protection;
+
+/// <summary>
+/// The edits of a group that exists. The start of a member restarts all later ones, so a new part first starts in a second group
+/// on the same node, the stage. It joins the service's group when it runs.
+/// </summary>
+internal sealed partial class ServiceGroup
+{
+    private const string TargetRole = "target-role";
+
+    private XElement? Stage => CibTree.FindResource(Cib, StageOf(name));
+
+    private XElement? CheckElement => Element!.Elements("primitive").FirstOrDefault(AddressChecks.IsCheck);
+
+    public static string StageOf(string group) => $"{group}-new-parts";
+
+    /// <summary>Keeps the group on its node, stops its check, and removes some units.</summary>
+    public ServiceGroup BeginChange(string node, ProtectionWish wish, IEnumerable<EffectiveResource> removed)
+    {
+        Unpin();
+        Pin(node, wish);
+        if (CheckElement is { } check) SetOwn(check, EffectiveResource.MetaSet, TargetRole, "Stopped");
+        RemoveMembers(removed.Select(member => member.Id));
+        AimCheck();
+        return this;
+    }
+
+    /// <summary>Puts members on the stage. An address that exists gets its new value.</summary>
+    public ServiceGroup StartBeside(string node, IReadOnlyList<NewPrimitive> members)
+    {
+        var elements = members.Select(Provide).ToList();
+        elements.Remove();
+        if (Stage is { } stage) stage.Add(elements);
+        else GroupEdits.Insert(this, StageOf(name), elements, position: null);
+        if (CibTree.FindById(Cib, $"{StageOf(name)}-here") is null)
+        {
+            AddRule(Rule(StageOf(name), "here", "#uname", "ne", node) with { Discovery = "never" });
+        }
+
+        return this;
+    }
+
+    /// <summary>Takes back what <see cref="StartBeside"/> has done. The address stays on the stage, where it restarts alone.</summary>
+    public ServiceGroup Withdraw(PresentService before)
+    {
+        var staged = Stage?.Elements("primitive").Select(CibTree.Id) ?? [];
+        RemoveMembers(staged.Except(before.Members.Select(member => member.Id), StringComparer.Ordinal));
+        if (before.AddressMember is { } address) SetAddress(CibTree.FindResource(Cib, address.Id)!, AddressParameters(before.Address!));
+        return this;
+    }
+
+    /// <summary>Moves the members from the stage into the group, in an order, and lets the group go.</summary>
+    public ServiceGroup EndChange(IEnumerable<string> order)
+    {
+        var group = Element!;
+        var members = order.Select(id => CibTree.FindResource(Cib, id)).OfType<XElement>().ToList();
+        if (!members.SequenceEqual(group.Elements("primitive")))
+        {
+            members.Remove();
+            group.Add(members);
+        }
+
+        if (Stage is { } stage) new ResourceRemoval(Cib).Remove([stage]);
+        if (PinnedNode(Cib, name) is not null && CheckElement is { } check) SetOwn(check, EffectiveResource.MetaSet, TargetRole, null);
+        Unpin();
+        AimCheck();
+        return this;
+    }
+
+    /// <summary>Makes the group what a plan wants.</summary>
+    public ServiceGroup Change(ProtectionPlan plan, ServiceDifference difference)
+    {
+        foreach (var member in plan.Members) Provide(member);
+        RemoveMembers(difference.Removed.Select(member => member.Id));
+        var order = PresentService.Merge(plan.Members.Select(member => member.Id), difference.Present.Members.Select(member => member.Id));
+        EndChange(order);
+        WatchProcesses(plan.WatchedProcesses);
+        Exclude(plan.Wish);
+        if (!difference.ChangesNodes) return this;
+        CibTree.FindById(Cib, $"{name}-{ProtectedUnits.NodesSuffix}")?.Remove();
+        CibTree.FindById(Cib, $"{name}-{ProtectedUnits.MembersSuffix}")?.Remove();
+        Limit(plan.Wish.Nodes);
+        return this;
+    }
+
+    /// <summary>Lets the monitors of some units fail when no process is left. A changed monitor restarts nothing.</summary>
+    public ServiceGroup WatchProcesses(IReadOnlyCollection<string> units)
+    {
+        var members = Element!.Elements("primitive").Where(member => units.Contains(PresentService.UnitOf(CibTree.Effective(member))));
+        foreach (var monitor in members.Elements("operations").Elements("op").Where(operation => operation.Text("name") == "monitor"))
+        {
+            SetOwn(monitor, EffectiveResource.ParameterSet, ProtectedUnits.NeedsProcess, "true");
+        }
+
+        return this;
+    }
+
+    private void Exclude(ProtectionWish wish) =>
+        SetOwn(Element!, EffectiveResource.MetaSet, ProtectedUnits.ExcludedMeta, string.Join(' ', wish.ExcludedUnits));
+
+    private void Unpin()
+    {
+        CibTree.FindById(Cib, $"{name}-{PinSuffix}")?.Remove();
+        if (Element is { } group) UnfinishedProtection.RemoveNote(group);
+    }
+
+    private void RemoveMembers(IEnumerable<string> ids) =>
+        new ResourceRemoval(Cib).Remove([.. ids.Select(id => CibTree.FindResource(Cib, id)).OfType<XElement>()]);
+
+    /// <summary>Creates a member, or sets what <c>protect</c> decides of it. All that an administrator has added stays.</summary>
+    private XElement Provide(NewPrimitive wanted)
+    {
+        if (CibTree.FindResource(Cib, wanted.Id) is not { } member) return Add(wanted);
+        if (wanted.Agent == AddressAgent) SetAddress(member, wanted.Parameters);
+        if (wanted.Agent.Standard == AgentStandard.Systemd)
+        {
+            SetOwn(member, EffectiveResource.MetaSet, ProtectedUnits.HeldMeta, wanted.Meta.GetValueOrDefault(ProtectedUnits.HeldMeta));
+        }
+
+        if (!IsCheck(wanted)) return member;
+        member.SetAttributeValue("type", wanted.Agent.Type);
+        SetParameters(member, wanted.Parameters, "url", "command", "connect_to");
+        return member;
+    }
+
+    private void SetAddress(XElement member, IReadOnlyDictionary<string, string> values) =>
+        SetParameters(member, values, "ip", "cidr_netmask");
+
+    private void SetParameters(XElement member, IReadOnlyDictionary<string, string> values, params string[] names)
+    {
+        foreach (var parameter in names) SetOwn(member, EffectiveResource.ParameterSet, parameter, values.GetValueOrDefault(parameter));
+    }
+
+    // A failure of the check restarts its container, and with it all later members.
+    private void AimCheck()
+    {
+        var units = Element!.Elements("primitive").Where(member => member.Text("class") == "systemd");
+        if (CheckElement is { } check) SetOwn(check, EffectiveResource.MetaSet, "container", units.FirstOrDefault()?.Id());
+    }
+
+    private void SetOwn(XElement owner, string kind, string setting, string? value)
+    {
+        if ((NvSetEditor.Value(owner, kind, setting) ?? "") == (value ?? "")) return;
+        NvSetEditor.Set(owner, kind, [new(setting, value ?? "")], Ids);
+    }
+}
