@@ -49,6 +49,9 @@ public sealed record AgentOptions
     /// </summary>
     public string? ServiceFile { get; init; }
 
+    /// <summary>The state directory with the <see cref="SyncMarks"/>. Without one, a start does not wait for a missed sync.</summary>
+    public string? SyncStateDirectory { get; init; }
+
     /// <summary>
     /// Folder for the state of built-in agents (<c>ocf:mainstay:*</c>). Belongs into the run directory: like any service, they
     /// are not running after a

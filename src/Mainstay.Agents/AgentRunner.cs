@@ -130,7 +130,12 @@ internal sealed class AgentRunner(AgentRuntime runtime, LocalFencer fencer, RunJ
         return new ProcessRun(child, exit => Judge(action, exit, MapOf(action)));
     }
 
-    private TaskRun BeginSystemd(ResourceAction action) => new(token => new SystemdActions(runtime, action, token).RunAsync());
+    private TaskRun BeginSystemd(ResourceAction action) => new(async token =>
+    {
+        var actions = new SystemdActions(runtime, action, token);
+        if (action.Name == "start") await MissedSyncs.CatchUpAsync(runtime, action, token);
+        return await actions.RunAsync();
+    });
 
     private IAgentRun BeginService(BeginRun begin) =>
         runtime.Catalog.FindLsb(begin.Action.Agent.Type) is null ? BeginSystemd(begin.Action) : BeginLsb(begin);

@@ -54,6 +54,9 @@ public enum FactKind
 
     /// <summary>Another node has all data of the service.</summary>
     Data,
+
+    /// <summary>The node that would take over has the service's files.</summary>
+    Files,
 }
 
 /// <summary>Whether a fact supports a "yes".</summary>

@@ -297,6 +297,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         ServiceFile = Path.Combine(arguments.RunDirectory, "services"),
         WorkingDirectory = Path.Combine(arguments.StateDirectory, "cores"),
         SecretsDirectory = arguments.SecretsDirectory,
+        SyncStateDirectory = arguments.StateDirectory,
         ExtraEnvironment = new Dictionary<string, string>(StringComparer.Ordinal)
         {
             [ManagerClient.SocketVariable] = arguments.SocketPath,

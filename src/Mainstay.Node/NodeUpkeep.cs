@@ -25,6 +25,7 @@ internal static class NodeUpkeep
         _ = TendCertificateDailyAsync(new HostCertificate(host.Paths), log);
         _ = RefreshHealthAsync(host, log);
         _ = new NotificationUpkeep(host, TimeProvider.System, log).RunAsync();
+        _ = new FileUpkeep(host, TimeProvider.System, log).RunAsync();
         const int CatchUpMinutes = 10;
         var book = new AccessBook(host.Paths, TimeProvider.System);
         for (var (minutes, hasHeard) = (1, false); ; minutes++)

@@ -15,19 +15,22 @@ public readonly partial struct FileStatus
     private const int ModeOffset = 28;
     private const int InodeOffset = 32;
     private const int SizeOffset = 40;
+    private const int ChangedOffset = 96;
+    private const int ModifiedOffset = 112;
     private const int MajorOffset = 128;
     private const int MinorOffset = 132;
     private const int DeviceOffset = 136;
     private const int CurrentDirectory = -100;
     private const int NoFollow = 0x100;
     private const int EmptyPath = 0x1000;
-    private const uint WantedFields = 0x31f;
+    private const uint WantedFields = 0x3df;
 
     private const int KindMask = 0xf000;
     private const int Pipe = 0x1000;
     private const int Character = 0x2000;
     private const int Folder = 0x4000;
     private const int Regular = 0x8000;
+    private const int Link = 0xa000;
 
     private readonly int _kind;
 
@@ -54,6 +57,15 @@ public readonly partial struct FileStatus
 
     /// <summary>The value that all names of one file have in common.</summary>
     public (ulong Device, ulong Inode) Identity { get; private init; }
+
+    /// <summary>When its content was last written. A program can set this time.</summary>
+    public DateTimeOffset Modified { get; private init; }
+
+    /// <summary>When its content or its attributes last changed. Only the kernel sets this time.</summary>
+    public DateTimeOffset Changed { get; private init; }
+
+    /// <summary>Whether it is a symbolic link.</summary>
+    public bool IsLink => _kind == Link;
 
     /// <summary>Whether it is a folder.</summary>
     public bool IsFolder => _kind == Folder;
@@ -88,7 +100,10 @@ public readonly partial struct FileStatus
 
     /// <summary>Reads the status of a symbolic link itself.</summary>
     /// <exception cref="IOException">The link is missing or inaccessible. The message says which.</exception>
-    public static FileStatus OfLink(string path) => Read(CurrentDirectory, path, NoFollow) ?? throw LastError();
+    public static FileStatus OfLink(string path) => FindLink(path) ?? throw LastError();
+
+    /// <summary>Like <see cref="OfLink"/>, but returns null if the path is missing or inaccessible.</summary>
+    public static FileStatus? FindLink(string path) => Read(CurrentDirectory, path, NoFollow);
 
     /// <summary>Reads the status of an open file.</summary>
     /// <exception cref="IOException">The system call failed. The message gives the reason.</exception>
@@ -114,7 +129,16 @@ public readonly partial struct FileStatus
             Group = MemoryMarshal.Read<uint>(status[GroupOffset..]),
             Identity = (MemoryMarshal.Read<ulong>(status[DeviceOffset..]), MemoryMarshal.Read<ulong>(status[InodeOffset..])),
             LinkCount = MemoryMarshal.Read<uint>(status[LinkCountOffset..]),
+            Modified = TimeOf(status[ModifiedOffset..]),
+            Changed = TimeOf(status[ChangedOffset..]),
         };
+    }
+
+    private static DateTimeOffset TimeOf(ReadOnlySpan<byte> stamp)
+    {
+        var seconds = Math.Clamp(MemoryMarshal.Read<long>(stamp), int.MinValue, 32L * int.MaxValue);
+        var nanoseconds = MemoryMarshal.Read<uint>(stamp[sizeof(long)..]);
+        return DateTimeOffset.FromUnixTimeSeconds(seconds).AddTicks(nanoseconds / TimeSpan.NanosecondsPerTick);
     }
 
     [LibraryImport("libc", EntryPoint = "statx", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]

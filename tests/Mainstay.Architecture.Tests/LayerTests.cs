@@ -14,9 +14,9 @@ public sealed class LayerTests
         ["Local", "Records"],
         ["Hosts", "Logins", "Cluster", "Ring", "Quorum", "Sites", "Nodes", "Resources", "Fencing", "Databases"],
         ["Predictions"],
-        ["Health", "Failover", "Diagnosis", "Explain", "Notifications"],
+        ["Health", "Failover", "Diagnosis", "Explain", "Notifications", "ServiceFiles"],
         ["Sessions", "Views", "Objects", "Changes", "History"],
-        ["Routines", "Backups", "Takeover", "Guided", "Protection"],
+        ["Routines", "Backups", "Takeover", "Guided", "Protection", "Sync"],
         ["Api"],
     ];
 

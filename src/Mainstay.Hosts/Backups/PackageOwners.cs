@@ -3,7 +3,7 @@ namespace Mainstay.Hosts.Backups;
 /// <summary>
 /// Asks dpkg and rpm where files come from. A copy of a packaged agent would lack the rest of its package.
 /// </summary>
-internal static class PackageOwners
+public static class PackageOwners
 {
     /// <summary>The package of each file that has one. Without a package manager, no file has.</summary>
     public static Dictionary<string, string> Of(IReadOnlyList<string> files)

@@ -23,6 +23,7 @@ public sealed class CallTable
             .. new WatchdogCalls(host).All(),
             .. SetupCalls.All(clock),
             .. NotificationCalls.All(host, clock),
+            .. FileToolCalls.All(host),
             .. new BackupCalls(host, clock).All(),
             RelayedCommands.Kind(host),
             LogCall.Kind(host, clock),

@@ -30,6 +30,14 @@ public static class OwnCalls
     public static OwnCall<string, string> Readiness =>
         new("mainstay_get_readiness", RequestFormats.Required("request"), AnswerFormats.Text);
 
+    /// <summary>Asks about the files of services. The node agent passes the JSON on in both directions. Releases before 0.5.0 lack it.</summary>
+    public static OwnCall<string, string> ServiceFiles =>
+        new("mainstay_get_service_files", RequestFormats.Required("request"), AnswerFormats.Text);
+
+    /// <summary>Like <see cref="ServiceFiles"/>, for the steps of a sync.</summary>
+    public static OwnCall<string, string> ChangeServiceFiles =>
+        new("mainstay_sync_service_files", RequestFormats.Required("request"), AnswerFormats.Text);
+
     /// <summary>Returns the JSON of the host's <c>HealthMemory</c>. With true, the host first renews it if that is due.</summary>
     public static OwnCall<bool, string> Survey =>
         new("mainstay_get_survey", RequestFormats.Switch("refresh"), AnswerFormats.Text);

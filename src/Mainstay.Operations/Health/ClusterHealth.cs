@@ -5,6 +5,7 @@ using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Health.Verdicts;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Quorum;
+using Mainstay.Operations.ServiceFiles;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Health;
@@ -79,6 +80,9 @@ public static class ClusterHealth
         var missing = cluster.IsLimitedByAcls ? [] : cluster.MissingFromRing;
         var asking = Task.Run(() => OutsideMember.Find(context, missing));
         var hosts = Inspect(context, cluster, devices);
+        var files = new FileSurvey(context);
+        var reachable = hosts.Where(host => host.Inspection is not null).Select(host => host.Node).ToList();
+        var comparing = Task.Run(() => cluster.IsLimitedByAcls ? [] : files.Run(cluster, reachable));
         var readiness = ReadinessSurvey.Of(context, cluster, includesHosts: true).Run(cluster, hosts);
 
         // A service that has moved meanwhile looks like a second copy, and seems to hold its own port.
@@ -92,7 +96,14 @@ public static class ClusterHealth
 
         var lastRuns = cluster.IsLimitedByAcls ? [] : LastRun.ReadAll(HostPaths.Of(context.Environment), cluster.Time);
         var outside = asking.GetAwaiter().GetResult();
-        return HealthSurvey.Of(cluster, hosts, readiness) with { LastRuns = lastRuns, Outside = outside.Count > 0 ? outside : null };
+        var compared = comparing.GetAwaiter().GetResult();
+        readiness = readiness with { Issues = [.. readiness.Issues.Where(issue => !files.Settles(issue))] };
+        return HealthSurvey.Of(cluster, hosts, readiness) with
+        {
+            LastRuns = lastRuns,
+            Outside = outside.Count > 0 ? outside : null,
+            Files = compared,
+        };
     }
 
     private static HealthReport OfRunningCluster(OperationContext context, Func<HealthReport> judge)

@@ -25,6 +25,9 @@ public sealed record HealthSurvey(
     /// <summary>Whether the nodes could run their services. It is null if they were not asked.</summary>
     public ClusterReadiness? Readiness { get; init; }
 
+    /// <summary>How the files of the running services compare. An earlier release did not store that.</summary>
+    public IReadOnlyList<ServiceFiles.SurveyedFiles>? Files { get; init; }
+
     /// <summary>What the loss of each node would do to each service. An earlier release did not store that.</summary>
     public IReadOnlyList<SimulatedLoss>? Outcomes { get; init; }
 

@@ -20,7 +20,12 @@ public sealed record Surprise(string? Key, Message Reason)
     ];
 
     // The work itself can take the mail server away, and an upgraded node finds blind monitors that were there all along.
-    private static readonly string[] s_unrelated = [UnfinishedWorkRules.RoutineStopped, "notification-fails", VerdictRules.Unwatched];
+    // It also finds local data for the first time, and a new package brings other files to one node after the other.
+    private static readonly string[] s_unrelated =
+    [
+        UnfinishedWorkRules.RoutineStopped, "notification-fails", VerdictRules.Unwatched,
+        FileRules.Differ, FileRules.LocalData, FileRules.NotKnown,
+    ];
 
     // An upgrade causes these on its way, and a restart cures them.
     private static readonly string[] s_ofUpgrade = ["daemon-outdated", "version-differs", "agent-differs"];

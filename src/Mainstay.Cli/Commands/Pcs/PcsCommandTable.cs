@@ -35,6 +35,7 @@ internal static class PcsCommandTable
         ("resource", "resources: create, change, move, group, clone"),
         ("status", "what runs where"),
         ("stonith", "fence devices and fencing"),
+        ("sync", "make the files of a service equal on all nodes"),
         ("tag", "names for sets of resources"),
         ("unprotect", "take a service out of the cluster, and leave it running"),
     ];
@@ -83,6 +84,7 @@ internal static class PcsCommandTable
         new("stonith", "stonith-fencing", "Fencing nodes, levels and history", StonithFencingDeclarations.All),
         new("stonith", "stonith-watchdog", "Watchdogs and sbd", SelfFencingDeclarations.All),
         new("stonith", "stonith-defaults", "Defaults, under the name stonith", DefaultsDeclarations.OfFenceDevices),
+        new("sync", "sync", "The files of a service", SyncDeclarations.All),
         new("tag", "tag", "Tags", TagDeclarations.All),
         new("unprotect", "unprotect", "Giving a service back", () => [GuidedDeclarations.Unprotect]),
     ];

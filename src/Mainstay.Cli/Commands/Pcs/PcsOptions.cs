@@ -11,7 +11,7 @@ internal sealed class PcsOptions
         "output-format", "request-timeout", "show-as", "spare", "to", "token", "until",
         "address", "data", "login-file", "max-lag", "nodes", "read-address", "replace", "replication",
         "arbiter", "check", "directory", "filesystem", "fstype", "map", "password-file", "remote-shell",
-        "remove",
+        "file", "forget", "node-file", "remove",
     ];
 
     private static readonly string[] s_flags =
@@ -24,6 +24,7 @@ internal sealed class PcsOptions
         "fence", "reboot", "return",
         "accept-data-loss", "accept-unsafe-tables", "discard", "no-auto-rebuild", "confirm-stopped", "switch-off",
         "ask-password", "drill", "no-ssh", "preview", "without-fencing",
+        "catch-up", "list", "local-data", "no-reload", "restart", "rollback", "sync",
     ];
 
     // Options of older versions. No command has them: OldSyntax turns them into today's.
@@ -118,8 +119,9 @@ internal sealed class PcsOptions
         List<KeyValuePair<string, string>> options = [];
         foreach (var (name, value) in given.Given)
         {
-            // Only the old options for sbd and clones were given once for each value.
-            if (name is not ("device" or "watchdog" or "cloneopt") && options.Exists(option => option.Key == name))
+            // Only the options for files, and the old ones for sbd and clones, are given once for each value.
+            var isRepeatable = name is "device" or "watchdog" or "cloneopt" or "file" or "forget" or "node-file";
+            if (!isRepeatable && options.Exists(option => option.Key == name))
             {
                 throw CommandFailure.Of("pcs-option-twice", $"{Dashed(name):option} can only be used once");
             }

@@ -13,6 +13,7 @@ internal static class TaskHelp
             ("cluster create NAME NODE...", "Make a cluster of these hosts"),
             ("fencing setup", "Let the cluster switch off a failed host"),
             ("protect UNIT... --address IP", "Make a systemd service fail over"),
+            ("sync SERVICE", "Copy its changed files to the other nodes"),
             ("notify add KIND ...", "Hear of failures by mail or chat"),
             ("unprotect SERVICE", "Give the service back to systemd"),
         ]),

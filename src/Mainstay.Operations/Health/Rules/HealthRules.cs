@@ -29,7 +29,8 @@ public static class HealthRules
         var partition = new PartitionRules(cluster, (isCurrent ? survey!.Outside : null) ?? []);
         var databases = cluster.Databases.Select(facts => facts.View()).ToList();
         var blockers = new ClusterBlockers(cluster, partition);
-        var verdicts = new ServiceVerdicts(cluster, new VerdictInputs(survey, fencing.Nodes, readiness, databases, blockers));
+        var files = new FileRules(cluster, survey);
+        var verdicts = new ServiceVerdicts(cluster, new VerdictInputs(survey, fencing.Nodes, readiness, databases, blockers) { Files = files });
         List<HealthFinding> findings =
         [
             .. partition.Find(),
@@ -50,6 +51,7 @@ public static class HealthRules
             .. RingRules.Find(cluster, hosts),
             .. PrerequisiteRules.Find(cluster, hosts),
             .. readiness.Find(),
+            .. files.Find(),
             .. UnfinishedWorkRules.Find(cluster, hosts),
             .. HostRules.Find(cluster, hosts),
             .. RevisionRules.Find(cluster),

@@ -16,7 +16,11 @@ internal sealed record VerdictInputs(
     IReadOnlyList<NodeFencingView> Fencing,
     ReadinessRules Readiness,
     IReadOnlyList<DatabaseView> Databases,
-    ClusterBlockers Blockers);
+    ClusterBlockers Blockers)
+{
+    /// <summary>Whether the services would find their files and data; null if the asking node cannot know.</summary>
+    public FileRules? Files { get; init; }
+}
 
 /// <summary>Answers for each service, and for all together, whether it runs and whether it would survive.</summary>
 internal sealed class ServiceVerdicts

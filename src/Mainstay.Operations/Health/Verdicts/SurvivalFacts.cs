@@ -124,7 +124,7 @@ internal sealed class SurvivalFacts(ClusterFacts cluster, VerdictInputs inputs, 
         };
         var readiness = starts.GroupBy(start => start.Target, start => ResourceStatus.BaseId(start.Part), StringComparer.Ordinal)
             .Select(target => OfReadiness(service, target.Key, [.. target]));
-        return [Recovery(state, service, node.Name, summary), .. readiness];
+        return [Recovery(state, service, node.Name, summary), .. readiness, .. inputs.Files?.FactsOf(service.Name, targets) ?? []];
     }
 
     /// <summary>The nodes whose instances would have to carry on, if none of them is known to work. The simulation trusts them.</summary>

@@ -100,5 +100,5 @@ internal static class HostDeclarations
     };
 
     /// <summary>The commands, in the order of the manual.</summary>
-    public static PcsCommand[] All() => [Auth, Deauth, Invite, Join, Fingerprint, List];
+    public static PcsCommand[] All() => [Auth, Deauth, Invite, Join, Fingerprint, List, SyncDeclarations.Serve];
 }

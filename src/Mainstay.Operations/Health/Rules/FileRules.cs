@@ -1,0 +1,175 @@
+using Mainstay.Api;
+using Mainstay.Operations.ServiceFiles;
+using static Mainstay.Api.FactState;
+using static Mainstay.Api.HealthSeverity;
+
+namespace Mainstay.Operations.Health.Rules;
+
+/// <summary>Says whether a service would find its files and its data on another node: as findings, and as facts of its verdict.</summary>
+internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
+{
+    public const string Differ = "files-differ";
+    public const string LocalData = "local-data";
+    public const string NotKnown = "files-unknown";
+
+    private Dictionary<string, FileService> Services => field ??=
+        FileService.AllOf(cluster).Where(service => service.Nodes.Count > 1).ToDictionary(service => service.Name, StringComparer.Ordinal);
+
+    private ILookup<string, SurveyedFiles> Surveyed => field ??= (survey?.Files ?? []).ToLookup(files => files.Service, StringComparer.Ordinal);
+
+    public static Message WhoIsNewer(NewerSide newer, string model, string other) => newer switch
+    {
+        NewerSide.Model => Message.Of("files-newer", $"{model:node} has the newer files."),
+        NewerSide.Other => Message.Of("files-newer-standby", $"They were changed on {other:node}, and not on {model:model}."),
+        NewerSide.Both => Message.Of("files-both-changed", $"They were changed on both {model:model} and {other:node}."),
+        _ => Message.Of("files-never-equal", $"They have differed since the first check, and {model:node} runs the service."),
+    };
+
+    public IEnumerable<HealthFinding> Find() =>
+        (survey?.Files ?? []).Where(files => Services.ContainsKey(files.Service)).SelectMany(FindingsOf);
+
+    /// <summary>The facts for a service that some nodes would take over.</summary>
+    public IEnumerable<VerdictFact> FactsOf(string service, IEnumerable<string> successors)
+    {
+        // A survey of another situation has already made the answer unknown.
+        if (survey?.Situation != cluster.Situation || Services.GetValueOrDefault(service) is not { Home: not null } known) return [];
+        if (Surveyed[service].FirstOrDefault() is not { } files)
+        {
+            return [Fact(FactKind.Files, Missing, service, Message.Of("fact-files-unchecked", $"The files of {service:resource} were not compared."))];
+        }
+
+        if (files.Failure is not null) return [Fact(FactKind.Files, Missing, service, DescribeFailure(files, files.Home, files.Failure))];
+        var standbys = files.Standbys.Where(standby => successors.Contains(standby.Node, StringComparer.Ordinal));
+        return [OfData(files, known), .. standbys.Select(standby => OfStandby(files, standby) with { Node = standby.Node })];
+    }
+
+    private static Message DescribeFailure(SurveyedFiles files, string node, Message reason) => Message.Of(
+        "health-files-unchecked", $"The files of {files.Service:resource} could not be checked on {node:node}: {reason:reason}");
+
+    private static Message Paths(IEnumerable<string> paths) =>
+        HealthRules.Few([.. paths.Select(path => string.Concat(path.Select(letter => char.IsControl(letter) ? '?' : letter)))]);
+
+    private static HealthFinding OfFailure(SurveyedFiles files, string node, Message reason) =>
+        new(NotKnown, Unknown, HealthArea.Service, DescribeFailure(files, node, reason))
+        {
+            Node = node,
+            Resource = files.Service,
+            Command = HealthRules.Command("mainstay sync", files.Service, "--preview"),
+        };
+
+    private static HealthFinding OfNoFiles(SurveyedFiles files) => new(NotKnown, Unknown, HealthArea.Service, Message.Of(
+        "health-files-none", $"No file of {files.Service:resource} is known, so its configuration is not compared between the nodes."))
+    {
+        Resource = files.Service,
+        Evidence = [Message.Of("health-files-none-advice", "Name its files. If it has none, accept this finding.")],
+        Command = HealthRules.Command("mainstay sync", files.Service) + " --file PATH",
+    };
+
+    // The files with which the service works are the safe ones, so only the evidence names the other direction.
+    private static HealthFinding OfDifference(SurveyedFiles files, StandbyFiles standby)
+    {
+        var more = standby.Count > standby.Paths.Count
+            ? Message.Of("health-files-more", $"{Paths(standby.Paths):paths}, and {standby.Count - standby.Paths.Count:count} more")
+            : Paths(standby.Paths);
+        var summary = Message.Of(
+            "health-files-differ",
+            $"{files.Service:resource} has other files on {standby.Node:node} than on {files.Home:model}: {more:paths}. "
+            + $"{WhoIsNewer(standby.Newer, files.Home, standby.Node):newer}");
+        var isEdited = standby.Newer is NewerSide.Other or NewerSide.Both;
+        var reverse = HealthRules.Command("mainstay sync", files.Service, "--from", standby.Node);
+        return new HealthFinding(Differ, Warning, HealthArea.Service, summary)
+        {
+            Node = standby.Node,
+            Resource = files.Service,
+            Subject = standby.Signature,
+            Evidence = isEdited ? [Message.Of("health-files-reverse", $"If the files of {standby.Node:node} are right, run '{reverse:command}'.")] : [],
+            Command = HealthRules.Command("mainstay sync", isEdited ? [files.Service, "--from", files.Home] : [files.Service]),
+        };
+    }
+
+    private static HealthFinding OfProblem(SurveyedFiles files, string node, Message problem) => new(
+        ReadinessRules.NotReady,
+        Warning,
+        HealthArea.Service,
+        Message.Of("health-unfit", $"{files.Service:resource} might not serve its clients on {node:node}: {problem:reason}"))
+    {
+        Node = node,
+        Resource = files.Service,
+        Subject = problem.ValueOf("path"),
+        Command = HealthRules.Command(problem.Code == "ready-path-missing" ? "namei -l" : "df -h", problem.ValueOf("path") ?? "/"),
+    };
+
+    private static HealthFinding OfLocalData(SurveyedFiles files) => new(LocalData, Warning, HealthArea.Service, Message.Of(
+        "health-local-data",
+        $"{files.Service:resource} keeps data in {Paths(files.LocalData.Select(place => place.Path)):paths} on its node's own disk. "
+        + $"A failover would leave the data behind."))
+    {
+        Resource = files.Service,
+        Evidence =
+        [
+            Message.Of(
+                "health-local-data-advice",
+                "Put the data on a shared disk, with the option --filesystem of 'mainstay protect'. Run the command below only if the "
+                + "service can do without them."),
+        ],
+        Command = HealthRules.Command("mainstay resource meta", files.Service, $"{FileChoices.LocalDataAttribute}=true"),
+    };
+
+    private IEnumerable<HealthFinding> FindingsOf(SurveyedFiles files)
+    {
+        if (files.Failure is { } failure)
+        {
+            if (IsNews(files.Home, files.IsOfOtherRelease)) yield return OfFailure(files, files.Home, failure);
+            yield break;
+        }
+
+        if (files.FileCount == 0) yield return OfNoFiles(files);
+        if (files.LocalData.Count > 0 && !Services[files.Service].Choices.AcceptsLocalData) yield return OfLocalData(files);
+        foreach (var standby in files.Standbys.Where(standby => cluster.Members.Exists(node => node.Name == standby.Node)))
+        {
+            if (standby.Failure is { } reason && IsNews(standby.Node, standby.IsOfOtherRelease)) yield return OfFailure(files, standby.Node, reason);
+            if (standby.Count > 0) yield return OfDifference(files, standby);
+            foreach (var problem in standby.Problems) yield return OfProblem(files, standby.Node, problem);
+        }
+    }
+
+    // An upgrade passes through mixed releases, and a silent node has a finding of its own.
+    private bool IsNews(string node, bool isOfOtherRelease) =>
+        !isOfOtherRelease && survey!.Hosts.Any(host => host.Node == node && host.Inspection is not null);
+
+    private VerdictFact Fact(FactKind kind, FactState state, string service, Message summary) =>
+        new(kind, state, FactSource.Inspection, summary) { Resource = service, AgeMs = survey?.AgeAt(cluster.Time) };
+
+    private VerdictFact Unless(HealthFinding finding, FactKind kind, FactState state) => cluster.Acceptances.Find(finding) is null
+        ? Fact(kind, state, finding.Resource!, finding.Summary)
+        : Fact(kind, Holds, finding.Resource!, Message.Of("fact-accepted", $"An administrator has accepted this: {finding.Summary:finding}"));
+
+    private VerdictFact OfData(SurveyedFiles files, FileService service)
+    {
+        if (files.LocalData.Count == 0)
+        {
+            var none = Message.Of("fact-no-local-data", $"No data of {files.Service:resource} was found on the own disks of {files.Home:node}.");
+            return Fact(FactKind.Data, Holds, files.Service, none);
+        }
+
+        if (!service.Choices.AcceptsLocalData)
+        {
+            var isCertain = files.LocalData.Any(place => place.Evidence == DataEvidence.Certain);
+            return Unless(OfLocalData(files), FactKind.Data, isCertain ? Fails : Missing);
+        }
+
+        var paths = Paths(files.LocalData.Select(place => place.Path));
+        return Fact(FactKind.Data, Holds, files.Service, Message.Of(
+            "fact-local-data-chosen", $"{files.Service:resource} is meant to keep its own data in {paths:paths} on each node."));
+    }
+
+    private VerdictFact OfStandby(SurveyedFiles files, StandbyFiles standby) => standby switch
+    {
+        { Failure: { } reason } => Fact(FactKind.Files, Missing, files.Service, DescribeFailure(files, standby.Node, reason)),
+        { Problems: [var problem, ..] } => Fact(FactKind.Files, Missing, files.Service, OfProblem(files, standby.Node, problem).Summary),
+        { Count: > 0 } => Unless(OfDifference(files, standby), FactKind.Files, Missing),
+        _ when files.FileCount == 0 => Unless(OfNoFiles(files), FactKind.Files, Missing),
+        _ => Fact(FactKind.Files, Holds, files.Service, Message.Of(
+            "fact-files-equal", $"{standby.Node:node} has the same files of {files.Service:resource} as {files.Home:model}.")),
+    };
+}

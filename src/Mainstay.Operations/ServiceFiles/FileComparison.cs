@@ -1,0 +1,50 @@
+using Mainstay.Operations.ServiceFiles.Host;
+
+namespace Mainstay.Operations.ServiceFiles;
+
+/// <summary>Which of two nodes has the newer files. The survey stores the numbers.</summary>
+public enum NewerSide
+{
+    /// <summary>Neither has changed since they were first compared.</summary>
+    Neither,
+
+    /// <summary>The node with which the other is compared.</summary>
+    Model,
+
+    /// <summary>The other node.</summary>
+    Other,
+
+    /// <summary>Both have changed.</summary>
+    Both,
+}
+
+/// <summary>How the files of one node differ from those of a model. It goes by the nodes' own notes, and never by their clocks.</summary>
+internal sealed class FileComparison(FileReport model, FileReport other)
+{
+    /// <summary>What would make the other node equal to the model.</summary>
+    public List<FileChange> Changes { get; } = FileTransaction.ChangesOf(other.Snapshot, model.Snapshot);
+
+    public List<FileChange> RealChanges => field ??= Changes.FindAll(change => change.IsReal);
+
+    /// <summary>The differing paths that were edited on the model.</summary>
+    public List<string> ModelEdits => EditsOf(model);
+
+    /// <summary>The differing paths that were edited on the other node.</summary>
+    public List<string> OtherEdits => EditsOf(other);
+
+    public NewerSide Newer => (ModelEdits.Count > 0 || IsAhead(model, other), OtherEdits.Count > 0 || IsAhead(other, model)) switch
+    {
+        _ when RealChanges.Count == 0 => NewerSide.Neither,
+        (true, true) => NewerSide.Both,
+        (true, false) => NewerSide.Model,
+        (false, true) => NewerSide.Other,
+        _ => NewerSide.Neither,
+    };
+
+    /// <summary>Whether one node has had a sync that the other has neither had nor superseded.</summary>
+    private static bool IsAhead(FileReport one, FileReport second) =>
+        one.Revision is { } own && own.Id != second.Revision?.Id && second.Revision?.Supersedes(own) != true;
+
+    private List<string> EditsOf(FileReport report) =>
+        [.. RealChanges.Select(change => change.Path).Intersect(report.Edited ?? [], StringComparer.Ordinal)];
+}

@@ -1,0 +1,88 @@
+using Mainstay.Operations.Health;
+using Mainstay.Operations.Health.Readiness;
+using Mainstay.Operations.Health.Readiness.Probes;
+using Mainstay.Scheduler;
+using EffectiveResource = Mainstay.Cib.EffectiveResource;
+
+namespace Mainstay.Operations.ServiceFiles;
+
+/// <summary>A service of systemd units that runs on one member at a time, and so needs the same files on all of them.</summary>
+/// <param name="Name">The id of its group, or of its only primitive.</param>
+/// <param name="Units">Its units.</param>
+/// <param name="Nodes">The members that may run it.</param>
+/// <param name="Home">The member on which it runs, or null.</param>
+internal sealed record FileService(string Name, IReadOnlyList<string> Units, IReadOnlyList<string> Nodes, string? Home)
+{
+    public FileChoices Choices { get; init; } = FileChoices.None;
+
+    /// <summary>The folders on which the cluster mounts file systems.</summary>
+    public IReadOnlyList<string> Mounts { get; init; } = [];
+
+    /// <summary>The ids of the primitives of its units. It is empty if the cluster does not have the service yet.</summary>
+    public IReadOnlyList<string> Resources { get; init; } = [];
+
+    /// <summary>Whether the cluster may restart it.</summary>
+    public bool IsManaged { get; init; }
+
+    /// <summary>The id of its last sync, as the configuration has it.</summary>
+    public string? RevisionId { get; init; }
+
+    public FileSubject Subject => new(Name, Units) { Added = Choices.Added, PerNode = Choices.PerNode, Mounts = Mounts };
+
+    public static List<FileService> AllOf(ClusterFacts cluster)
+    {
+        var tops = cluster.State.Resources.Where(top => UnitsOf(top).Count > 0).ToList();
+        if (tops.Count == 0) return [];
+        var members = cluster.State.Nodes.Where(node => node.Kind == NodeKind.Cluster).ToList();
+        var mounts = MountsOf(cluster);
+        var elements = (cluster.Cib.Section("resources")?.Elements() ?? []).ToLookup(element => element.Id(), StringComparer.Ordinal);
+        return
+        [
+            .. from top in tops
+               let units = UnitsOf(top)
+               let element = elements[top.Id].FirstOrDefault()
+               where element is not null
+               let home = units.SelectMany(unit => unit.ActiveNodes).FirstOrDefault(cluster.Members.Contains)
+               let nodes = members.Where(node => node == home || MayRun(cluster, top, units[0], node))
+               select new FileService(
+                   top.Id, [.. units.Select(unit => UnitDefinition.NameOf(unit.AgentType!))], [.. nodes.Select(node => node.Name)], home?.Name)
+               {
+                   Choices = FileChoices.Of(element),
+                   Mounts = mounts,
+                   Resources = [.. units.Select(unit => unit.Id)],
+                   IsManaged = units.TrueForAll(unit => unit.IsManaged),
+                   RevisionId = EffectiveResource.Of(element).Meta(SyncMarks.Attribute)?.Split('/')[^1],
+               },
+        ];
+    }
+
+    /// <summary>Finds a service by its name, or by one of its units or members.</summary>
+    /// <exception cref="CommandFailure">There is none.</exception>
+    public static FileService Find(ClusterFacts cluster, string name)
+    {
+        var all = AllOf(cluster);
+        return all.Find(service => service.Name == name)
+            ?? all.Find(service => service.Resources.Contains(name) || service.Units.Contains(UnitDefinition.NameOf(name)))
+            ?? throw CommandFailure.Of(
+                "files-service-unknown",
+                $"'{name:id}' is no service of systemd units that runs on one node: 'mainstay health' lists the services",
+                ReportCategory.NotFound);
+    }
+
+    public static List<string> MountsOf(ClusterFacts cluster)
+    {
+        var questions = new ReadinessQuestions(cluster, cluster);
+        var provisions = cluster.Members.SelectMany(node => questions.For(node, includesHost: false).Provisions);
+        var paths = provisions.Where(provision => provision.Kind == ProvisionKind.Path).Select(provision => provision.Name.TrimEnd('/'));
+        return [.. paths.Where(ServicePaths.IsNormal).Distinct(StringComparer.Ordinal)];
+    }
+
+    // A node that a ban keeps out for a while still needs the files.
+    private static bool MayRun(ClusterFacts cluster, ClusterResource top, ClusterResource unit, ClusterNode node) =>
+        cluster.AllowedNodes.Includes(unit, node) || Mainstay.Cib.ProtectedUnits.IsProbed(cluster.Cib.Xml, top.Id, node.Name);
+
+    private static List<ClusterResource> UnitsOf(ClusterResource top) =>
+        top is { IsRemoved: false, Variant: ResourceVariant.Primitive or ResourceVariant.Group }
+            ? [.. ResourceStatus.Primitives(top).Where(primitive => primitive is { AgentClass: "systemd", IsRemoved: false })]
+            : [];
+}

@@ -1,0 +1,95 @@
+using Mainstay.Operations.ServiceFiles.Learning;
+
+namespace Mainstay.Operations.ServiceFiles.Host;
+
+/// <summary>Says what this node has of a service's files, and which of them were edited here.</summary>
+internal sealed class FileReporter(FileStore store, FileCache cache)
+{
+    private const long FreeBytesMin = 1 << 20;
+
+    // A note only serves a rollback of edits, and must not make a check slow.
+    private const long NotedBytesMax = 1 << 20;
+
+    public FileReport Look(FileQuestion question)
+    {
+        var units = question.List is null ? UnitReading.ReadAll(question.Subject.Units) : [];
+        var snapshot = FileInventory.Take(question.List ?? Learn(question.Subject, units), cache);
+        var state = store.Read();
+        var changes = FileChange.Between(Within(snapshot.List, state.Noted), snapshot.Entries);
+        var noted = new FileScope(state.Noted?.List ?? FileList.Empty);
+        var edited = changes.Where(change => noted.Covers(change.Path) && !FileEntry.AreAlike(change.Before, change.After));
+        cache.Save();
+        return new FileReport(snapshot, state.Synced?.Revision, state.Noted is null ? null : PathsOf(edited), PathsOf(changes))
+        {
+            OwnFiles = [.. question.Subject.PerNode.Where(Path.Exists)],
+            DataProblems = [.. snapshot.List.LocalData().Select(place => ProblemOf(place.Path)).OfType<Message>()],
+            Running = [.. units.Where(HasLastingProcess).Select(AsRunning)],
+            ReadCount = cache.ReadCount,
+        };
+    }
+
+    /// <summary>Notes the agreed paths, and those that are new to the list. An edit of any other path stays visible.</summary>
+    public void Note(FileAgreement agreement)
+    {
+        using var held = store.Lock();
+        var state = store.Read();
+        var snapshot = FileInventory.Take(agreement.List, cache);
+        if (state.Unfinished is not null || snapshot.Fingerprint() != agreement.Fingerprint) return;
+        var known = new FileScope(state.Noted?.List ?? FileList.Empty);
+        var agreed = agreement.Paths.ToHashSet(StringComparer.Ordinal);
+        var old = Within(snapshot.List, state.Noted);
+        var changes = FileChange.Between(old, snapshot.Entries).FindAll(change => agreed.Contains(change.Path) || !known.Covers(change.Path));
+        var files = changes.Select(change => change.After).Where(entry => entry is { Kind: EntryKind.File, Size: <= NotedBytesMax });
+        foreach (var file in files) store.Blobs.Keep(file!);
+        store.Write(state with { Noted = snapshot with { Entries = FileChange.Apply(old, changes) } });
+    }
+
+    /// <summary>The entries of an earlier snapshot that a list still covers.</summary>
+    public static List<FileEntry> Within(FileList list, FileSnapshot? earlier)
+    {
+        var scope = new FileScope(list);
+        return [.. (earlier?.Entries ?? []).Where(entry => scope.Covers(entry.Path))];
+    }
+
+    private static List<string> PathsOf(IEnumerable<FileChange> changes) => [.. changes.Select(change => change.Path)];
+
+    // A job reads its files at its next run. A wrapper has no process of its own, but an init script has no main one either.
+    private static bool HasLastingProcess(UnitReading unit) => unit.IsActive
+        && Path.GetExtension(unit.Name) == ".service"
+        && !unit.Words("TriggeredBy").Any(trigger => Path.GetExtension(trigger) is ".timer" or ".path")
+        && (unit["MainPID"] != "0" || ServiceProcesses.Of([unit]).Users.Count > 0);
+
+    private static RunningUnit AsRunning(UnitReading unit) =>
+        new(unit.Name, unit["CanReload"] == "yes", [.. unit.Programs, .. unit.EnvironmentFiles]);
+
+    private static Message? ProblemOf(string path) => FileSystemStatus.Find(path) switch
+    {
+        { IsReadOnly: true } => Message.Of("ready-read-only", $"the file system of {path:path} is read-only"),
+        { FreeBytes: < FreeBytesMin } => Message.Of("ready-full", $"the file system of {path:path} is full"),
+        { FreeInodes: 0 } => Message.Of("ready-no-inodes", $"the file system of {path:path} has no free inodes"),
+        _ => null,
+    };
+
+    private static IEnumerable<ProcessUser> ConfiguredUsers(IEnumerable<UnitReading> units)
+    {
+        var directory = new SystemUserDirectory();
+        return from unit in units
+               where unit.Programs.Any()
+               let user = directory.FindUser(unit["User"] is { Length: > 0 } name ? name : "root")
+               where user is not null
+               select new ProcessUser(user.Id, [.. directory.GroupsOf(user)]);
+    }
+
+    private FileList Learn(FileSubject subject, List<UnitReading> units)
+    {
+        HashSet<string> excluded = [.. LinkResolver.SharedMounts(), .. subject.Mounts];
+        var resolver = new LinkResolver(excluded);
+        excluded.UnionWith([.. subject.Mounts.Concat(subject.PerNode).Select(resolver.ResolveFolderOf)]);
+        var processes = ServiceProcesses.Of(units);
+        var packages = new PackageIndex(cache);
+        var clues = new FirstClues(units, processes, packages, cache);
+        var added = subject.Added.Select(path => new PathClue(path, RootSource.Added, ClueKind.Setting));
+        List<ProcessUser> users = [.. processes.Users, .. ConfiguredUsers(units)];
+        return new FileLearner(excluded, users, clues.Family, packages, cache).Learn([.. added, .. clues.All()]);
+    }
+}

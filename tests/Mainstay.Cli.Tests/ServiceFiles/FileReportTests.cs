@@ -1,0 +1,106 @@
+using Mainstay.Hosts;
+using Mainstay.Operations.ServiceFiles;
+using Mainstay.Operations.ServiceFiles.Host;
+using Mainstay.Platform;
+
+namespace Mainstay.Cli.Tests.ServiceFiles;
+
+public sealed class FileReportTests : IDisposable
+{
+    private readonly SampleFiles _files = new();
+
+    [Fact]
+    public void A_check_reads_only_the_files_that_have_changed()
+    {
+        foreach (var number in Enumerable.Range(0, 50)) _files.Write($"site-{number}.conf", $"listen {number}");
+        Assert.Equal(50, Check().Reads);
+        var (before, reads) = Check();
+        Assert.Equal(0, reads);
+
+        // The size and the time of the file stay as they were.
+        var path = _files["site-7.conf"];
+        var old = FileStatus.Of(path);
+        while (FileStatus.Of(path).Changed == old.Changed) File.WriteAllText(path, "listen 8");
+        File.SetLastWriteTimeUtc(path, old.Modified.UtcDateTime);
+        (var after, reads) = Check();
+
+        Assert.Equal(1, reads);
+        Assert.Equal(path, Assert.Single(FileChange.Between(before.Entries, after.Entries)).Path);
+
+        (FileSnapshot Snapshot, int Reads) Check()
+        {
+            var cache = _files.NewCache(new LaterClock());
+            var snapshot = FileInventory.Take(_files.List, cache);
+            cache.Save();
+            return (snapshot, cache.ReadCount);
+        }
+    }
+
+    [Fact]
+    public void A_node_knows_its_edits_until_all_nodes_agree_on_them()
+    {
+        var path = _files.Write("main.conf", "port 1");
+        Assert.Null(_files.Report().Edited);
+        Note();
+        _files.Write("main.conf", "# remark\nport 1");
+        Assert.Empty(_files.Report().Edited!);
+
+        _files.Write("main.conf", "port 2");
+        Note();
+        Assert.Equal([path], _files.Report().Edited);
+
+        Note(path);
+        Assert.Empty(_files.Report().Edited!);
+
+        void Note(params string[] agreed) => new FileReporter(_files.Store, _files.NewCache())
+            .Note(new FileAgreement("shop", _files.List, _files.Look().Fingerprint(), agreed));
+    }
+
+    [Fact]
+    public void Too_many_bytes_are_refused_before_they_are_read()
+    {
+        using (var file = File.Create(_files["image"])) file.SetLength(FileList.BytesMax + 1);
+        var cache = _files.NewCache();
+
+        Assert.Equal("files-too-many", Assert.Throws<HostException>(() => FileInventory.Take(_files.List, cache)).Detail.Code);
+        Assert.Equal(0, cache.ReadCount);
+    }
+
+    [Fact]
+    public void A_node_is_behind_until_it_has_the_named_sync()
+    {
+        _files.Sync(_files.Remember());
+        var id = _files.Store.Read().Synced!.Revision.Id;
+
+        Assert.Empty(SyncMarks.ServicesBehind(_files.Paths.StateDir, [$"shop/{id}", null, "garbage"]));
+        Assert.Equal(["shop"], SyncMarks.ServicesBehind(_files.Paths.StateDir, ["shop/later"]));
+    }
+
+    [Theory]
+    [InlineData("requirepass hunter2", "hunter2")]
+    [InlineData("PrivateKey = abc/def", "abc/def")]
+    [InlineData("  \"api_token\": \"t0k\",", "t0k")]
+    [InlineData("url = postgres://shop:hunter2@db/shop", "hunter2")]
+    [InlineData("anna:$6$salt$hash", "hash")]
+    [InlineData("x AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkV", "AAAAC3")]
+    [InlineData("title \u001b[2J", "\u001b")]
+    public void A_difference_shows_no_secret(string line, string secret) =>
+        Assert.DoesNotContain(secret, ShownText.Hide(line)!, StringComparison.Ordinal);
+
+    [Fact]
+    public void A_difference_shows_settings_but_no_key_and_no_private_list()
+    {
+        _files.Write("main.conf", "ssl_certificate_key /etc/shop/tls.key;", HostFile.Private);
+        _files.Write("passwords", "anna hunter2", HostFile.Private);
+        _files.Write("tls", "-----BEGIN PRIVATE KEY-----");
+
+        Assert.Equal([null, "ssl_certificate_key /etc/shop/tls.key;", null, null], _files.Look().Entries.Select(ShownText.Of));
+    }
+
+    public void Dispose() => _files.Dispose();
+
+    private sealed class LaterClock : TimeProvider
+    {
+        public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddHours(1);
+    }
+}
