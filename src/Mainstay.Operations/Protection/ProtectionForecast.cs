@@ -134,6 +134,7 @@ internal sealed class ProtectionForecast(HostSession session, ClusterFacts prese
         var issues = ReadinessSurvey.Of(session.Context, future).Run(future, hosts: []).Issues
             .Where(issue => issue.Resource is null || _members.Contains(issue.Resource))
             .Where(issue => issue.Kind is not (ReadinessIssueKind.Stray or ReadinessIssueKind.Certificate))
+            .Where(issue => issue.Kind != ReadinessIssueKind.Difference || !plan.Wish.Files.LeavesToEachNode(issue.Subject ?? ""))
             .Where(issue => issue.Kind != ReadinessIssueKind.StartsAtBoot || !disabled.Contains((issue.Node, issue.Subject ?? "")))
             .ToList();
         foreach (var issue in issues)

@@ -6,6 +6,8 @@ using Mainstay.Operations.Guided;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Predictions;
+using Mainstay.Operations.ServiceFiles;
+using Mainstay.Operations.Sync;
 using Mainstay.Scheduler;
 using EffectiveResource = Mainstay.Cib.EffectiveResource;
 
@@ -31,13 +33,7 @@ internal sealed class ProtectionInquiry(HostSession session, ClusterFacts cluste
     /// <exception cref="CommandFailure">Something speaks against the wish.</exception>
     public ProtectionPlan Plan(ProtectionWish given)
     {
-        var isForAll = given.Nodes is [ProtectionWish.AllNodes] && !_members.Contains(ProtectionWish.AllNodes);
-        var wish = WithOwnNames(isForAll ? given with { Nodes = [] } : given);
-        var present = PresentService.Find(cib, wish.Name, wish.Units);
-        var name = wish.Name ?? ServiceGroup.IdOf(Path.GetFileNameWithoutExtension(wish.Units[0]));
-        wish = present?.Complete(wish) ?? wish with { Name = name };
-        if (present is not null && given.Nodes.Count == 0) wish = wish with { Nodes = present.Nodes };
-        wish.CheckAim();
+        var (wish, present) = Complete(given);
         var place = present is null ? null : FindPlace(present);
         var nodes = ChooseNodes(wish).Union(place is null ? [] : [place], StringComparer.Ordinal).ToList();
         var units = Select(wish, present, nodes, model: place ?? wish.From ?? cluster.Status?.Node);
@@ -45,6 +41,49 @@ internal sealed class ProtectionInquiry(HostSession session, ClusterFacts cluste
         RefuseUnknownParts(given, present, hosts);
         var planner = new ProtectionPlanner(session, wish, hosts, cluster.Status?.Node) { Found = units, Present = present, Place = place };
         return planner.Plan(cib);
+    }
+
+    /// <summary>Prepares <c>--sync</c>. It comes before the plan, because the other nodes may not even have the units.</summary>
+    /// <exception cref="CommandFailure">It is unclear whose files are right.</exception>
+    public ServiceSync PlanSync(ProtectionWish given, ISetupDialogue dialogue)
+    {
+        var (wish, present) = Complete(given);
+        var nodes = ChooseNodes(wish);
+        var source = wish.From ?? FindOnlyCopy(wish, nodes);
+        var service = new FileService(wish.Name!, wish.Units, [.. nodes.Union([source], StringComparer.Ordinal)], source)
+        {
+            Choices = FileChoices.Of(CibTree.FindResource(cib, wish.Name!)).With(wish.Files),
+            Mounts = wish.MountsIn(cluster),
+        };
+        if (present is not null && FindPlace(present) is { } place && place != source)
+        {
+            throw CommandFailure.Of(
+                "protect-sync-standby", $"the service runs on {place:node}: run 'mainstay sync {wish.Name:group} --from {source:source}'");
+        }
+
+        if (!IsOnline(source)) throw new CommandFailure(UnknownObject.Node(source, nodes).Reports);
+        var syncWish = new SyncWish { From = source, Reload = ReloadChoice.Never };
+        return new ServiceSync(session, service, cluster.Members.ConvertAll(node => node.Name), syncWish, dialogue);
+    }
+
+    // A package starts an idle copy on each node, and its files must not replace the real ones.
+    private string FindOnlyCopy(ProtectionWish wish, List<string> nodes)
+    {
+        var running = Peers.All(nodes, node => Describe(node, wish.Units).Any(unit => unit.IsActive) ? node : null);
+        return running.OfType<string>().ToList() is [var only] ? only : throw CommandFailure.Of(
+            "protect-sync-source", "it is unclear whose files --sync should copy: name the node with the right ones in --from");
+    }
+
+    private (ProtectionWish Wish, PresentService? Present) Complete(ProtectionWish given)
+    {
+        var isForAll = given.Nodes is [ProtectionWish.AllNodes] && !_members.Contains(ProtectionWish.AllNodes);
+        var wish = WithOwnNames(isForAll ? given with { Nodes = [] } : given);
+        var present = PresentService.Find(cib, wish.Name, wish.Units);
+        var name = wish.Name ?? ServiceGroup.IdOf(Path.GetFileNameWithoutExtension(wish.Units[0]));
+        wish = present?.Complete(wish) ?? wish with { Name = name };
+        if (present is not null && given.Nodes.Count == 0) wish = wish with { Nodes = present.Nodes };
+        wish.CheckAim();
+        return (wish, present);
     }
 
     private IReadOnlyList<UnitFacts> Describe(string node, IReadOnlyList<string> units) =>

@@ -112,9 +112,11 @@ internal sealed record ProtectionPlan(
                 : Message.Of("protect-plan-address", $"Add {ip:address} to the node that runs the service.");
         }
 
-        yield return Wish.Disk is { } disk
-            ? Message.Of("protect-plan-disk", $"Mount {disk.Device:device} on {disk.Directory:path}, on one node at a time.")
-            : Message.Of("protect-plan-no-disk", "The cluster copies no files: each node uses its own configuration and data.");
+        if (Wish.Disk is { } disk)
+        {
+            yield return Message.Of("protect-plan-disk", $"Mount {disk.Device:device} on {disk.Directory:path}, on one node at a time.");
+        }
+
         foreach (var line in ServiceDefaults.Explain(ServiceDefaults.MissingIn(cib).ContainsKey)) yield return line;
     }
 

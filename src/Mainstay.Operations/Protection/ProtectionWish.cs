@@ -3,6 +3,7 @@ using Mainstay.Hosts.Setup;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Readiness.Probes;
 using Mainstay.Operations.Resources;
+using Mainstay.Operations.ServiceFiles;
 
 namespace Mainstay.Operations.Protection;
 
@@ -43,6 +44,12 @@ public sealed record ProtectionWish(IReadOnlyList<string> Units)
     /// <summary>The parts that the service must not have: its address, its check, or units.</summary>
     public IReadOnlyList<string> Without { get; init; } = [];
 
+    /// <summary>What the administrator says about the service's files and data.</summary>
+    public FileChoices Files { get; init; } = FileChoices.None;
+
+    /// <summary>Whether the other nodes first get the files of the node that keeps the service.</summary>
+    public bool Syncs { get; init; }
+
     internal List<string> ExcludedUnits =>
         [.. Without.Where(part => part is not (AddressWord or CheckWord)).Select(UnitDefinition.NameOf).Distinct(StringComparer.Ordinal)];
 
@@ -62,11 +69,14 @@ public sealed record ProtectionWish(IReadOnlyList<string> Units)
                 ("--from", From), ("--nodes", Nodes.Count > 0 ? string.Join(',', Nodes) : null),
             ];
             var given = options.Where(option => option.Value is not null).SelectMany(option => new[] { option.Name, option.Value! });
-            return UnfinishedProtection.CommandStart + ShellScript.Words([.. Units, .. given]);
+            return UnfinishedProtection.CommandStart + ShellScript.Words([.. Units, .. given, .. Files.Options]);
         }
     }
 
     internal ServiceSurveyRequest Question => new([.. Units.Select(UnitDefinition.NameOf)], Ip, Disk?.Device, Disk?.Directory);
+
+    /// <summary>The folders that lie on shared disks once the wish is met.</summary>
+    internal List<string> MountsIn(ClusterFacts cluster) => [.. FileService.MountsOf(cluster), .. Disk is null ? [] : new[] { Disk.Directory }];
 
     internal bool Removes(string word) => Without.Contains(word, StringComparer.Ordinal);
 
@@ -80,6 +90,7 @@ public sealed record ProtectionWish(IReadOnlyList<string> Units)
     /// <summary>Refuses what is wrong whatever the service has already.</summary>
     internal void CheckWords()
     {
+        Files.Check();
         if (Units.FirstOrDefault(unit => ValueRule.Address.Accepts(unit.Split('/')[0])) is { } address)
         {
             throw CommandFailure.Of("protect-address-as-unit", $"{address:address} is no unit: write --address {address:_}");

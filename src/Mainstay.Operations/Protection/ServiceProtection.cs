@@ -34,20 +34,30 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
         var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
         var cib = Store.Read();
         var inquiry = new ProtectionInquiry(session, cluster, cib);
+        var sync = wish.Syncs ? inquiry.PlanSync(wish, dialogue) : null;
+        if (sync?.Run() == false) return;
         var plan = inquiry.Plan(wish);
+        var files = new ProtectionFiles(session, cluster, cib, plan) { Synced = sync?.Revision };
         if (Group(cib, plan).IsBeingReleased)
         {
             throw CommandFailure.Of("protect-being-released", $"finish 'mainstay unprotect {plan.Name:group}' first");
         }
 
-        if (plan.IsDone)
+        if (plan.IsDone && files.ChangesChoices)
         {
+            if (!dialogue.Approve(files.Describe(), Message.Of("sync-verdict-harmless", "the service keeps running"))) return;
+            files.Store();
+        }
+        else if (plan.IsDone)
+        {
+            files.Store();
             session.Emit(Report.Info("protect-nothing-to-do", $"The cluster has {plan.Name:group} already. Nothing was changed."));
         }
         else
         {
-            if (!Approve(cluster, cib, plan)) return;
+            if (!Approve(cluster, cib, plan, files)) return;
             Apply(plan);
+            files.Store();
 
             // Only a running service shows which of its units have processes.
             if (plan is { Difference: null, Home: not { RunsUnit: true } }) WatchFoundProcesses(plan);
@@ -60,6 +70,7 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
         }
 
         var node = AwaitGroup(plan.Name);
+        files.Note(node);
         session.Emit(Report.Info("protect-done", $"{plan.Name:group} runs on {node:node}, under the cluster's control."));
         if (plan.Wish.Ip is { } ip) WarnUnlessListening(plan, node, ip);
         session.Emit(Report.Info("guided-next-step", $"Next step: {$"mainstay drill failover {plan.Name}":command}"));
@@ -77,7 +88,7 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
     private List<ServiceHost> Survey(IEnumerable<string> nodes, ProtectionPlan plan) =>
         ProtectionInquiry.Survey(session, nodes, plan.Wish, plan.Units);
 
-    private bool Approve(ClusterFacts cluster, XDocument cib, ProtectionPlan plan)
+    private bool Approve(ClusterFacts cluster, XDocument cib, ProtectionPlan plan, ProtectionFiles files)
     {
         var addsDisk = plan.Difference is { } change ? change.Present.Disk is null : plan.AddsUnits;
         if (addsDisk && plan.Wish.Disk is { } disk) RequireDiskUnusedElsewhere(cluster, plan, disk);
@@ -89,7 +100,7 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
         var forecast = new ProtectionForecast(session, cluster, plan);
         var effects = plan.Difference?.ChangesParts ?? plan.AddsUnits ? forecast.Check(draft.Cib) : [];
         warnings.ForEach(session.Emit);
-        return dialogue.Approve([.. plan.Describe(cib), .. effects], forecast.Verdict);
+        return dialogue.Approve([.. plan.Describe(cib), .. files.Describe(), .. effects], forecast.Verdict);
     }
 
     // The cluster never probes the nodes that --nodes leaves out.

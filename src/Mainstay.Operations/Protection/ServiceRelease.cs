@@ -8,6 +8,7 @@ using Mainstay.Operations.Health.Readiness.Probes;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Resources;
+using Mainstay.Operations.ServiceFiles;
 using Mainstay.Scheduler;
 using EffectiveResource = Mainstay.Cib.EffectiveResource;
 
@@ -47,10 +48,14 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
         var id = group.Id();
         var verdict = Message.Of("unprotect-verdict", "caution. Nothing would stop, but nobody would recover the service.");
         if (!dialogue.Approve([.. Describe(id, question, FindHome(id, question))], verdict)) return;
-        session.Peers.Claim(ClusterFacts.ReadLive(_context, isBrief: true).Members.Select(node => node.Name));
+        var nodes = ClusterFacts.ReadLive(_context, isBrief: true).Members.ConvertAll(node => node.Name);
+        session.Peers.Claim(nodes);
         var steps = new RepeatableSteps(session, Message.Of(
             "unprotect-unfinished", $"nothing was stopped, but the cluster may no longer watch {id:group}: run the command again"));
         steps.Take(Message.Of("unprotect-step", "Giving the service back"), () => Release(id, question));
+
+        // Only root can read what stays on a node that does not answer.
+        Peers.Each(nodes, node => new ServiceFileCalls(session).Tell(node, new FileRequest.Forget(id)));
     }
 
     /// <summary>

@@ -74,9 +74,16 @@ public sealed record FileChoices
 
     internal bool IsSameAs(FileChoices other) => Options.SequenceEqual(other.Options, StringComparer.Ordinal);
 
-    /// <summary>Adds these choices to those of a resource.</summary>
-    internal void AddTo(ICibDraft draft, XElement resource)
+    internal bool LeavesToEachNode(string path) => ServicePaths.IsWithinAny(path, PerNode);
+
+    /// <summary>Adds these choices to those of a resource, and names its last sync, from which a node learns that it has missed one.</summary>
+    internal void AddTo(ICibDraft draft, XElement resource, FileRevision? revision)
     {
+        if (revision is not null)
+        {
+            ResourceEdits.SetMeta(draft, resource, ResourceDraft.Pairs((SyncMarks.Attribute, $"{resource.Id()}/{revision.Id}")));
+        }
+
         var all = Of(resource).With(this);
         if (all.IsSameAs(Of(resource))) return;
         ResourceEdits.SetMeta(draft, resource, ResourceDraft.Pairs(

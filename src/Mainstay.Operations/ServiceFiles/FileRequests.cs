@@ -70,10 +70,11 @@ public sealed record FileAgreement(string Service, FileList List, string Fingerp
 [JsonDerivedType(typeof(Keep), "keep")]
 [JsonDerivedType(typeof(Prepare), "prepare")]
 [JsonDerivedType(typeof(Commit), "commit")]
+[JsonDerivedType(typeof(Forget), "forget")]
 public abstract record FileRequest
 {
     /// <summary>Whether it is a step of a sync, and so needs the claim on the host.</summary>
-    internal bool IsChange => this is Keep or Prepare or Commit;
+    internal bool IsChange => this is Keep or Prepare or Commit or Forget;
 
     /// <summary>Asks for a <see cref="FileReport"/> about each service.</summary>
     public sealed record Look(IReadOnlyList<FileQuestion> Questions) : FileRequest;
@@ -98,6 +99,9 @@ public abstract record FileRequest
 
     /// <summary>Lets a node fetch what it needs for a <see cref="Commit"/>, and check that it could carry it out.</summary>
     public sealed record Prepare(string Service, FileSnapshot Wanted, string? Source) : FileRequest;
+
+    /// <summary>Lets a node delete its notes and its earlier files of a service, which can hold private keys.</summary>
+    public sealed record Forget(string Service) : FileRequest;
 
     /// <summary>Lets a node change its files, all or none.</summary>
     /// <param name="Subject">The service.</param>

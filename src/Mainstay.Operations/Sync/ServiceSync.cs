@@ -11,74 +11,87 @@ namespace Mainstay.Operations.Sync;
 /// <c>sync</c>: makes a service's files equal on its nodes. The running service takes them up first, and the standbys get them only
 /// if it has survived that. Files that stop the service thus never reach the node to which it then fails over.
 /// </summary>
-public sealed class ServiceSync(HostSession session, SyncWish wish, ISetupDialogue dialogue)
+public sealed class ServiceSync
 {
-    private readonly OperationContext _context = session.Context;
-    private readonly ServiceFileCalls _calls = new(session);
+    private readonly HostSession _session;
+    private readonly FileService _service;
+    private readonly IReadOnlyList<string> _online;
+    private readonly SyncWish _wish;
+    private readonly ISetupDialogue _dialogue;
+    private readonly OperationContext _context;
+    private readonly ServiceFileCalls _calls;
 
-    /// <summary>Prints the files and the data of a service.</summary>
-    public void List(string name)
+    internal ServiceSync(HostSession session, FileService service, IReadOnlyList<string> online, SyncWish wish, ISetupDialogue dialogue)
     {
-        var (service, _) = Find(name);
-        var node = service.Home ?? service.Nodes.FirstOrDefault(session.Peers.IsLocal) ?? session.Paths.Name;
-        var report = Peers.One(node, _ => _calls.Look(node, service.Subject, list: null));
-        foreach (var line in FileListText.Full(report.Snapshot, service.Choices)) session.Emit(new Report(ReportSeverity.Info, line));
+        _session = session;
+        _service = service;
+        _online = online;
+        _wish = wish;
+        _dialogue = dialogue;
+        _context = session.Context;
+        _calls = new ServiceFileCalls(session);
     }
 
-    /// <summary>Shows the plan, and carries it out.</summary>
-    public void Run(string name)
+    /// <summary>The name of the sync, once it is done.</summary>
+    internal FileRevision? Revision { get; private set; }
+
+    /// <summary>Prepares the sync of a service that the cluster has.</summary>
+    /// <exception cref="CommandFailure">There is no such service, or the wish names a wrong path.</exception>
+    public static ServiceSync Of(HostSession session, string name, SyncWish wish, ISetupDialogue dialogue)
     {
-        var (service, online) = Find(name);
-        Run(service, online);
+        wish.Choices.Check();
+        var cluster = ClusterFacts.ReadLive(session.Context, isBrief: true);
+        var stored = FileService.Find(cluster, name);
+        var service = stored with { Choices = stored.Choices.With(wish.Choices) };
+        return new ServiceSync(session, service, cluster.Members.ConvertAll(node => node.Name), wish, dialogue);
     }
 
-    /// <summary>Returns false after a preview.</summary>
-    internal bool Run(FileService service, IReadOnlyList<string> online)
+    /// <summary>Prints the files and the data of the service.</summary>
+    public void List()
     {
-        var files = new NodeFiles(session, service, online, online.Contains(wish.From) ? wish.From : null);
-        foreach (var failure in files.Failures) session.Emit(Report.Warning("sync-node-silent", $"{failure.Problem:problem}"));
-        var plan = wish.IsRollback ? PlanRollback(files) : PlanCopy(files);
-        var changesList = service.Resources.Count > 0 && !StoredChoices(service).IsSameAs(service.Choices);
+        var node = _service.Home ?? _service.Nodes.FirstOrDefault(_session.Peers.IsLocal) ?? _session.Paths.Name;
+        var report = Peers.One(node, _ => _calls.Look(node, _service.Subject, list: null));
+        foreach (var line in FileListText.Full(report.Snapshot, _service.Choices)) _session.Emit(new Report(ReportSeverity.Info, line));
+    }
+
+    /// <summary>Shows the plan, and carries it out. Returns false after a preview.</summary>
+    public bool Run()
+    {
+        var files = new NodeFiles(_session, _service, _online, _online.Contains(_wish.From) ? _wish.From : null);
+        foreach (var failure in files.Failures) _session.Emit(Report.Warning("sync-node-silent", $"{failure.Problem:problem}"));
+        var plan = _wish.IsRollback ? PlanRollback(files) : PlanCopy(files);
+        var changesList = _service.Resources.Count > 0 && !StoredChoices().IsSameAs(_service.Choices);
         if (plan.IsEmpty && !changesList)
         {
             files.Note();
             var nodes = Message.Join(ListStyle.And, files.Reports.Keys);
-            session.Emit(Report.Info("sync-nothing-to-do", $"{service.Name:resource} has the same files on {nodes:nodes}. Nothing was changed."));
+            _session.Emit(Report.Info("sync-nothing-to-do", $"{_service.Name:resource} has the same files on {nodes:nodes}. Nothing was changed."));
             return true;
         }
 
-        var list = changesList ? FileListText.Full(plan.Wanted[plan.First], service.Choices) : [];
+        var list = changesList ? FileListText.Full(plan.Wanted[plan.First], _service.Choices) : [];
         var verdict = plan.Restarts
             ? Message.Of("sync-verdict-restart", "the service is interrupted once")
             : Message.Of("sync-verdict-harmless", "the service keeps running");
-        if (!dialogue.Approve([.. list, .. plan.Describe(new DifferenceText(session, files))], verdict)) return false;
+        if (!_dialogue.Approve([.. list, .. plan.Describe(new DifferenceText(_session, files))], verdict)) return false;
         Apply(plan);
         return true;
     }
 
-    private (FileService Service, List<string> Online) Find(string name)
-    {
-        wish.Choices.Check();
-        var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
-        var service = FileService.Find(cluster, name);
-        return (service with { Choices = service.Choices.With(wish.Choices) }, cluster.Members.ConvertAll(node => node.Name));
-    }
-
-    private FileChoices StoredChoices(FileService service) =>
-        FileChoices.Of(CibTree.FindResource(CibSource.Of(_context).Read(), service.Name));
+    private FileChoices StoredChoices() => FileChoices.Of(CibTree.FindResource(CibSource.Of(_context).Read(), _service.Name));
 
     private SyncPlan PlanCopy(NodeFiles files)
     {
-        var source = new SourceChoice(session, files, dialogue).Choose(wish.From);
+        var source = new SourceChoice(_session, files, _dialogue).Choose(_wish.From);
         files.LearnFrom(source);
         var wanted = files.Reports.ToDictionary(pair => pair.Key, _ => files.Reports[source].Snapshot, StringComparer.Ordinal);
-        return new SyncPlan(files, wanted, source, wish.Reload);
+        return new SyncPlan(files, wanted, source, _wish.Reload);
     }
 
     private SyncPlan PlanRollback(NodeFiles files)
     {
-        var name = files.Service.Name;
-        var nodes = files.Reports.Keys.Where(node => files.Reports[node].Revision is { } last && last.Id == files.Service.RevisionId).ToList();
+        var name = _service.Name;
+        var nodes = files.Reports.Keys.Where(node => files.Reports[node].Revision is { } last && last.Id == _service.RevisionId).ToList();
         if (nodes.Count == 0)
         {
             throw CommandFailure.Of("sync-nothing-to-undo", $"no node that is online has taken part in a sync of {name:resource}");
@@ -87,7 +100,7 @@ public sealed class ServiceSync(HostSession session, SyncWish wish, ISetupDialog
         var synced = Peers.One(nodes[0], node => _calls.Ask<SyncedFiles>(node, new FileRequest.ReadSynced(name))!);
         files.Use(synced.Snapshot.List.Union(files.List));
         var wanted = nodes.ToDictionary(node => node, node => Undone(name, node, files.Reports[node].Snapshot), StringComparer.Ordinal);
-        return new SyncPlan(files, wanted, Source: null, wish.Reload);
+        return new SyncPlan(files, wanted, Source: null, _wish.Reload);
     }
 
     /// <summary>The files of a node without its last sync.</summary>
@@ -100,51 +113,47 @@ public sealed class ServiceSync(HostSession session, SyncWish wish, ISetupDialog
 
     private void Apply(SyncPlan plan)
     {
-        var service = plan.Files.Service;
         var revision = FileRevision.After(plan.Files.Reports.Values.Select(report => report.Revision), _context.Now);
-        session.Peers.Claim(plan.Wanted.Keys);
-        var unchanged = new RepeatableSteps(session, Message.Of("sync-nothing-changed", "no node has got new files"));
+        _session.Peers.Claim(plan.Wanted.Keys);
+        var unchanged = new RepeatableSteps(_session, Message.Of("sync-nothing-changed", "no node has got new files"));
         unchanged.Take(Message.Of("sync-step-prepare", "Preparing the nodes"), () =>
         {
-            if (plan.Source is { } source) Peers.One(source, _ => _calls.Tell(source, new FileRequest.Keep(service.Name, plan.Wanted[source])));
-            Peers.All(plan.Wanted.Keys, node => _calls.Tell(node, new FileRequest.Prepare(service.Name, plan.Wanted[node], plan.Source)));
+            if (plan.Source is { } source) Peers.One(source, _ => _calls.Tell(source, new FileRequest.Keep(_service.Name, plan.Wanted[source])));
+            Peers.All(plan.Wanted.Keys, node => _calls.Tell(node, new FileRequest.Prepare(_service.Name, plan.Wanted[node], plan.Source)));
         });
-        var first = CommitOf(plan, plan.First, revision) with { Tests = !session.IsForced, Reloads = plan.Reloads };
+        var first = CommitOf(plan, plan.First, revision) with { Tests = !_session.IsForced, Reloads = plan.Reloads };
         var title = plan.Reloads.Count > 0
             ? Message.Of("sync-step-reload", $"Testing the files and reloading the service on {plan.First:node}")
             : Message.Of("sync-step-test", $"Testing the files on {plan.First:node}");
         unchanged.Take(title, () => Peers.One(plan.First, node => _calls.Tell(node, first)));
-        var unfinished = new RepeatableSteps(session, Message.Of(
-            "sync-unfinished", $"each node has either all new files or none: run 'mainstay sync {service.Name:resource}' again"));
+        var unfinished = new RepeatableSteps(_session, Message.Of(
+            "sync-unfinished", $"each node has either all new files or none: run 'mainstay sync {_service.Name:resource}' again"));
         if (plan.Restarts) unfinished.Take(Message.Of("sync-step-restart", $"Restarting the service on {plan.First:node}"), () => Restart(plan));
         unfinished.Take(Message.Of("sync-step-copy", "Changing the files of the other nodes"), () =>
         {
-            if (service.Resources.Count > 0) Publish(service, revision);
+            if (_service.Resources.Count > 0) Publish(revision);
             Peers.All(plan.Wanted.Keys.Where(node => node != plan.First), node => _calls.Tell(node, CommitOf(plan, node, revision)));
         });
+        Revision = revision;
         ReportEnd(plan);
     }
 
-    private static FileRequest.Commit CommitOf(SyncPlan plan, string node, FileRevision revision) =>
-        new(plan.Files.Service.Subject, plan.Wanted[node], plan.Files.Reports[node].Snapshot.Fingerprint(), revision)
+    private FileRequest.Commit CommitOf(SyncPlan plan, string node, FileRevision revision) =>
+        new(_service.Subject, plan.Wanted[node], plan.Files.Reports[node].Snapshot.Fingerprint(), revision)
         {
             IsSource = node == plan.Source,
         };
 
-    /// <summary>Names the sync in the configuration, from which a node learns that it has missed one.</summary>
-    private void Publish(FileService service, FileRevision revision) => CibSource.Of(_context).Rewrite(cib =>
+    private void Publish(FileRevision revision) => CibSource.Of(_context).Rewrite(cib =>
     {
         var draft = new ResourceDraft(_context, cib);
-        if (CibTree.FindResource(draft.Cib, service.Name) is not { } resource) return draft.Cib;
-        wish.Choices.AddTo(draft, resource);
-        ResourceEdits.SetMeta(draft, resource, ResourceDraft.Pairs((SyncMarks.Attribute, $"{service.Name}/{revision.Id}")));
+        if (CibTree.FindResource(draft.Cib, _service.Name) is { } resource) _wish.Choices.AddTo(draft, resource, revision);
         return draft.Cib;
     });
 
     private void Restart(SyncPlan plan)
     {
-        var service = plan.Files.Service;
-        var restart = new ResourceRestart(_context, [service.Resources[0]])
+        var restart = new ResourceRestart(_context, [_service.Resources[0]])
         {
             Wait = () => ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout),
         };
@@ -153,38 +162,38 @@ public sealed class ServiceSync(HostSession session, SyncWish wish, ISetupDialog
         // A server that dislikes its files can end a moment after its start.
         new Waiter(_context.Clock, _context.Cancellation).Pause(TimeSpan.FromSeconds(2));
         var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
-        var units = service.Resources.SelectMany(id => Scheduler.ResourceStatus.Find(cluster.State, id));
+        var units = _service.Resources.SelectMany(id => Scheduler.ResourceStatus.Find(cluster.State, id));
         var runs = units.All(unit => unit is { IsFailed: false, ActiveNodes: [var node] } && node.Name == plan.First);
         if (outcome == RestartOutcome.Restarted && runs) return;
         if (plan.First != plan.Source) TakeBack(plan);
         throw CommandFailure.Of(
             "sync-restart-failed",
             $"the service has not come back on {plan.First:node} with the new files, so the other nodes keep theirs: "
-            + $"see 'mainstay explain {service.Name:resource}', and correct the files");
+            + $"see 'mainstay explain {_service.Name:resource}', and correct the files");
     }
 
     private void TakeBack(SyncPlan plan)
     {
         var earlier = plan.Files.Reports[plan.First];
-        var commit = new FileRequest.Commit(plan.Files.Service.Subject, earlier.Snapshot, plan.Wanted[plan.First].Fingerprint(), earlier.Revision);
+        var commit = new FileRequest.Commit(_service.Subject, earlier.Snapshot, plan.Wanted[plan.First].Fingerprint(), earlier.Revision);
         Peers.One(plan.First, node => _calls.Tell(node, commit));
     }
 
     private void ReportEnd(SyncPlan plan)
     {
-        var name = plan.Files.Service.Name;
+        var name = _service.Name;
         var nodes = Message.Join(ListStyle.And, plan.Wanted.Keys);
-        session.Emit(plan.Source is null
+        _session.Emit(plan.Source is null
             ? Report.Info("sync-rolled-back", $"{name:resource} has its earlier files on {nodes:nodes}.")
             : Report.Info("sync-done", $"{name:resource} has the same files on {nodes:nodes}."));
-        if (plan.Files.Service.Resources.Count > 0)
+        if (_service.Resources.Count > 0)
         {
-            session.Emit(Report.Info("sync-undo-hint", $"To undo this: {$"mainstay sync {name} --rollback":command}"));
+            _session.Emit(Report.Info("sync-undo-hint", $"To undo this: {$"mainstay sync {name} --rollback":command}"));
         }
 
         if (plan.NeedsRestart && !plan.Restarts)
         {
-            session.Emit(Report.Warning(
+            _session.Emit(Report.Warning(
                 "sync-not-restarted", $"the cluster does not manage {name:resource} now, so it was not restarted: restart it yourself"));
         }
     }

@@ -19,6 +19,7 @@ public sealed class FileHost(HostSession session)
         FileRequest.Keep keep when mayChange => Done(() => Keep(keep)),
         FileRequest.Prepare one when mayChange => Done(() => Receive(one.Service, receiver => receiver.Prepare(one.Wanted, one.Source))),
         FileRequest.Commit one when mayChange => Done(() => Receive(one.Subject.Name, receiver => receiver.Commit(one))),
+        FileRequest.Forget one when mayChange => Done(() => Receive(one.Service, receiver => receiver.Forget())),
         _ => throw CommandFailure.Of("files-request-invalid", "the input is no request of another node: run 'mainstay sync' instead"),
     };
 

@@ -29,6 +29,12 @@ internal sealed class FileReceiver(string service, FileStore store, FileCache ca
         cache.Save();
     }
 
+    public void Forget()
+    {
+        Transaction.Recover();
+        store.Clear();
+    }
+
     public void Commit(FileRequest.Commit request)
     {
         Transaction.Recover();

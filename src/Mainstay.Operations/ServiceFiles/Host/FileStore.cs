@@ -62,6 +62,14 @@ internal sealed class FileStore
         if (state.Unfinished is null) HostFile.Delete(_marks.UnfinishedFile);
     }
 
+    /// <summary>Removes all but the folder, which holds the caller's lock.</summary>
+    public void Clear()
+    {
+        HostFile.Delete(_marks.RevisionFile);
+        HostFile.Delete(StateFile);
+        Blobs.RemoveAllBut([]);
+    }
+
     /// <summary>Removes the contents that a state no longer needs.</summary>
     public void Tidy(StoredFiles state)
     {

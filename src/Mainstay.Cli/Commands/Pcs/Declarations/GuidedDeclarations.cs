@@ -109,8 +109,8 @@ internal static class GuidedDeclarations
             A repetition with another address, unit, check or list of nodes shows the difference and applies it. What it
             leaves out stays as it is; `--remove` takes a part away.
 
-            The cluster copies no files, so install and configure the service on all nodes first. If the command is
-            interrupted, run it again.
+            Install the service's packages on all nodes first. The plan lists its files, which --sync copies to the other
+            nodes, and the folders with its data, which are never copied. If the command is interrupted, run it again.
             """,
         Options =
         [
@@ -127,6 +127,9 @@ internal static class GuidedDeclarations
             Valued("name", "NAME", "The name of the group. The default is that of the first unit."),
             Valued("from", "NODE", "The node that keeps the service if it runs on several. The default is this node."),
             Valued("nodes", "NODE,...", "The nodes that may run the service, or all. The default is all cluster nodes."),
+            Flag("sync", "First copy the service's files from the node that keeps it to the other nodes."),
+            .. SyncDeclarations.FileOptions,
+            Flag("local-data", "Accept that each node has its own data, which a failover leaves behind."),
             Flag("force", "Go on although a node is not ready."),
             .. Approval,
         ],

@@ -71,6 +71,8 @@ internal static class GuidedCommands
             From = options["from"],
             Nodes = ListOf(options["nodes"]),
             Without = ListOf(options["remove"]),
+            Files = SyncCommands.ReadChoices(options),
+            Syncs = options.Has("sync"),
         };
         new ServiceProtection(session.Hosts, wish, Dialogues.Of(session)).Run();
         return 0;

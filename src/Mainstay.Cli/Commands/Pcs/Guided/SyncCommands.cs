@@ -28,9 +28,9 @@ internal static class SyncCommands
             Reload = ReloadOf(options),
             Choices = ReadChoices(options),
         };
-        var sync = new ServiceSync(session.Hosts, wish, Dialogues.Of(session));
-        if (options.Has("list")) sync.List(name);
-        else sync.Run(name);
+        var sync = ServiceSync.Of(session.Hosts, name, wish, Dialogues.Of(session));
+        if (options.Has("list")) sync.List();
+        else sync.Run();
         return 0;
     }
 
