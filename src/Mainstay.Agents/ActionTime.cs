@@ -5,6 +5,7 @@ internal sealed class ActionTime(TimeProvider time, TimeSpan timeout, Cancellati
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan ReserveMax = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan LastResortMax = TimeSpan.FromSeconds(10);
 
     private readonly long _start = time.GetTimestamp();
 
@@ -15,6 +16,9 @@ internal sealed class ActionTime(TimeProvider time, TimeSpan timeout, Cancellati
 
     /// <summary>Whether the action has to answer now. After its timeout, its own result and reason would not count.</summary>
     public bool IsNearlyOver => Elapsed >= timeout * 3 / 4 && Elapsed >= timeout - ReserveMax;
+
+    /// <summary>Whether only the time for a last resort is left. It begins before <see cref="IsNearlyOver"/> with every timeout.</summary>
+    public bool IsLate => Elapsed >= timeout * 3 / 5 && Elapsed >= timeout - LastResortMax;
 
     /// <summary>Waits for one polling interval.</summary>
     public Task PauseAsync() => Task.Delay(Poll, time, cancellationToken);

@@ -26,6 +26,9 @@ public static class UnitDropIn
     /// <summary>Whether a unit has the drop-in.</summary>
     public static bool Exists(string unit) => File.Exists(PathOf(unit, OwnName)) || IsOutdated(unit);
 
+    /// <summary>Whether a cluster has started a unit. After a takeover, the unit still has Pacemaker's drop-in.</summary>
+    public static bool IsControlled(string unit) => s_names.Any(name => File.Exists(PathOf(unit, name)));
+
     /// <summary>Whether release 0.4.0 or an earlier one has written the drop-in of a unit.</summary>
     public static bool IsOutdated(string unit) => File.Exists(PathOf(unit, Release4Name));
 

@@ -12,9 +12,6 @@ internal sealed class HeldUnits(AgentRuntime runtime, ResourceAction action, Act
     /// <summary>The part of the stop's timeout in which a job may end by itself.</summary>
     private const double GraceShare = 1.0 / 3;
 
-    /// <summary>A failed stop gets the node fenced, so the processes are killed after this part of the timeout.</summary>
-    private const double KillShare = 0.85;
-
     private static readonly string s_parameter = $"CRM_meta_{ProtectedUnits.HeldMeta.Replace('-', '_')}";
 
     private readonly SystemdManager _systemd = runtime.Systemd;
@@ -78,7 +75,7 @@ internal sealed class HeldUnits(AgentRuntime runtime, ResourceAction action, Act
         if (IsTrigger(_unit)) started = await FindTriggeredAsync(unitPath);
         if (started.IsError) return started;
         var units = started.Values.Union(Named, StringComparer.Ordinal)
-            .Where(unit => !SystemdManager.IsTemplate(unit) && !UnitDropIn.Exists(unit));
+            .Where(unit => !SystemdManager.IsTemplate(unit) && !UnitDropIn.IsControlled(unit));
         return started with { Values = [.. units.OrderByDescending(IsTrigger)] };
     }
 
@@ -126,7 +123,9 @@ internal sealed class HeldUnits(AgentRuntime runtime, ResourceAction action, Act
         }
 
         if (state != "deactivating") await _systemd.QueueStopAsync(unit, cancellationToken);
-        if (time.Used >= KillShare) await _systemd.KillAsync(unit, cancellationToken);
+
+        // A failed stop would get the node fenced.
+        if (time.IsLate) await _systemd.KillAsync(unit, cancellationToken);
     }
 
     private async Task<bool> IsWorkingAsync(string unit, string state)

@@ -235,12 +235,19 @@ internal sealed class SystemdActions(AgentRuntime runtime, ResourceAction action
     {
         if (_mainProcess is { } process && await IsAliveAsync(process)) return false;
         string[] starters = [.. await ListAsync(_unit, "TriggeredBy"), .. await ListAsync(_unit, "UpheldBy")];
-        return await IsAnyActiveAsync(starters.Where(UnitDropIn.Exists));
+        return await IsAnyActiveAsync(starters.Where(UnitDropIn.IsControlled));
     }
 
-    /// <summary>A service may end while it has no clients, because its socket starts it again.</summary>
-    private async Task<bool> IsIdleAsync() => UnitDropIn.Exists(_unit)
-        && await IsAnyActiveAsync((await ListAsync(_unit, "TriggeredBy")).Where(unit => Path.GetExtension(unit) == ".socket"));
+    /// <summary>
+    /// A service may end while it has no clients, if the cluster also runs the socket that starts it again. Another socket may only
+    /// serve to control a daemon, whose end is then a failure.
+    /// </summary>
+    private async Task<bool> IsIdleAsync()
+    {
+        if (!UnitDropIn.Exists(_unit)) return false;
+        var sockets = (await ListAsync(_unit, "TriggeredBy")).Where(unit => Path.GetExtension(unit) == ".socket");
+        return await IsAnyActiveAsync(sockets.Where(UnitDropIn.IsControlled));
+    }
 
     private async Task<bool> IsAnyActiveAsync(IEnumerable<string> units)
     {
