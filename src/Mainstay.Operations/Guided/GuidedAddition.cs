@@ -6,6 +6,7 @@ using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Nodes;
 using Mainstay.Operations.Ring;
+using Mainstay.Operations.ServiceFiles;
 
 namespace Mainstay.Operations.Guided;
 
@@ -171,7 +172,7 @@ public sealed class GuidedAddition(HostSession session, NodeWish wish, ISetupDia
                 if (stage == NodeStage.Outside) members.Add(wish.Node);
                 else members.FinishAddition(Name);
             });
-            steps.Take(Message.Of("add-step-files", "Copying the files of the services"), () => BringFiles(work));
+            steps.Take(Message.Of("add-step-files", "Copying the files of the services"), () => NewNodeFiles.Bring(work, Name));
         }
 
         steps.Take(Message.Of("create-step-start", "Starting the cluster"), () =>
@@ -181,8 +182,6 @@ public sealed class GuidedAddition(HostSession session, NodeWish wish, ISetupDia
             daemons.Start([Name], s_joinLimit);
         });
     }
-
-    private void BringFiles(HostSession work) => _ = work; // TODO
 
     private void Remove(ClusterMembers members, string old)
     {
