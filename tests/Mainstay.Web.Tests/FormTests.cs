@@ -294,6 +294,7 @@ public sealed class FormTests : IDisposable
         var guided = new GuidedForms(s_words, state);
         var routines = new RoutineForms(s_words, state);
         var fencing = new FencingForms(s_words, state);
+        var files = new FileForms(s_words, state);
         (ChangeForm Form, string Answers, string Commands)[] cases =
         [
             (guided.CreateCluster(), "id=c|nodes.0.name=n1|nodes.0.addresses=10.0.0.1 10.1.0.1|nodes.1.name=n2|arbiter=q|watchdogs=false",
@@ -303,6 +304,14 @@ public sealed class FormTests : IDisposable
                 "pcs fencing setup ipmi lanplus=0 --nodes=n1,n2 --map=n1=a\n"),
             (guided.Protect(), "units=php nginx|address=192.0.2.10|from=n2|nodes=n1, n2",
                 "pcs protect php nginx --address=192.0.2.10 --from=n2 --nodes=n1,n2\n"),
+            (guided.Protect(), "units=bind|file=/srv/my zones\n/etc/keys|node-file=/etc/own|sync=true|local-data=true",
+                "pcs protect bind '--file=/srv/my zones' --file=/etc/keys --node-file=/etc/own --sync --local-data\n"),
+            (files.Sync("g"), "", "pcs sync g\n"),
+            (files.Sync("g"), "from=n2|forget=/a\n/b|reload=restart|test=false",
+                "pcs sync g --from=n2 --forget=/a --forget=/b --restart --force\n"),
+            (files.Sync("g"), "from=n2|file=/a|act=rollback|reload=no-reload", "pcs sync g --rollback --no-reload\n"),
+            (files.List("g"), "", "pcs sync g --list\n"),
+            (files.AllowLocalData("g"), "", "pcs resource meta g mainstay-local-data=true\n"),
             (guided.UpdateHosts(), "command=apt-get -y upgrade|reboot=true", "pcs cluster rolling run 'apt-get -y upgrade' --reboot\n"),
             (guided.AddNode(), "id=n3|addresses=10.0.0.3|plug=7", "pcs cluster add n3 addr=10.0.0.3 --ask-password --map=n3=7\n"),
             (guided.ReplaceNode("n2"), "id=n3|fencing=false", "pcs cluster replace n2 n3 --ask-password --without-fencing\n"),

@@ -81,6 +81,37 @@ public sealed class GuidedDialogTests : RenderingTests
     }
 
     [Fact]
+    public async Task The_plan_of_a_sync_shows_the_differing_lines_below_their_file()
+    {
+        await BeginAsync();
+        string[] lines = ["n2: replace /etc/a", "    -port 1", "    +  " + FileCluster.Markup, "Reload a.service on n1."];
+        var form = new FileForms(Visitor.Words, Visitor.Feed.State).Sync("g");
+
+        var dialog = await StartAsync(form, s_plan with { Plan = [.. lines.Select(Message.Verbatim)] });
+
+        Assert.Equal([1, 0], dialog.FindAll("[data-steps] li").Select(step => step.QuerySelectorAll(".difference").Length));
+        Assert.Equal("-port 1\n", dialog.Find(".difference .error").TextContent);
+        Assert.Equal($"+  {FileCluster.Markup}\n", dialog.Find(".difference .good").TextContent);
+        Assert.Empty(Answers);
+    }
+
+    [Fact]
+    public async Task Only_a_service_of_units_on_one_node_can_be_synced()
+    {
+        Cluster.Do("resource", "create", "site", "systemd:nginx", "--group", "shop");
+        Cluster.Do("resource", "create", "job", "systemd:job.timer");
+        Cluster.Do("resource", "create", "cache", "systemd:memcached", "clone");
+        await BeginAsync();
+        var offers = new Offers(Visitor);
+
+        var offered = Visitor.Feed.State.Resources
+            .Where(resource => offers.For(resource, hasFailed: false).Any(offer => offer is { Text: "Sync the files", Scope: "hosts" }));
+
+        Assert.Equal(["job", "shop"], offered.Select(resource => resource.Id).Order());
+        Assert.Contains("Sync the files", Render<WizardsPage>().Markup);
+    }
+
+    [Fact]
     public async Task A_question_can_be_answered_after_its_dialog_is_gone()
     {
         await BeginAsync();

@@ -40,7 +40,9 @@ internal static class RemoteTools
         var given = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var pair in options.Typed.Select(option => option.TrimStart('-').Split('=', 2)))
         {
-            given[pair[0]] = pair.ElementAtOrDefault(1) ?? "";
+            var value = pair.ElementAtOrDefault(1) ?? "";
+            var earlierPaths = PcsOptions.IsForPaths(pair[0]) ? given.GetValueOrDefault(pair[0]) : null;
+            given[pair[0]] = earlierPaths is null ? value : $"{earlierPaths},{value}";
         }
 
         return new() { Version = "*", Steps = [new ChangeStep(group, rest, given)] };

@@ -63,6 +63,9 @@ internal static class StepLines
     {
         ([_], var value) => [PcsOptions.Dashed(option.Key), value],
         (_, "") => ["--" + option.Key],
+
+        // A step has each option only once.
+        (var name, var paths) when PcsOptions.IsForPaths(name) => paths.Split(',').Select(path => $"--{name}={path}"),
         _ => [$"--{option.Key}={option.Value}"],
     };
 }

@@ -85,6 +85,12 @@ public sealed class GuidedForms(Words words, ClusterView state) : FormKit(words,
             {
                 Help = T("A URL, tcp://HOST:PORT, tls://HOST:PORT, or command:COMMAND, which runs as root."),
             },
+            Flag("sync", T("Copy its files to the other nodes first")),
+            Flag("local-data", T("Let each node keep its own data")) with
+            {
+                Help = T("A failover then leaves the data behind. The plan names the folders."),
+            },
+            .. Advanced(new FileForms(Words, State).PathFields),
             .. Advanced(
                 new("filesystem", T("Shared disk or NFS export")) { Placeholder = "/dev/disk/by-id/…" },
                 new("directory", T("Mount point")),
@@ -98,6 +104,8 @@ public sealed class GuidedForms(Words words, ClusterView state) : FormKit(words,
         {
             var step = ChangeStep.Of("protect", values.Words("units"));
             step = WithOptions(step, values, "address", "check", "filesystem", "directory", "fstype", "name", "from");
+            step = FileForms.WithPaths(step, values, "file", "node-file");
+            step = WithFlags(step, values, "sync", "local-data");
             step = WithList(step, "remove", values.Words("remove"));
             return WithList(step, "nodes", values.Words("nodes"));
         }
@@ -105,6 +113,7 @@ public sealed class GuidedForms(Words words, ClusterView state) : FormKit(words,
         return Wizard(T("Protect a service"), _ => fields, Step) with
         {
             Introduction = T("Keeps a service of systemd, such as a web server, running on one node. Install it on all nodes first."),
+            Initial = new FormValues().With(("sync", "false"), ("local-data", "false")),
             Act = T("Protect the service"),
             Next = (_, now) => NotifyBefore(now, later => new RoutineForms(Words, later).FailoverDrill()),
         };

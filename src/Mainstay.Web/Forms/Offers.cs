@@ -21,6 +21,8 @@ public sealed partial class Offers(Visitor visitor)
 
     private ResourceForms Resources => new(visitor.Words, State);
 
+    private FileForms Files => new(visitor.Words, State);
+
     /// <summary>All acts on a node. Those that fit its state come first.</summary>
     public IEnumerable<Offer> For(MemberView node)
     {
@@ -84,6 +86,12 @@ public sealed partial class Offers(Visitor visitor)
             yield return Form(T("Ban"), resource.Id, ApiScopes.Operate, Resources.Ban(resource));
             yield return Verb(T("Clear moves"), "clear");
             if (resource.IsManaged) yield return Verb(T("Unmanage"), "unmanage");
+        }
+
+        if (resource.Parent is null && Files.Services.Contains(resource.Id))
+        {
+            yield return SyncFiles(resource.Id);
+            yield return Form(T("Show the files"), resource.Id, ApiScopes.Hosts, Files.List(resource.Id));
         }
 
         foreach (var offer in Reshapings(resource)) yield return offer;
@@ -158,6 +166,8 @@ public sealed partial class Offers(Visitor visitor)
         var risk = followsFailedStop ? Resources.RiskOfSecondCopy([resource]) : Resources.RiskOfCleanUp([resource]);
         return Form(T("Clean up"), resource, ApiScopes.Operate, form.Risking(risk));
     }
+
+    private Offer SyncFiles(string service) => Form(T("Sync the files"), service, ApiScopes.Hosts, Files.Sync(service));
 
     private Offer TestDevice(string device) =>
         Query(T("Test the device"), device, ApiScopes.Fence, ChangeStep.Of("stonith test", device));

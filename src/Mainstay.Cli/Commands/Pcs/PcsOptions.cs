@@ -111,6 +111,9 @@ internal sealed class PcsOptions
         return values;
     }
 
+    /// <summary>Whether an option names a path of a service, and is given once for each. Such a path has no comma.</summary>
+    public static bool IsForPaths(string name) => name is "file" or "forget" or "node-file";
+
     /// <summary>Splits a command line. A line in the syntax of an older pcs comes back in today's.</summary>
     /// <exception cref="CommandFailure">An option is unknown, lacks its value, or was given twice.</exception>
     public static PcsOptions Parse(IReadOnlyList<string> args)
@@ -120,7 +123,7 @@ internal sealed class PcsOptions
         foreach (var (name, value) in given.Given)
         {
             // Only the options for files, and the old ones for sbd and clones, are given once for each value.
-            var isRepeatable = name is "device" or "watchdog" or "cloneopt" or "file" or "forget" or "node-file";
+            var isRepeatable = IsForPaths(name) || name is "device" or "watchdog" or "cloneopt";
             if (!isRepeatable && options.Exists(option => option.Key == name))
             {
                 throw CommandFailure.Of("pcs-option-twice", $"{Dashed(name):option} can only be used once");
