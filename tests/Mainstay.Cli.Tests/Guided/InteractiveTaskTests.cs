@@ -18,6 +18,7 @@ public sealed class InteractiveTaskTests
     [InlineData("cluster replace", "n2 n3")]
     [InlineData("fencing setup", "ipmi")]
     [InlineData("protect", "nginx")]
+    [InlineData("sync", "nginx")]
     [InlineData("cluster rolling run", "true")]
     public void A_guided_command_needs_the_scope_that_equals_root(string command, string arguments)
     {

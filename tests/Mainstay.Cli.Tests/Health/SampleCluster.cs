@@ -75,6 +75,8 @@ internal sealed class SampleCluster
 
     public List<UnitWatch> Units { get; } = [];
 
+    public List<Operations.ServiceFiles.SurveyedFiles> Files { get; } = [];
+
     public List<DatabaseFacts> Databases { get; } = [];
 
     public ClusterReadiness Readiness => ClusterReadiness.None with { Checked = [.. Hosts.Keys], Issues = Issues, Units = Units };
@@ -99,7 +101,11 @@ internal sealed class SampleCluster
 
     public HealthMemory Survey() => HealthMemory.Empty with
     {
-        Survey = HealthSurvey.Of(Facts, [.. Hosts.Values], Readiness) with { Outside = Outside.Count > 0 ? Outside : null },
+        Survey = HealthSurvey.Of(Facts, [.. Hosts.Values], Readiness) with
+        {
+            Outside = Outside.Count > 0 ? Outside : null,
+            Files = Files,
+        },
     };
 
     public HealthReport Check() => HealthRules.Evaluate(Facts, Survey());

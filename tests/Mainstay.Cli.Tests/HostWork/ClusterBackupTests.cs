@@ -157,6 +157,19 @@ public sealed class ClusterBackupTests : IDisposable
 
     [Fact]
     [Suite(Suite.Long)]
+    public void The_stored_files_of_a_service_stay_out_even_if_an_alert_or_an_option_names_them()
+    {
+        var store = new Platform.SyncMarks(_paths.StateDir, "shop").Folder;
+        var key = Path.Combine(store, "contents", "key");
+        HostFile.Write(key, "a private key");
+        WriteCib(properties: "", alert: key);
+
+        Assert.Equal(["backup-include-invalid"], Errors(Passphrase, "create", "--force", $"include={store}"));
+        Assert.DoesNotContain(CreateImage().Files, file => file.Path.StartsWith(store, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    [Suite(Suite.Long)]
     public void A_bad_file_or_passphrase_is_refused_with_its_cause_before_anything_changes()
     {
         Create();
