@@ -106,12 +106,7 @@ internal sealed class PresentService
 
         var keepsAddress = wish.Address is null || wish.Address == Ip;
         var address = keepsAddress && !wish.Removes(ProtectionWish.AddressWord) ? Address : wish.Address;
-        var check = wish.Removes(ProtectionWish.CheckWord) ? null : Check;
-        if (check is not null && UrlCheck.Parse(check) is not null && Ip is not null && address is not null)
-        {
-            check = AddressChecks.WithHost(check, Ip, address.Split('/')[0]);
-        }
-
+        var check = wish.Removes(ProtectionWish.CheckWord) ? null : CheckAt(address?.Split('/')[0]);
         return wish with
         {
             Units = [.. Merge(wish.Units, Units).Except(wish.ExcludedUnits, StringComparer.Ordinal)],
@@ -122,6 +117,11 @@ internal sealed class PresentService
             Without = [.. wish.Without.Union(Excluded.Except(wish.Units, StringComparer.Ordinal), StringComparer.Ordinal)],
         };
     }
+
+    /// <summary>The check as it would be if the service had another IP address.</summary>
+    public string? CheckAt(string? ip) => Check is { } check && UrlCheck.Parse(check) is not null && Ip is not null && ip is not null
+        ? AddressChecks.WithHost(check, Ip, ip)
+        : Check;
 
     /// <summary>The member that has the task of a wanted one, or null.</summary>
     public EffectiveResource? Counterpart(NewPrimitive wanted)

@@ -92,8 +92,10 @@ internal sealed class ProtectionForecast(HostSession session, ClusterFacts prese
                 + $"'mainstay status', and for constraints and defaults in 'mainstay config'");
         }
 
+        // The plan has lines of its own for the members that a change removes.
+        var own = _members.Union(plan.Difference?.Removed.Select(member => member.Id) ?? []).ToList();
         var moved = schedule.PlannedChanges.Resources
-            .Where(change => !_members.Contains(change.Resource) && change.Origin is not null && !change.KeepsNode)
+            .Where(change => !own.Contains(change.Resource) && change.Origin is not null && !change.KeepsNode)
             .Where(change => schedule.State.FindResource(change.Resource)?.AgentClass != "stonith")
             .Select(change => Message.Of("protect-plan-displaces", $"{change.Resource:resource} has to leave {change.Origin:node}."))
             .ToList();

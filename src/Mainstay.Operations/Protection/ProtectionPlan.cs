@@ -97,7 +97,7 @@ internal sealed record ProtectionPlan(
         }
 
         foreach (var line in Difference?.Describe(Home?.Name) ?? []) yield return line;
-        if (Members.FirstOrDefault(ServiceGroup.IsCheck) is { } check && (Difference?.ChangesCheck ?? NewMembers.Contains(check)))
+        if (Members.FirstOrDefault(ServiceGroup.IsCheck) is { } check && (Difference?.ReplacesCheck ?? NewMembers.Contains(check)))
         {
             yield return check.Agent == ServiceGroup.CommandAgent
                 ? Message.Of("protect-plan-command", "Run the command as root every 10 s. Restart the service when it has failed for 20 s.")

@@ -26,6 +26,9 @@ internal sealed class ServiceDifference(PresentService present, ProtectionWish w
         ? present.CheckMember?.Type != check.Agent.Type || check.Parameters.Any(IsOtherQuestion)
         : present.CheckMember is not null;
 
+    /// <summary>Whether the check changes in more than the address that it follows.</summary>
+    public bool ReplacesCheck => ChangesCheck && wish.Url != present.CheckAt(wish.Ip);
+
     public bool ChangesNodes => !present.Nodes.ToHashSet(StringComparer.Ordinal).SetEquals(wish.Nodes);
 
     public bool ChangesOrder => !members.Select(member => member.Id).Where(IsPresent)
@@ -58,7 +61,7 @@ internal sealed class ServiceDifference(PresentService present, ProtectionWish w
             yield return Message.Of("protect-plan-remove-unit", $"Stop {unit:unit}, and take it out of the group. It stays disabled.");
         }
 
-        if (ChangesCheck && present.CheckMember is not null) yield return Message.Of("protect-plan-old-check", "Remove the present check.");
+        if (ReplacesCheck && present.CheckMember is not null) yield return Message.Of("protect-plan-old-check", "Remove the present check.");
         if (ChangesOrder && !present.IsUnfinished)
         {
             var units = members.Where(member => member.Agent.Standard == AgentStandard.Systemd).Select(member => member.Agent.Type);

@@ -3,6 +3,7 @@ using Mainstay.Agents;
 using Mainstay.Hosts.Setup;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Resources;
+using EffectiveResource = Mainstay.Cib.EffectiveResource;
 using ProtectedUnits = Mainstay.Cib.ProtectedUnits;
 
 namespace Mainstay.Operations.Protection;
@@ -94,7 +95,9 @@ internal sealed partial class ServiceGroup(OperationContext context, XDocument o
         Unpin();
         Exclude(wish);
         if (!isNew) return this;
-        if (ServiceDefaults.MissingIn(Cib) is { Count: > 0 } defaults) ResourceEdits.SetMeta(this, Element!, defaults);
+
+        // The address keeps its own failure-timeout, which an edit like an administrator's would warn of.
+        foreach (var (setting, value) in ServiceDefaults.MissingIn(Cib)) SetOwn(Element!, EffectiveResource.MetaSet, setting, value);
         Limit(wish.Nodes);
         return this;
     }

@@ -46,7 +46,12 @@ public sealed class ProtectionChangeTests : IReportReceiver
         Assert.Equal(["ip", "web-service", "mail-service", "shop-check"], plan.Members.Select(member => member.Id));
         Assert.Contains("Replace 192.0.2.10/24 by 192.0.2.11. Connections to the old address break.", Lines(plan));
         Assert.Contains("Nothing restarts.", Lines(plan));
+        Assert.DoesNotContain("Remove the present check.", Lines(plan));
     }
+
+    [Fact]
+    public void The_plan_names_another_check() =>
+        Assert.Contains("Remove the present check.", Lines(Plan(s_same with { Url = "http://192.0.2.10/other" })));
 
     [Fact]
     public void A_new_unit_takes_its_place_among_the_others() => Assert.Equal(
