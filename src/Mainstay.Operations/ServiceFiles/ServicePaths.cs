@@ -8,7 +8,7 @@ internal static class ServicePaths
         "/boot /dev /proc /run /sys /tmp /var/lock /var/log /var/run /var/tmp /var/lib/dpkg /var/lib/rpm /var/lib/systemd",
         "/etc/corosync /etc/pacemaker /etc/mainstay /var/lib/corosync /var/lib/mainstay /var/lib/pacemaker /var/lib/pcsd",
         "/etc/passwd /etc/shadow /etc/group /etc/gshadow /etc/subuid /etc/subgid /etc/sudoers /etc/sudoers.d /etc/security",
-        "/etc/hostname /etc/hosts /etc/machine-id /etc/mailname /etc/resolv.conf /etc/nsswitch.conf /etc/krb5.keytab /etc/ssh",
+        "/etc/hostname /etc/hosts /etc/machine-id /etc/mailname /etc/resolv.conf /etc/nsswitch.conf /etc/krb5.keytab /etc/ssh /etc/networks",
         "/etc/network /etc/netplan /etc/NetworkManager /etc/systemd/network /etc/sysconfig/network-scripts /etc/sysconfig/network",
         "/etc/dhcp/dhclient.conf /etc/dhcp/dhclient-enter-hooks.d /etc/dhcp/dhclient-exit-hooks.d /etc/drbd.d /etc/booth",
         "/etc/fstab /etc/crypttab /etc/mtab /etc/iscsi /etc/lvm /etc/selinux /etc/localtime /etc/timezone /etc/os-release",

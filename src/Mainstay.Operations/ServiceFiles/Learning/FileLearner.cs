@@ -29,6 +29,7 @@ internal sealed class FileLearner(
     private readonly HashSet<string> _read = new(StringComparer.Ordinal);
     private readonly HashSet<string> _bases = new(StringComparer.Ordinal);
     private readonly HashSet<string> _words = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _configured = new(StringComparer.Ordinal);
     private List<PathClue> _next = [];
 
     private bool RunsAsRoot => users.Count == 0 || users.Any(user => user.Id == 0);
@@ -40,12 +41,14 @@ internal sealed class FileLearner(
         {
             var wave = Resolve(_next);
             _next = [];
+            _configured.UnionWith(wave.Where(entry => entry.Clue.Source != RootSource.Opened).Select(entry => entry.Found.Path));
             packages.Prepare(wave.Where(entry => NeedsOwner(entry.Clue, entry.Found.Path)).Select(entry => entry.Found.Path));
             foreach (var (clue, found) in wave.Where(entry => Take(entry.Clue, entry.Found.Path))) KeepLinks(found, clue.Source);
             var relative = _bases.SelectMany(_ => _words, Path.Join).Take(CluesMax);
             _next.AddRange(relative.Select(path => new PathClue(path, RootSource.Named, ClueKind.Mention)).Where(IsNewFile));
         }
 
+        MergeOwnFolders();
         var roots = _roots.Where(root => !IsCompared(Path.GetDirectoryName(root.Key)!) || ServicePaths.IsByproduct(root.Key));
         var data = _data.Where(place => _roots.GetValueOrDefault(place.Key, RootSource.Named) != RootSource.Added);
         return new FileList(
@@ -61,6 +64,18 @@ internal sealed class FileLearner(
 
     private static bool IsOfOtherUser(string folder) =>
         FileStatus.FindLink(folder) is { } status && (status.Owner != 0 || status.Mode.HasFlag(UnixFileMode.OtherWrite));
+
+    // A folder that only a process names within its data is its own work, and can have another name after each start.
+    private void MergeOwnFolders()
+    {
+        foreach (var path in _data.Keys.Where(path => !_configured.Contains(path)).OrderByDescending(path => path.Length).ToList())
+        {
+            var folder = Path.GetDirectoryName(path)!;
+            if (!IsInData(folder)) continue;
+            _data.Remove(path, out var evidence);
+            AddData(ServicePaths.SelfAndParents(folder).First(_data.ContainsKey), evidence);
+        }
+    }
 
     private bool IsNewFile(PathClue clue) =>
         !_seen.Contains((clue.Path, clue.Kind)) && _resolver.Resolve(clue.Path) is { } found && File.Exists(found.Path);
