@@ -8,7 +8,7 @@ namespace Mainstay.Platform;
 /// <param name="service">The id of the service's group.</param>
 public sealed class SyncMarks(string stateFolder, string service)
 {
-    /// <summary>The meta attribute that names a service's last sync, as <c>SERVICE/REVISION</c>. Members inherit it from the group.</summary>
+    /// <summary><c>ProtectedUnits.SyncedMeta</c>, for the node agent, which does without the CIB's library.</summary>
     public const string Attribute = "mainstay-synced";
 
     private const string StoresName = "files";

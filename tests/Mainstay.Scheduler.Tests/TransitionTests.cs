@@ -19,6 +19,18 @@ public sealed class TransitionTests
     }
 
     [Fact]
+    public void The_start_of_a_unit_learns_of_its_held_units_and_of_the_last_sync_of_its_group()
+    {
+        var cluster = new TestCluster(1);
+        var unit = $"""<primitive id="a" class="systemd" type="a">{cluster.Meta("held-units=b.service")}</primitive>""";
+        cluster.Resource($"""<group id="g">{cluster.Meta("mainstay-synced=g/7")}{unit}</group>""");
+        var actions = cluster.Plan().Graph.Synapses.Select(synapse => synapse.Actions[0]);
+        var start = Assert.Single(actions, action => action.Attribute("CRM_meta_held_units") is not null && action.Task == "start");
+        Assert.Equal("b.service", start.Attribute("CRM_meta_held_units"));
+        Assert.Equal("g/7", start.Attribute("CRM_meta_mainstay_synced"));
+    }
+
+    [Fact]
     public void A_mandatory_order_stops_the_second_with_the_first_but_an_optional_one_does_not()
     {
         TestCluster Cluster(string kind) => new TestCluster(1).Primitive("a", "target-role=Stopped").Primitive("b")

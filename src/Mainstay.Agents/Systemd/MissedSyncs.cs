@@ -1,5 +1,6 @@
 using Mainstay.Agents.Processes;
 using Mainstay.Agents.Queueing;
+using ProtectedUnits = Mainstay.Cib.ProtectedUnits;
 
 namespace Mainstay.Agents.Systemd;
 
@@ -11,7 +12,7 @@ internal static class MissedSyncs
 {
     private const int ShareOfTimeout = 4;
 
-    private static readonly string s_variable = "CRM_meta_" + SyncMarks.Attribute.Replace('-', '_');
+    private static readonly string s_variable = "CRM_meta_" + ProtectedUnits.SyncedMeta.Replace('-', '_');
     private static readonly TimeSpan s_longestWait = TimeSpan.FromSeconds(30);
 
     public static async Task CatchUpAsync(AgentRuntime runtime, ResourceAction action, CancellationToken cancellationToken)

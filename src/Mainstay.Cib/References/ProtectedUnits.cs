@@ -20,6 +20,9 @@ public sealed record ProtectedUnits(string Group, IReadOnlyList<string> Units)
     /// <summary>The meta attribute of a member that lists the units which its own unit starts, separated by spaces.</summary>
     public const string HeldMeta = "held-units";
 
+    /// <summary>The meta attribute that names a service's last sync, as <c>SERVICE/REVISION</c>. Members inherit it.</summary>
+    public const string SyncedMeta = "mainstay-synced";
+
     /// <summary>The meta attribute of a group that lists the units which an administrator has left out, separated by spaces.</summary>
     public const string ExcludedMeta = "excluded-units";
 

@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Operations.Resources;
 using EffectiveResource = Mainstay.Cib.EffectiveResource;
+using ProtectedUnits = Mainstay.Cib.ProtectedUnits;
 
 namespace Mainstay.Operations.ServiceFiles;
 
@@ -81,7 +82,7 @@ public sealed record FileChoices
     {
         if (revision is not null)
         {
-            ResourceEdits.SetMeta(draft, resource, ResourceDraft.Pairs((SyncMarks.Attribute, $"{resource.Id()}/{revision.Id}")));
+            ResourceEdits.SetMeta(draft, resource, ResourceDraft.Pairs((ProtectedUnits.SyncedMeta, $"{resource.Id()}/{revision.Id}")));
         }
 
         var all = Of(resource).With(this);

@@ -3,6 +3,7 @@ using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Health.Readiness.Probes;
 using Mainstay.Scheduler;
 using EffectiveResource = Mainstay.Cib.EffectiveResource;
+using ProtectedUnits = Mainstay.Cib.ProtectedUnits;
 
 namespace Mainstay.Operations.ServiceFiles;
 
@@ -51,7 +52,7 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
                    Mounts = mounts,
                    Resources = [.. units.Select(unit => unit.Id)],
                    IsManaged = units.TrueForAll(unit => unit.IsManaged),
-                   RevisionId = EffectiveResource.Of(element).Meta(SyncMarks.Attribute)?.Split('/')[^1],
+                   RevisionId = EffectiveResource.Of(element).Meta(ProtectedUnits.SyncedMeta)?.Split('/')[^1],
                },
         ];
     }
@@ -79,7 +80,7 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
 
     // A node that a ban keeps out for a while still needs the files.
     private static bool MayRun(ClusterFacts cluster, ClusterResource top, ClusterResource unit, ClusterNode node) =>
-        cluster.AllowedNodes.Includes(unit, node) || Mainstay.Cib.ProtectedUnits.IsProbed(cluster.Cib.Xml, top.Id, node.Name);
+        cluster.AllowedNodes.Includes(unit, node) || ProtectedUnits.IsProbed(cluster.Cib.Xml, top.Id, node.Name);
 
     private static List<ClusterResource> UnitsOf(ClusterResource top) =>
         top is { IsRemoved: false, Variant: ResourceVariant.Primitive or ResourceVariant.Group }

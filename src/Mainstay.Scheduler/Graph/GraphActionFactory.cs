@@ -6,6 +6,8 @@ namespace Mainstay.Scheduler;
 /// <summary>Describes planned actions for the graph (spec/scheduler-output.md section 2.6).</summary>
 internal sealed class GraphActionFactory(ClusterState state, ConfigReader config, ActionStore actions)
 {
+    private static readonly string[] s_unitMeta = [ProtectedUnits.HeldMeta, ProtectedUnits.SyncedMeta];
+
     private readonly Dictionary<string, string> _metaNames = new(StringComparer.Ordinal);
 
     public GraphAction Create(int id) => Create(state.Actions[id - 1]);
@@ -161,6 +163,7 @@ internal sealed class GraphActionFactory(ClusterState state, ConfigReader config
         }
 
         if (action.Resource is { } owner) AddResourceMeta(map, owner);
+        if (action.Resource is { AgentClass: "systemd" } unit) AddUnitMeta(map, unit);
         AddHost(map, action);
         return map.Sorted();
     }
@@ -194,6 +197,15 @@ internal sealed class GraphActionFactory(ClusterState state, ConfigReader config
             if (r.Launcher is { } launcher && r.IsPrimitive) map["CRM_meta_container"] = launcher.Id;
             if (r.Clone is { } clone) AddCloneMeta(map, r, clone);
             if (r.Replica is { IpAddress: { } address } replica && replica.Child == r) map["pcmk_external_ip"] = address;
+        }
+    }
+
+    /// <summary>The executor needs these to start and stop a unit. As parameters, a change of them would restart it.</summary>
+    private void AddUnitMeta(AttributeMap map, ClusterResource unit)
+    {
+        foreach (var name in s_unitMeta)
+        {
+            if (unit.Meta[name] is { Length: > 0 } value) map.TryAdd(MetaName(name), value);
         }
     }
 
