@@ -50,6 +50,21 @@ def configure() -> None:
     lab.until("n1", "mainstay database status | grep 'failover to n1 or n2 is possible'")
 
 
+def sync_service() -> None:
+    """The service is disabled afterwards, so that it plays no part in the failures."""
+    lab.run_on(lab.hosts, """
+        echo COLOUR=red >/etc/site.env
+        printf '[Service]\\nEnvironmentFile=/etc/site.env\\nExecStart=/bin/sleep infinity\\n' \\
+            >/etc/systemd/system/site.service
+        systemctl daemon-reload""")
+    lab.run("n2", """
+        systemctl start site
+        mainstay protect site --yes
+        echo COLOUR=green >/etc/site.env
+        mainstay sync site --from n2 --yes
+        mainstay resource disable site --wait""")
+
+
 def begin_segment_on_n2() -> None:
     lab.run("n2", f"""
         before=$(ls {STATE}/flight)
@@ -117,6 +132,8 @@ def keep_from_stopped_cluster(folder: Path) -> None:
     for name in ["cib", "databases/shop.json", "fence-times.json", "incidents/entries.v1", "promises.json",
                  "ring/ringid_1", "watchdog/evidence.json", f"flight/{newest_segment('n1').name}"]:
         copy(f"{STATE}/{name}", (folder / "node1" / name).parent)
+    for name in ["state.json", "revision", "contents"]:
+        copy(f"{STATE}/files/of-site/{name}", folder / "node1/files/of-site")
     shutil.copy(newest_segment("n2"), folder / "checkpoint.flight")
 
 
@@ -134,6 +151,7 @@ def main() -> None:
         set_up(package)
         fork_history()
         configure()
+        sync_service()
         ban_address()
         keep_from_whole_cluster(folder, release)
         begin_segment_on_n2()

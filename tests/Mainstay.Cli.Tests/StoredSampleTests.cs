@@ -7,6 +7,9 @@ using Mainstay.Hosts.Trust;
 using Mainstay.Operations.Backups;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Inspection;
+using Mainstay.Operations.ServiceFiles;
+using Mainstay.Operations.ServiceFiles.Host;
+using Mainstay.Platform;
 using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests;
@@ -106,6 +109,35 @@ public sealed class StoredSampleTests
         Assert.Equal(("fence", 1798864110146), (check.Device, check.Time));
         Assert.Equal(["n1", "n2", "n3"], check.Covered);
         Assert.Equal(85, check.AnswerMs);
+    }
+
+    [Fact]
+    public void The_files_of_a_service_open_with_the_way_back()
+    {
+        const string Unit = "0.5.0/node1/files/of-site/contents/a7cad991a9fcfafa5f765eaddeaf427de526f2f7fd3954b373348cb8da684edb";
+        const string Later = "0.5.0/node1/files/of-site/contents/0da66c04192ebce0668b4d7b43073f86f96341e00df43efc48b07578c0029a67";
+        const string Earlier = "0.5.0/node1/files/of-site/contents/01507ca7cd38ca94d8927581a77ca299b00bd2eb34975280041bd45733f7d72c";
+        using var sample = new StoredSample("0.5.0/node1/files");
+        var store = new FileStore(PathsIn(sample), "site");
+
+        var state = store.Read();
+
+        Assert.NotNull(state.Synced);
+        Assert.Equal(ReadSample("0.5.0/node1/files/of-site/revision"), state.Synced.Revision.Id);
+        Assert.Empty(SyncMarks.ServicesBehind(sample.Folder, [$"site/{state.Synced.Revision.Id}"]));
+        Assert.Equal([ReadSample(Later), ReadSample(Unit)], state.Synced.Snapshot.Entries.Select(ContentOf));
+        var undo = Assert.Single(state.Undo!).After!;
+        Assert.Equal(("/etc/site.env", new FileRights("root", "root", HostFile.Open)), (undo.Path, undo.Rights));
+        Assert.Equal(ReadSample(Earlier), ContentOf(undo));
+        Assert.Equal(state.Synced.Snapshot.Fingerprint(), state.Noted?.Fingerprint());
+        Assert.Equal(1, FileJson.TryRead<StoredFiles>(ReadSample("0.5.0/node1/files/of-site/state.json"))?.Format);
+
+        string ContentOf(FileEntry file)
+        {
+            Assert.True(store.Blobs.IsIntact(file));
+            using var reader = new StreamReader(store.Blobs.Open(file.Content));
+            return reader.ReadToEnd();
+        }
     }
 
     [Theory]
