@@ -37,6 +37,8 @@ EXCUSES = {
         "The nemesis plays their single steps. lab/guided.py plays and interrupts the commands.",
     "mainstay unprotect":
         "The nemesis keeps its services to the end. lab/guided.py plays and interrupts the command.",
+    "mainstay sync":
+        "The nemesis edits no file of a service. The host script sync.txt plays the command, with a node that is away.",
     "mainstay notify add, mainstay notify remove, mainstay notify test":
         "They change neither the CIB nor a service. The host script notifications.txt runs them under faults.",
     "mainstay agent-service":

@@ -13,10 +13,14 @@ public sealed class PlatformUseTests
     [Fact]
     public void A_program_gets_all_its_arguments_at_once() => Assert.Empty(FilesWith(@"\bArgumentList\b"));
 
-    /// <summary>The other three files set a file aside under another name.</summary>
+    /// <summary>
+    /// Three other files set a file aside under another name. LinkFreePath replaces a service's file inside a folder that it holds open,
+    /// because DurableFile would follow a link that the service's user has put in the way.
+    /// </summary>
     [Fact]
-    public void Files_are_replaced_by_DurableFile() =>
-        Assert.Equal(["ConfigurationStore", "FileReplacement", "ForkBook", "HostFile"], FilesWith(@"\bFile\.(Move|Replace)\(|Point = ""rename"));
+    public void Files_are_replaced_by_DurableFile() => Assert.Equal(
+        ["ConfigurationStore", "FileReplacement", "ForkBook", "HostFile", "LinkFreePath"],
+        FilesWith(@"\bFile\.(Move|Replace)\(|Point = ""rename"));
 
     /// <summary>The watchdog's pauses must depend on nothing else, and ThreadReserve only starts the timer's thread.</summary>
     [Fact]

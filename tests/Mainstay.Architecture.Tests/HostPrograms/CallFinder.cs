@@ -19,8 +19,8 @@ internal sealed class CallFinder
 {
     private static readonly string[] s_builtIns =
     [
-        ".", ":", "[", "break", "cd", "command", "continue", "echo", "exec", "exit", "export", "false", "kill", "local", "mapfile",
-        "printf", "read", "return", "set", "shift", "trap", "true", "type", "ulimit", "umask", "unset", "wait",
+        ".", ":", "[", "break", "cd", "command", "continue", "echo", "eval", "exec", "exit", "export", "false", "kill", "local",
+        "mapfile", "printf", "read", "return", "set", "shift", "trap", "true", "type", "ulimit", "umask", "unset", "wait",
     ];
 
     private readonly CodeIndex _code;

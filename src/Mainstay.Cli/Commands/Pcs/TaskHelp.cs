@@ -33,8 +33,7 @@ internal static class TaskHelp
         ]),
         ("Recover",
         [
-            ("history", "List the changes of the configuration"),
-            ("undo", "Revert one of these changes"),
+            ("history|undo", "List or revert changes of the configuration"),
             ("backup create|restore FILE", "Save the whole cluster, or bring it back"),
         ]),
     ];
