@@ -1,0 +1,129 @@
+#!/usr/bin/env python3
+"""Measures the check of a service's files while none has changed, beside a dry run of rsync."""
+import argparse
+import ctypes
+import json
+import os
+import sys
+import time
+from collections.abc import Callable
+from pathlib import Path
+from typing import Any
+
+sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
+
+from labkit import Lab, evidence, expect, packaged, scenario  # noqa: E402
+from meter import Meter  # noqa: E402
+
+FOLDER = "/etc/nginx/maps"
+COPY = "/var/tmp/maps"
+PROCESSOR_MS_MAX = 1000
+
+# A node does not trust the times of a file that has changed in the last two seconds.
+SETTLING_SECONDS = 3
+
+# These are from inotify(7).
+IN_ACCESS = 1
+EVENT_BYTES = 16
+
+CHECK_AT_HOME = "the check on the service's node"
+CHECK_ON_STANDBY = "the check on a standby"
+RSYNC = "`rsync --archive --dry-run`"
+
+
+def set_up(lab: Lab, package: Path, count: int) -> None:
+    packaged.start_default_cluster(lab, package)
+    lab.run("n1", f"""
+        mkdir {FOLDER}
+        for number in $(seq {count}); do
+            printf "/page-$number-%s https://example.com/a/page/that/has/moved;\\n" {{1..70}} >{FOLDER}/$number.conf
+        done
+        cp --archive {FOLDER} {COPY}
+        systemctl start nginx
+        mainstay protect nginx --sync --yes""", limit=600)
+    time.sleep(SETTLING_SECONDS)
+
+
+def prepare_check(lab: Lab, host: str, files: object) -> str:
+    """Returns the command that a node agent runs for a check. Without a list of files, the node learns one."""
+    question = {"subject": {"name": "nginx", "units": ["nginx.service"]}, "list": files}
+    lab.run(host, "cat >/var/tmp/request", stdin=json.dumps({"request": "look", "questions": [question]}))
+    return "mainstay host files read </var/tmp/request"
+
+
+def report_of(lab: Lab, host: str, check: str) -> Any:
+    answer, = json.loads(lab.run(host, check))["value"]
+    expect(answer["value"] is not None, f"{host} could not check the files: {answer['problem']}")
+    return answer["value"]
+
+
+def files_read_during(folder: Path, work: Callable[[], object]) -> int:
+    """Asks the kernel, so that the figure does not rest on the product's own count."""
+    libc = ctypes.CDLL(None, use_errno=True)
+    watch = libc.inotify_init1(os.O_NONBLOCK)
+    expect(watch >= 0 and libc.inotify_add_watch(watch, bytes(folder), IN_ACCESS) >= 0, "inotify is not available")
+    work()
+    with os.fdopen(watch, "rb", buffering=0) as stream:
+        events = stream.read(16 << 20) or b""
+    names = set()
+    offset = 0
+    while offset < len(events):
+        length = int.from_bytes(events[offset + EVENT_BYTES - 4:offset + EVENT_BYTES], sys.byteorder)
+        offset += EVENT_BYTES + length
+        names.add(events[offset - length:offset].rstrip(b"\0"))
+
+    # The listing of the folder itself has no name.
+    return len(names - {b""})
+
+
+def measure(lab: Lab, count: int, repeat: int) -> dict[str, tuple[float, int]]:
+    """Returns the processor time of each command, and the number of files that it reads."""
+    meter = Meter(lab, repeat)
+
+    def cost(host: str, command: str) -> tuple[float, int]:
+        def run() -> None:
+            lab.run(host, f"{command} >/dev/null")
+
+        return meter.measure(run).processor, files_read_during(lab.path_in(host, FOLDER), run)
+
+    at_home = prepare_check(lab, "n1", files=None)
+    snapshot = report_of(lab, "n1", at_home)["snapshot"]
+    expect(len(snapshot["entries"]) > count, "the check has not found all files")
+    on_standby = prepare_check(lab, "n2", snapshot["list"])
+    expect(len(report_of(lab, "n2", on_standby)["snapshot"]["entries"]) > count, "the standby lacks files")
+    for host, check in (("n1", at_home), ("n2", on_standby)):
+        expect(report_of(lab, host, check)["readCount"] == 0, f"{host} says that it has read files again")
+    return {
+        CHECK_AT_HOME: cost("n1", at_home),
+        CHECK_ON_STANDBY: cost("n2", on_standby),
+        "`mainstay sync --preview`, on all three nodes": cost("n1", "mainstay sync nginx --preview"),
+        "a whole `mainstay health`, on all three nodes": cost("n1", "{ mainstay health || true; }"),
+        "the first check after a boot": cost("n1", f"rm /run/mainstay/files/*; {at_home}"),
+        RSYNC: cost("n1", f"rsync --archive --dry-run {FOLDER}/ {COPY}"),
+        "the same with `--checksum`": cost("n1", f"rsync --archive --dry-run --checksum {FOLDER}/ {COPY}"),
+    }
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--package", type=Path, required=True, help="the Debian package to measure")
+    parser.add_argument("--files", type=int, default=2000, help="the further files of the service (%(default)s)")
+    parser.add_argument("--repeat", type=int, default=5, help="the samples for each median (%(default)s)")
+    options = parser.parse_args()
+    with scenario.running(Lab()) as lab:
+        set_up(lab, options.package, options.files)
+        costs = measure(lab, options.files, options.repeat)
+    rows = [f"| {name} | {ms:.0f} ms | {ms / costs[RSYNC][0]:.1f} | {reads:,} |" for name, (ms, reads) in costs.items()]
+    results = [
+        f"The times are medians of {options.repeat} samples, with {options.files:,} further files.",
+        "\n".join(["| work | processor time | ratio to rsync | files read on one node |", "|---" * 4 + "|", *rows])]
+    print(*results, sep="\n\n")
+    for name in (CHECK_AT_HOME, CHECK_ON_STANDBY):
+        expect(costs[name][0] < PROCESSOR_MS_MAX, f"{name} takes a second or more")
+        expect(costs[name][1] == 0, f"{name} has read files again")
+    evidence.publish("figures", *results)
+    evidence.count(options.repeat, "samples of each check")
+
+
+if __name__ == "__main__":
+    scenario.run(main)
