@@ -211,7 +211,10 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
     // Many of Debian's servers listen only on loopback until they are configured.
     private void WarnUnlessListening(ProtectionPlan plan, string node, string ip)
     {
-        var bound = FindListeners(plan, node).Select(socket => socket.Port.Address).ToHashSet(StringComparer.Ordinal);
+        // The clients of a DHCP server send broadcasts.
+        const int DhcpPort = 67;
+        var ports = FindListeners(plan, node).Select(socket => socket.Port).Where(port => port.Number != DhcpPort);
+        var bound = ports.Select(port => port.Address).ToHashSet(StringComparer.Ordinal);
         if (bound.Count == 0 || bound.Overlaps([null, $"{IPAddress.Parse(ip)}"])) return;
         session.Emit(Report.Warning(
             "protect-not-listening",
