@@ -26,7 +26,7 @@ APACHE = Service(
     change=write("/etc/apache2/conf-available/sale.conf", "Header add X-Setting violet")
     + "a2disconf shop; a2enconf sale",
     client=f"{CURL} http://$ADDRESS/",
-    doubtful_state=["/var/lib/apache2", "/var/cache/apache2", "/var/www"])
+    doubtful_state=["/var/cache/apache2", "/var/www"])
 
 LIGHTTPD = Service(
     "lighttpd", ["lighttpd"], [80], packages=["lighttpd"],

@@ -99,6 +99,29 @@ public sealed class FileLearnerTests : IDisposable
         Assert.Equal([new DataPlace(orders, DataEvidence.Certain)], list.LocalData());
     }
 
+    [Theory]
+    [InlineData("", 0)]
+    [InlineData("a lease", 1)]
+    public void The_folder_of_a_package_holds_data_only_if_a_file_has_content(string content, int places)
+    {
+        _files.Write("state/module/enabled", content);
+
+        var list = Learner([], s_root).Learn([new PathClue(_files["state"], RootSource.Package, ClueKind.PackagedData)]);
+
+        Assert.Equal(places, list.LocalData().Count);
+    }
+
+    [Fact]
+    public void A_folder_that_a_process_has_made_within_its_data_need_not_exist_on_other_nodes()
+    {
+        var inner = _files.Write("state/4f9a/userdata/status", "running");
+        PathClue[] clues = [new(_files["state"], RootSource.Unit, ClueKind.Data), new(inner, RootSource.Opened, ClueKind.Mention)];
+
+        var list = Learner([], s_root).Learn(clues);
+
+        Assert.Equal([new DataPlace(_files["state"], DataEvidence.Certain)], list.Data);
+    }
+
     [Fact]
     public void Storage_of_the_cluster_is_neither_file_nor_local_data()
     {

@@ -59,8 +59,10 @@ internal sealed class FileLearner(
 
     private static bool IsInEtc(string path) => ServicePaths.IsWithinAny(path, "/etc", "/usr/local/etc");
 
-    private static bool HoldsFile(string folder) =>
-        FileInventory.Walk(folder, path => !ServicePaths.IsByproduct(path), _ => true).Take(FileList.CountMax).Any(one => one.Status.IsRegular);
+    private static IEnumerable<FileStatus> FilesIn(string folder) =>
+        from found in FileInventory.Walk(folder, path => !ServicePaths.IsByproduct(path), _ => true).Take(FileList.CountMax)
+        where found.Status.IsRegular
+        select found.Status;
 
     private static bool IsOfOtherUser(string folder) =>
         FileStatus.FindLink(folder) is { } status && (status.Owner != 0 || status.Mode.HasFlag(UnixFileMode.OtherWrite));
@@ -169,13 +171,19 @@ internal sealed class FileLearner(
         if (clue.Kind is ClueKind.PackagedData or ClueKind.Home)
         {
             var takesUploads = clue.Kind == ClueKind.Home && Directory.EnumerateDirectories(path).Any(IsOfOtherUser);
-            return (takesUploads || HoldsFile(path)) && AddData(path, DataEvidence.Likely);
+
+            // A package's tools keep empty files as marks, as a2enmod does.
+            var holdsData = FilesIn(path).Any(file => file.Size > 0);
+            return (takesUploads || holdsData) && AddData(path, DataEvidence.Likely);
         }
 
         var isCode = ServicePaths.IsWithinAny(path, "/opt", "/usr/local") && !s_dataNames.Contains(Path.GetFileName(path));
         var isOnlyRead = !MayWrite(status) && (clue.Kind == ClueKind.Content || !RunsAsRoot || isCode);
         if (isOnlyRead && !IsInData(path) && TryAddTree(path, clue.Source)) return true;
-        var isInUse = IsOfOtherUser(path) || MayWrite(status) || HoldsFile(path);
+
+        // A queue or a share is often empty.
+        var isForClients = ServicePaths.IsWithinAny(path, "/var/spool", "/srv");
+        var isInUse = isForClients || IsOfOtherUser(path) || MayWrite(status) || FilesIn(path).Any();
         return AddData(path, isInUse ? DataEvidence.Likely : DataEvidence.None);
     }
 
