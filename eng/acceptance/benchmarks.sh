@@ -126,7 +126,7 @@ run_benchmarks() {
         need_earlier_package "$compared_release" &&
             benchmark api/api.py --package "$MAINSTAY_PACKAGE" --earlier "$earlier_package" --repeat 5 ;;
     bench-scale-files)
-        need_debian rsync && benchmark api/files.py --package "$MAINSTAY_PACKAGE" --repeat 5 && publish_versions rsync ;;
+        need_debian rsync && benchmark cluster/files.py --package "$MAINSTAY_PACKAGE" --repeat 5 && publish_versions rsync ;;
     bench-web-speed)
         bench_web speed && python3 "$evidence" count 5 'visits of each page' ;;
     bench-web-memory)

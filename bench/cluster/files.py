@@ -4,6 +4,7 @@ import argparse
 import ctypes
 import json
 import os
+import statistics
 import sys
 import time
 from collections.abc import Callable
@@ -13,7 +14,6 @@ from typing import Any
 sys.path.append(str(Path(__file__).resolve().parents[2] / "lab"))
 
 from labkit import Lab, evidence, expect, packaged, scenario  # noqa: E402
-from meter import Meter  # noqa: E402
 
 FOLDER = "/etc/nginx/maps"
 COPY = "/var/tmp/maps"
@@ -76,15 +76,27 @@ def files_read_during(folder: Path, work: Callable[[], object]) -> int:
     return len(names - {b""})
 
 
+def own_ms(lab: Lab, host: str, command: str) -> float:
+    """The processor time of a command and its children."""
+    times = lab.run(host, f"TIMEFORMAT='%3U %3S'; {{ time {{ {command}; }} >/dev/null 2>&1; }} 2>&1")
+    return 1000 * sum(map(float, times.split()))
+
+
+def cluster_ms(lab: Lab, host: str, command: str) -> float:
+    """The processor time of all hosts while a command runs. That includes what the daemons would have done anyway."""
+    def used() -> float:
+        return sum(int(lab.path_in(one, "/sys/fs/cgroup/cpu.stat").read_text().split()[1]) for one in lab.hosts) / 1000
+
+    before = used()
+    lab.run(host, command)
+    return used() - before
+
+
 def measure(lab: Lab, count: int, repeat: int) -> dict[str, tuple[float, int]]:
     """Returns the processor time of each command, and the number of files that it reads."""
-    meter = Meter(lab, repeat)
-
-    def cost(host: str, command: str) -> tuple[float, int]:
-        def run() -> None:
-            lab.run(host, f"{command} >/dev/null")
-
-        return meter.measure(run).processor, files_read_during(lab.path_in(host, FOLDER), run)
+    def cost(host: str, command: str, meter: Callable[[Lab, str, str], float] = own_ms) -> tuple[float, int]:
+        median = statistics.median(meter(lab, host, command) for _ in range(repeat))
+        return median, files_read_during(lab.path_in(host, FOLDER), lambda: lab.run(host, command))
 
     at_home = prepare_check(lab, "n1", files=None)
     snapshot = report_of(lab, "n1", at_home)["snapshot"]
@@ -96,8 +108,8 @@ def measure(lab: Lab, count: int, repeat: int) -> dict[str, tuple[float, int]]:
     return {
         CHECK_AT_HOME: cost("n1", at_home),
         CHECK_ON_STANDBY: cost("n2", on_standby),
-        "`mainstay sync --preview`, on all three nodes": cost("n1", "mainstay sync nginx --preview"),
-        "a whole `mainstay health`, on all three nodes": cost("n1", "{ mainstay health || true; }"),
+        "`mainstay sync --preview`, on all three nodes": cost("n1", "mainstay sync nginx --preview", cluster_ms),
+        "a whole `mainstay health`, on all three nodes": cost("n1", "mainstay health || [ $? = 1 ]", cluster_ms),
         "the first check after a boot": cost("n1", f"rm /run/mainstay/files/*; {at_home}"),
         RSYNC: cost("n1", f"rsync --archive --dry-run {FOLDER}/ {COPY}"),
         "the same with `--checksum`": cost("n1", f"rsync --archive --dry-run --checksum {FOLDER}/ {COPY}"),
@@ -119,7 +131,7 @@ def main() -> None:
         "\n".join(["| work | processor time | ratio to rsync | files read on one node |", "|---" * 4 + "|", *rows])]
     print(*results, sep="\n\n")
     for name in (CHECK_AT_HOME, CHECK_ON_STANDBY):
-        expect(costs[name][0] < PROCESSOR_MS_MAX, f"{name} takes a second or more")
+        expect(0 < costs[name][0] < PROCESSOR_MS_MAX, f"{name} must take less than a second")
         expect(costs[name][1] == 0, f"{name} has read files again")
     evidence.publish("figures", *results)
     evidence.count(options.repeat, "samples of each check")
