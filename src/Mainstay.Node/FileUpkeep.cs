@@ -40,7 +40,8 @@ internal sealed class FileUpkeep(LocalHost host, TimeProvider clock, TextWriter 
             using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(10), clock);
             var resources = await new ManagerClient(host.Paths.ManagerSocket).GetCibAsync("resources", limit.Token);
             if (!resources.Contains(SyncMarks.Attribute, StringComparison.Ordinal)) return [];
-            var pairs = XElement.Parse(resources).Descendants("nvpair").Where(pair => (string?)pair.Attribute("name") == SyncMarks.Attribute);
+            var pairs = XElement.Parse(resources).Descendants("nvpair")
+                .Where(pair => (string?)pair.Attribute("name") == SyncMarks.Attribute);
             return pairs.Select(pair => (string?)pair.Attribute("value"));
         }
         catch (Exception error) when (error is ManagerException or XmlException or OperationCanceledException)

@@ -21,7 +21,7 @@ public sealed class TimerStampTests : IDisposable
     {
         Exchange(new TimerReports(Own: null, [s_monday, s_tuesday]));
 
-        Assert.Equal(s_tuesday, File.GetLastWriteTimeUtc(Stamp));
+        Assert.Equal(s_tuesday, new DateTimeOffset(File.GetLastWriteTimeUtc(Stamp)));
         Assert.Equal([s_tuesday], _published);
     }
 
@@ -42,7 +42,7 @@ public sealed class TimerStampTests : IDisposable
     {
         Exchange(new TimerReports(Own: null, [s_monday, s_monday.AddYears(200)]));
 
-        Assert.Equal(s_monday, File.GetLastWriteTimeUtc(Stamp));
+        Assert.Equal(s_monday, new DateTimeOffset(File.GetLastWriteTimeUtc(Stamp)));
     }
 
     private void Exchange(TimerReports reports)

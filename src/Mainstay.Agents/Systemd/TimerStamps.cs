@@ -52,7 +52,7 @@ public sealed class TimerStamps(string folder, TimeProvider clock, Action<string
     private DateTimeOffset? Renew(string file, TimerReports reports)
     {
         var now = clock.GetUtcNow();
-        DateTimeOffset? own = File.Exists(file) ? InMilliseconds(File.GetLastWriteTimeUtc(file)) : null;
+        DateTimeOffset? own = File.Exists(file) ? InMilliseconds(new DateTimeOffset(File.GetLastWriteTimeUtc(file))) : null;
         var latest = reports.All.Cast<DateTimeOffset?>().Append(own).Where(time => time <= now + s_clockDifferenceMax).Max();
         if (latest is not { } time || time == own) return latest;
         Directory.CreateDirectory(folder);

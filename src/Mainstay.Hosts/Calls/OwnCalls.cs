@@ -30,7 +30,9 @@ public static class OwnCalls
     public static OwnCall<string, string> Readiness =>
         new("mainstay_get_readiness", RequestFormats.Required("request"), AnswerFormats.Text);
 
-    /// <summary>Asks about the files of services. The node agent passes the JSON on in both directions. Releases before 0.5.0 lack it.</summary>
+    /// <summary>
+    /// Asks about the files of services. The node agent passes the JSON on in both directions. Releases before 0.5.0 lack it.
+    /// </summary>
     public static OwnCall<string, string> ServiceFiles =>
         new("mainstay_get_service_files", RequestFormats.Required("request"), AnswerFormats.Text);
 

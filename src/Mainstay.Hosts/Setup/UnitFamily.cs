@@ -53,15 +53,17 @@ public sealed class UnitFamily(Func<string, ShownUnit> read)
     {
         _family.Add(root.Name);
         if (!IsVital(root.Name)) Visit(root, isOnDemand: false);
-        return [.. _found.Where(unit => unit.Role != UnitRole.Shared || !_family.Contains(unit.Name)).DistinctBy(unit => unit.Name)];
+        return [.. _found.Where(unit => unit.Role != UnitRole.Shared || !_family.Contains(unit.Name))
+            .DistinctBy(unit => unit.Name, StringComparer.Ordinal)];
     }
 
     private static bool IsWrapper(ShownUnit unit) => unit.OutlivesItsProcesses && unit["Type"] is "" or "oneshot" && !unit.HasProcess;
 
     private static string Stem(string unit) => unit.Split('-', '_', '@', '.')[0];
 
-    private static bool IsDeclared(ShownUnit holder, ShownUnit unit) => unit.Units("PartOf", "BindsTo").Contains(holder.Name)
-        || (holder.IsTrigger && holder.Units("Triggers").Contains(unit.Name));
+    private static bool IsDeclared(ShownUnit holder, ShownUnit unit) =>
+        unit.Units("PartOf", "BindsTo").Contains(holder.Name, StringComparer.Ordinal)
+        || (holder.IsTrigger && holder.Units("Triggers").Contains(unit.Name, StringComparer.Ordinal));
 
     // A unit that an active holder has left inactive has ended, or its condition is not met.
     private static bool HasToLast(ShownUnit holder, ShownUnit unit)
@@ -97,7 +99,8 @@ public sealed class UnitFamily(Func<string, ShownUnit> read)
 
         void Add(ShownUnit unit, UnitRole role)
         {
-            var startsFirst = holder.Units("Requires", "BindsTo").Contains(unit.Name) && !unit.Units("After").Contains(holder.Name);
+            var startsFirst = holder.Units("Requires", "BindsTo").Contains(unit.Name, StringComparer.Ordinal)
+                && !unit.Units("After").Contains(holder.Name, StringComparer.Ordinal);
             _found.Add(new HeldUnit(unit.Name, role, IsDeclared(holder, unit), startsFirst));
         }
     }
@@ -114,6 +117,6 @@ public sealed class UnitFamily(Func<string, ShownUnit> read)
         if (!IsWrapper(holder) || !users.All(user => _family.Contains(user) || pulled.Contains(user))) return false;
         if (Stem(unit.Name) == Stem(holder.Name)) return true;
         if (Path.GetExtension(unit.Name) == ".target") return false;
-        return Path.GetExtension(holder.Name) == ".target" || !holder.Units("After").Contains(unit.Name);
+        return Path.GetExtension(holder.Name) == ".target" || !holder.Units("After").Contains(unit.Name, StringComparer.Ordinal);
     }
 }

@@ -115,7 +115,8 @@ public sealed record UrlCheck(string Url, string? Address, int Seconds)
     private async Task<CertificateLife?> ShakeHandsAsync(Uri url, CancellationToken cancellation)
     {
         CertificateLife? life = null;
-        var options = Trusting(certificate => life = new(certificate.NotBefore, certificate.NotAfter));
+        var options = Trusting(certificate =>
+            life = new(new DateTimeOffset(certificate.NotBefore), new DateTimeOffset(certificate.NotAfter)));
         options.TargetHost = url.IdnHost;
         options.AllowTlsResume = false;
         await using var stream = new SslStream(await ConnectAsync(url, cancellation));

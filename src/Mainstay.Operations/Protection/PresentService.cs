@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Configuration.Edits;
 using Mainstay.Hosts.Setup;
 using Mainstay.Operations.Health.Readiness.Probes;
 using EffectiveResource = Mainstay.Cib.EffectiveResource;

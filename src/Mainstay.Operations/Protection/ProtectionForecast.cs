@@ -93,7 +93,7 @@ internal sealed class ProtectionForecast(HostSession session, ClusterFacts prese
         }
 
         // The plan has lines of its own for the members that a change removes.
-        var own = _members.Union(plan.Difference?.Removed.Select(member => member.Id) ?? []).ToList();
+        var own = _members.Union(plan.Difference?.Removed.Select(member => member.Id) ?? [], StringComparer.Ordinal).ToList();
         var moved = schedule.PlannedChanges.Resources
             .Where(change => !own.Contains(change.Resource) && change.Origin is not null && !change.KeepsNode)
             .Where(change => schedule.State.FindResource(change.Resource)?.AgentClass != "stonith")

@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Api;
 using Mainstay.Hosts.Calls;
 using Mainstay.Hosts.Setup;
 using Mainstay.Operations.Guided;

@@ -122,7 +122,8 @@ internal sealed record ProtectionPlan(
 
     // Without that link, the holder would no longer start the unit.
     private bool IsEnabledOnlyForHolder(UnitFacts unit) =>
-        unit.WantedBy is [_, ..] users && users.All(user => Units.Members.Contains(user) || Units.Jobs.Contains(user));
+        unit.WantedBy is [_, ..] users
+        && users.All(user => Units.Members.Contains(user, StringComparer.Ordinal) || Units.Jobs.Contains(user));
 
     private IEnumerable<Message> DescribeUnits()
     {
@@ -147,7 +148,8 @@ internal sealed record ProtectionPlan(
             yield return Message.Of("protect-plan-processes", $"Count {unit:unit} as failed when its last process has ended.");
         }
 
-        if (!NewMembers.Any(member => Units.Members.Contains(UnitDefinition.NameOf(member.Agent.Type)))) yield break;
+        var newUnits = NewMembers.Select(member => UnitDefinition.NameOf(member.Agent.Type));
+        if (!newUnits.Intersect(Units.Members, StringComparer.Ordinal).Any()) yield break;
         foreach (var unit in Units.Shared)
         {
             yield return Message.Of("protect-plan-shared", $"Leave {unit:unit} to each node. Name it too if it has to move.");

@@ -123,11 +123,11 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
     private UnitFacts WithLongestLimits(UnitFacts unit, int index)
     {
         var copies = hosts.ConvertAll(host => host.Survey.Units[index]);
-        var jobs = hosts.SelectMany(host => host.Jobs).Where(job => Found.Held[unit.Name].Contains(job.Name));
+        var jobs = hosts.SelectMany(host => host.Jobs).Where(job => Found.Held[unit.Name].Contains(job.Name, StringComparer.Ordinal));
 
         // The start of a wrapper waits for the units behind it, and its stop for its jobs.
         var awaited = Path.GetExtension(unit.Name) is ".service" or ".target"
-            ? hosts.SelectMany(host => host.Survey.Units).Where(other => Found.Held[unit.Name].Contains(other.Name))
+            ? hosts.SelectMany(host => host.Survey.Units).Where(other => Found.Held[unit.Name].Contains(other.Name, StringComparer.Ordinal))
             : [];
         return unit with
         {
@@ -201,7 +201,8 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
 
         foreach (var (index, unit) in Units.Index().Where(entry => entry.Item.IsOneShot && wish.Url is null))
         {
-            if (Found.Held[unit.Name].Intersect(Found.Members).Any() || hosts.Exists(host => host.Survey.Units[index].HasProcess)) continue;
+            if (Found.Held[unit.Name].Intersect(Found.Members, StringComparer.Ordinal).Any()
+                || hosts.Exists(host => host.Survey.Units[index].HasProcess)) continue;
             receiver.Emit(Report.Warning(
                 "protect-unit-one-shot",
                 $"{unit.Name:unit} has Type=oneshot and no process now, so its monitor may not notice a crash: add --check"));

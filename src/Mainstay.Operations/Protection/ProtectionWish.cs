@@ -76,7 +76,8 @@ public sealed record ProtectionWish(IReadOnlyList<string> Units)
     internal ServiceSurveyRequest Question => new([.. Units.Select(UnitDefinition.NameOf)], Ip, Disk?.Device, Disk?.Directory);
 
     /// <summary>The folders that lie on shared disks once the wish is met.</summary>
-    internal List<string> MountsIn(ClusterFacts cluster) => [.. FileService.MountsOf(cluster), .. Disk is null ? [] : new[] { Disk.Directory }];
+    internal List<string> MountsIn(ClusterFacts cluster) =>
+        [.. FileService.MountsOf(cluster), .. Disk is null ? [] : new[] { Disk.Directory }];
 
     internal bool Removes(string word) => Without.Contains(word, StringComparer.Ordinal);
 

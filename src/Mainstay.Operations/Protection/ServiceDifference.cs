@@ -61,7 +61,11 @@ internal sealed class ServiceDifference(PresentService present, ProtectionWish w
             yield return Message.Of("protect-plan-remove-unit", $"Stop {unit:unit}, and take it out of the group. It stays disabled.");
         }
 
-        if (ReplacesCheck && present.CheckMember is not null) yield return Message.Of("protect-plan-old-check", "Remove the present check.");
+        if (ReplacesCheck && present.CheckMember is not null)
+        {
+            yield return Message.Of("protect-plan-old-check", "Remove the present check.");
+        }
+
         if (ChangesOrder && !present.IsUnfinished)
         {
             var units = members.Where(member => member.Agent.Standard == AgentStandard.Systemd).Select(member => member.Agent.Type);

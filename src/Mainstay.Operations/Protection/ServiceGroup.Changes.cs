@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Agents;
-using Mainstay.Configuration.Edits;
 using Mainstay.Operations.Health;
 using EffectiveResource = Mainstay.Cib.EffectiveResource;
 using ProtectedUnits = Mainstay.Cib.ProtectedUnits;
@@ -93,7 +92,8 @@ internal sealed partial class ServiceGroup
     /// <summary>Lets the monitors of some units fail when no process is left. A changed monitor restarts nothing.</summary>
     public ServiceGroup WatchProcesses(IReadOnlyCollection<string> units)
     {
-        var members = Element!.Elements("primitive").Where(member => units.Contains(PresentService.UnitOf(CibTree.Effective(member))));
+        var members = Element!.Elements("primitive")
+            .Where(member => units.Contains(PresentService.UnitOf(CibTree.Effective(member)), StringComparer.Ordinal));
         foreach (var monitor in members.Elements("operations").Elements("op").Where(operation => operation.Text("name") == "monitor"))
         {
             SetOwn(monitor, EffectiveResource.ParameterSet, ProtectedUnits.NeedsProcess, "true");

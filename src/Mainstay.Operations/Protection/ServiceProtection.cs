@@ -9,7 +9,6 @@ using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
-using Mainstay.Operations.Predictions;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Protection;

@@ -61,7 +61,8 @@ internal sealed class UnitSelection(
         var triggers = TriggersOf(unit);
         triggers.ForEach(PlaceFound);
         if (IsJob(unit, triggers)) return;
-        var holds = (Model(unit).Holds ?? []).Where(held => !leftOut.Contains(held.Name)).ToLookup(held => IsShared(unit, held));
+        var holds = (Model(unit).Holds ?? []).Where(held => !leftOut.Contains(held.Name, StringComparer.Ordinal))
+            .ToLookup(held => IsShared(unit, held));
         _shared.AddRange(holds[true].Select(held => held.Name));
         _held.AddRange(holds[false].Select(held => (unit, held.Name)));
 
@@ -80,7 +81,7 @@ internal sealed class UnitSelection(
 
     // A unit that runs on a node without its holder has another use there.
     private bool IsShared(string holder, HeldUnit held) => held.Role == UnitRole.Shared || (!held.IsDeclared
-        && !present.Contains(held.Name)
+        && !present.Contains(held.Name, StringComparer.Ordinal)
         && Copies(held.Name).Zip(Copies(holder)).Any(node => node.First.IsActive && !node.Second.IsActive));
 
     /// <summary>Whether a unit is left to its timer or path. A daemon can have those too, but it runs and starts at boot.</summary>
@@ -90,6 +91,7 @@ internal sealed class UnitSelection(
         if (model is { IsOneShot: true, RemainsAfterExit: false }) return triggers.Count > 0;
         var hasFoundTrigger = triggers.Exists(trigger => Path.GetExtension(trigger) != ".socket" && !_named.Contains(trigger));
         var isOnlyHeld = present.Count > 0 && triggers.Exists(trigger => Path.GetExtension(trigger) != ".socket");
-        return (hasFoundTrigger || isOnlyHeld) && !present.Contains(unit) && model is not { IsActive: true, IsEnabled: true };
+        return (hasFoundTrigger || isOnlyHeld) && !present.Contains(unit, StringComparer.Ordinal)
+            && model is not { IsActive: true, IsEnabled: true };
     }
 }

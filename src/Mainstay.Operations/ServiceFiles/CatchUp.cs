@@ -27,8 +27,10 @@ public sealed class CatchUp(HostSession session)
         var own = cluster.Status!.Node;
         var services = FileService.AllOf(cluster).Where(service => name is null || service.Name == name);
         var online = cluster.Members.ConvertAll(node => node.Name);
-        var wanted = services.Where(service => service.RevisionId is not null && service.Nodes.Contains(own));
-        var answers = wanted.Select(service => Peers.Try(service.Name, _ => Run(service, [.. service.Nodes.Intersect(online).Except([own])])));
+        var wanted = services.Where(service => service.RevisionId is not null && service.Nodes.Contains(own, StringComparer.Ordinal));
+        var others = online.FindAll(node => node != own);
+        var answers = wanted.Select(service =>
+            Peers.Try(service.Name, _ => Run(service, [.. service.Nodes.Intersect(others, StringComparer.Ordinal)])));
         Peers.Require([.. answers]);
     }
 
@@ -65,7 +67,8 @@ public sealed class CatchUp(HostSession session)
         if (running.Any(unit => !unit.CanReload))
         {
             session.Emit(Report.Warning(
-                "files-restart-needed", $"the service still uses its earlier files: run 'mainstay resource restart {service.Name:resource}'"));
+                "files-restart-needed",
+                $"the service still uses its earlier files: run 'mainstay resource restart {service.Name:resource}'"));
         }
 
         return true;

@@ -68,8 +68,10 @@ public sealed record FileChoices
     /// <summary>These choices after later ones. A path is either added or left to each node.</summary>
     internal FileChoices With(FileChoices later) => new()
     {
-        Added = [.. Added.Except([.. later.PerNode, .. later.Forgotten], StringComparer.Ordinal).Union(later.Added, StringComparer.Ordinal)],
-        PerNode = [.. PerNode.Except([.. later.Added, .. later.Forgotten], StringComparer.Ordinal).Union(later.PerNode, StringComparer.Ordinal)],
+        Added = [.. Added.Except([.. later.PerNode, .. later.Forgotten], StringComparer.Ordinal)
+            .Union(later.Added, StringComparer.Ordinal)],
+        PerNode = [.. PerNode.Except([.. later.Added, .. later.Forgotten], StringComparer.Ordinal)
+            .Union(later.PerNode, StringComparer.Ordinal)],
         AcceptsLocalData = AcceptsLocalData || later.AcceptsLocalData,
     };
 
@@ -77,7 +79,9 @@ public sealed record FileChoices
 
     internal bool LeavesToEachNode(string path) => ServicePaths.IsWithinAny(path, PerNode);
 
-    /// <summary>Adds these choices to those of a resource, and names its last sync, from which a node learns that it has missed one.</summary>
+    /// <summary>
+    /// Adds these choices to those of a resource, and names its last sync, from which a node learns that it has missed one.
+    /// </summary>
     internal void AddTo(ICibDraft draft, XElement resource, FileRevision? revision)
     {
         if (revision is not null)
@@ -93,7 +97,8 @@ public sealed record FileChoices
             (LocalDataAttribute, all.AcceptsLocalData ? "true" : "")));
     }
 
-    private static bool IsStorable(string path) => ServicePaths.IsNormal(path) && !path.Any(letter => letter == ',' || char.IsControl(letter));
+    private static bool IsStorable(string path) =>
+        ServicePaths.IsNormal(path) && !path.Any(letter => letter == ',' || char.IsControl(letter));
 
     private static List<string> PathsIn(string? value) =>
         [.. (value ?? "").Split(',', StringSplitOptions.TrimEntries).Select(path => path.TrimEnd('/')).Where(ServicePaths.IsNormal)];

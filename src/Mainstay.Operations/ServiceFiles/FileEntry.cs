@@ -96,7 +96,8 @@ public sealed record FileSnapshot(FileList List, IReadOnlyList<FileEntry> Entrie
 {
     /// <summary>Equal for two snapshots with the same entries.</summary>
     internal string Fingerprint() => Health.Inspection.HostInspector.DigestOf(string.Join(
-        '\0', Entries.OrderBy(entry => entry.Path, StringComparer.Ordinal).Select(entry => $"{entry.Path} {entry.Content} {entry.Rights}")));
+        '\0',
+        Entries.OrderBy(entry => entry.Path, StringComparer.Ordinal).Select(entry => $"{entry.Path} {entry.Content} {entry.Rights}")));
 }
 
 /// <summary>Names one sync.</summary>

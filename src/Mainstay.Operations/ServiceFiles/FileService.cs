@@ -46,7 +46,10 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
                let home = units.SelectMany(unit => unit.ActiveNodes).FirstOrDefault(cluster.Members.Contains)
                let nodes = members.Where(node => node == home || MayRun(cluster, top, units[0], node))
                select new FileService(
-                   top.Id, [.. units.Select(unit => UnitDefinition.NameOf(unit.AgentType!))], [.. nodes.Select(node => node.Name)], home?.Name)
+                   top.Id,
+                   [.. units.Select(unit => UnitDefinition.NameOf(unit.AgentType!))],
+                   [.. nodes.Select(node => node.Name)],
+                   home?.Name)
                {
                    Choices = FileChoices.Of(element),
                    Mounts = mounts,
@@ -63,7 +66,8 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
     {
         var all = AllOf(cluster);
         return all.Find(service => service.Name == name)
-            ?? all.Find(service => service.Resources.Contains(name) || service.Units.Contains(UnitDefinition.NameOf(name)))
+            ?? all.Find(service => service.Resources.Contains(name, StringComparer.Ordinal)
+                || service.Units.Contains(UnitDefinition.NameOf(name), StringComparer.Ordinal))
             ?? throw CommandFailure.Of(
                 "files-service-unknown",
                 $"'{name:id}' is no service of systemd units that runs on one node: 'mainstay health' lists the services",

@@ -130,7 +130,7 @@ internal sealed class FileSurvey(OperationContext context)
 
     private void Ask(ServiceFileCalls calls, IReadOnlyList<string> reachable, IEnumerable<(string Node, FileQuestion Question)> all)
     {
-        var questions = all.Where(entry => reachable.Contains(entry.Node))
+        var questions = all.Where(entry => reachable.Contains(entry.Node, StringComparer.Ordinal))
             .ToLookup(entry => entry.Node, entry => entry.Question, StringComparer.Ordinal);
         foreach (var answer in Peers.Each(questions.Select(node => node.Key), node => calls.Look(node, [.. questions[node]])))
         {

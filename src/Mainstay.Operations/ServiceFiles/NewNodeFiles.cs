@@ -15,16 +15,19 @@ public static class NewNodeFiles
         var cluster = ClusterFacts.ReadLive(session.Context, isBrief: true);
         var calls = new ServiceFileCalls(session);
         var online = cluster.Members.ConvertAll(member => member.Name);
-        foreach (var service in FileService.AllOf(cluster).Where(one => Mainstay.Cib.ProtectedUnits.IsProbed(cluster.Cib.Xml, one.Name, node)))
+        var services = FileService.AllOf(cluster).Where(one => Mainstay.Cib.ProtectedUnits.IsProbed(cluster.Cib.Xml, one.Name, node));
+        foreach (var service in services)
         {
-            if ((service.Home ?? service.Nodes.FirstOrDefault(other => other != node && online.Contains(other))) is not { } source) continue;
+            var source = service.Home ?? service.Nodes.FirstOrDefault(other => other != node && online.Contains(other));
+            if (source is null) continue;
             var model = Peers.One(source, _ => calls.Look(source, service.Subject, list: null));
             Peers.One(source, _ => calls.Tell(source, new FileRequest.Keep(service.Name, model.Snapshot)));
             var present = Peers.One(node, _ => calls.Look(node, service.Subject, model.Snapshot.List));
             var commit = new FileRequest.Commit(service.Subject, model.Snapshot, present.Snapshot.Fingerprint(), model.Revision);
             Peers.One(node, _ => calls.Tell(node, new FileRequest.Prepare(service.Name, model.Snapshot, source)));
             Peers.One(node, _ => calls.Tell(node, commit));
-            session.Emit(Report.Info("files-brought", $"{node:node} has the files of {service.Name:resource} as {source:source} has them."));
+            session.Emit(Report.Info(
+                "files-brought", $"{node:node} has the files of {service.Name:resource} as {source:source} has them."));
         }
     }
 }

@@ -34,7 +34,8 @@ internal sealed class DifferenceText(HostSession session, NodeFiles files)
             if (edited.IndexOf(change) is >= 0 and var index) lines.AddRange(Compare((node, before[index]), (source!, after[index])));
         }
 
-        if (changes.Count > shown.Count) lines.Add(Message.Of("sync-plan-more", $"{node:node}: {changes.Count - shown.Count:count} more changes"));
+        var rest = changes.Count - shown.Count;
+        if (rest > 0) lines.Add(Message.Of("sync-plan-more", $"{node:node}: {rest:count} more changes"));
         return lines;
     }
 
@@ -51,12 +52,14 @@ internal sealed class DifferenceText(HostSession session, NodeFiles files)
         {
             { After: null } => Message.Of("sync-plan-remove", $"{node:node}: remove {path:path}"),
             { Before: null } => Message.Of("sync-plan-add", $"{node:node}: add {path:path}"),
-            { After.Kind: EntryKind.Link } => Message.Of("sync-plan-link", $"{node:node}: link {path:path} to {Printable(change.After.Content):target}"),
+            { After.Kind: EntryKind.Link } => Message.Of(
+                "sync-plan-link", $"{node:node}: link {path:path} to {Printable(change.After.Content):target}"),
             _ when change.Before.Content != change.After.Content => change.Before.Meaning is { } meaning && meaning == change.After.Meaning
                 ? Message.Of("sync-plan-comments", $"{node:node}: replace {path:path}, in which only comments differ")
                 : Message.Of("sync-plan-replace", $"{node:node}: replace {path:path}"),
             _ when RightsOf(change.Before) != RightsOf(change.After) => Message.Of(
-                "sync-plan-rights", $"{node:node}: change {path:path} from {RightsOf(change.Before):before} to {RightsOf(change.After):after}"),
+                "sync-plan-rights",
+                $"{node:node}: change {path:path} from {RightsOf(change.Before):before} to {RightsOf(change.After):after}"),
             _ => Message.Of("sync-plan-attributes", $"{node:node}: change the ACL, the label or an attribute of {path:path}"),
         };
     }
@@ -65,7 +68,8 @@ internal sealed class DifferenceText(HostSession session, NodeFiles files)
     {
         if (before.Text is null || after.Text is null) return [];
         if (before.Text == after.Text) return [Message.Of("sync-plan-hidden", "    (Only hidden values differ.)")];
-        var difference = LineDifference.Of((before.Node, Encoding.UTF8.GetBytes(before.Text)), (after.Node, Encoding.UTF8.GetBytes(after.Text)));
+        var difference = LineDifference.Of(
+            (before.Node, Encoding.UTF8.GetBytes(before.Text)), (after.Node, Encoding.UTF8.GetBytes(after.Text)));
         var lines = difference.Split('\n').Where(line => line is ['+' or '-', ..]).ToList();
         var cut = lines.Count > LinesMax ? lines.Take(LinesMax).Append("...") : lines;
         return cut.Select(line => Message.Verbatim($"    {line}"));

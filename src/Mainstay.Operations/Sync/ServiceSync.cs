@@ -57,7 +57,7 @@ public sealed class ServiceSync
     /// <summary>Shows the plan, and carries it out. Returns false after a preview.</summary>
     public bool Run()
     {
-        var files = new NodeFiles(_session, _service, _online, _online.Contains(_wish.From) ? _wish.From : null);
+        var files = new NodeFiles(_session, _service, _online, _online.Contains(_wish.From, StringComparer.Ordinal) ? _wish.From : null);
         foreach (var failure in files.Failures) _session.Emit(Report.Warning("sync-node-silent", $"{failure.Problem:problem}"));
         var plan = _wish.IsRollback ? PlanRollback(files) : PlanCopy(files);
         var changesList = _service.Resources.Count > 0 && !StoredChoices().IsSameAs(_service.Choices);
@@ -65,7 +65,8 @@ public sealed class ServiceSync
         {
             files.Note();
             var nodes = Message.Join(ListStyle.And, files.Reports.Keys);
-            _session.Emit(Report.Info("sync-nothing-to-do", $"{_service.Name:resource} has the same files on {nodes:nodes}. Nothing was changed."));
+            _session.Emit(Report.Info(
+                "sync-nothing-to-do", $"{_service.Name:resource} has the same files on {nodes:nodes}. Nothing was changed."));
             return true;
         }
 
@@ -118,7 +119,11 @@ public sealed class ServiceSync
         var unchanged = new RepeatableSteps(_session, Message.Of("sync-nothing-changed", "no node has got new files"));
         unchanged.Take(Message.Of("sync-step-prepare", "Preparing the nodes"), () =>
         {
-            if (plan.Source is { } source) Peers.One(source, _ => _calls.Tell(source, new FileRequest.Keep(_service.Name, plan.Wanted[source])));
+            if (plan.Source is { } source)
+            {
+                Peers.One(source, _ => _calls.Tell(source, new FileRequest.Keep(_service.Name, plan.Wanted[source])));
+            }
+
             Peers.All(plan.Wanted.Keys, node => _calls.Tell(node, new FileRequest.Prepare(_service.Name, plan.Wanted[node], plan.Source)));
         });
         var first = CommitOf(plan, plan.First, revision) with { Tests = !_session.IsForced, Reloads = plan.Reloads };
@@ -128,7 +133,11 @@ public sealed class ServiceSync
         unchanged.Take(title, () => Peers.One(plan.First, node => _calls.Tell(node, first)));
         var unfinished = new RepeatableSteps(_session, Message.Of(
             "sync-unfinished", $"each node has either all new files or none: run 'mainstay sync {_service.Name:resource}' again"));
-        if (plan.Restarts) unfinished.Take(Message.Of("sync-step-restart", $"Restarting the service on {plan.First:node}"), () => Restart(plan));
+        if (plan.Restarts)
+        {
+            unfinished.Take(Message.Of("sync-step-restart", $"Restarting the service on {plan.First:node}"), () => Restart(plan));
+        }
+
         unfinished.Take(Message.Of("sync-step-copy", "Changing the files of the other nodes"), () =>
         {
             if (_service.Resources.Count > 0) Publish(revision);

@@ -66,7 +66,8 @@ internal sealed class SourceChoice(HostSession session, NodeFiles files, ISetupD
         };
         var commands = nodes.Select(node => $"'{HealthRules.Command("mainstay sync", files.Service.Name, "--from", node)}'");
         return (dialogue.CanAsk ? dialogue.Choose(question) : null) ?? throw CommandFailure.Of(
-            "sync-source-unclear", $"nothing was copied, because it is unclear whose files are right: run {Message.Join(ListStyle.Or, commands):commands}");
+            "sync-source-unclear",
+            $"nothing was copied, because it is unclear whose files are right: run {Message.Join(ListStyle.Or, commands):commands}");
     }
 
     private Message DescribeChoice(string node) => node == files.Service.Home

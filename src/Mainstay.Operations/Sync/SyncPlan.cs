@@ -20,7 +20,8 @@ internal sealed record SyncPlan(NodeFiles Files, IReadOnlyDictionary<string, Fil
     /// <summary>Whether the running service has to be restarted.</summary>
     public bool NeedsRestart => Choice != ReloadChoice.Never && NewToService.Count > 0 && (
         NewToService.Exists(path => FileReceiver.IsOfSystemd(path) && path.Contains(".socket", StringComparison.Ordinal))
-        || Files.Running.Any(unit => Choice == ReloadChoice.Restart || !unit.CanReload || NewToService.Exists(path => NeedsStart(unit, path))));
+        || Files.Running.Any(unit =>
+            Choice == ReloadChoice.Restart || !unit.CanReload || NewToService.Exists(path => NeedsStart(unit, path))));
 
     public bool Restarts => NeedsRestart && Service.IsManaged;
 
@@ -43,16 +44,23 @@ internal sealed record SyncPlan(NodeFiles Files, IReadOnlyDictionary<string, Fil
         foreach (var line in Wanted.Keys.SelectMany(node => text.Of(ChangesOn(node), node, Source))) yield return line;
         if (Restarts)
         {
-            yield return Message.Of("sync-plan-restart", $"Restart the service on {First:node}, which interrupts it. --no-reload leaves that out.");
+            yield return Message.Of(
+                "sync-plan-restart", $"Restart the service on {First:node}, which interrupts it. --no-reload leaves that out.");
         }
 
-        if (Reloads.Count > 0) yield return Message.Of("sync-plan-reload", $"Reload {Message.Join(ListStyle.And, Reloads):units} on {First:node}.");
+        if (Reloads.Count > 0)
+        {
+            yield return Message.Of("sync-plan-reload", $"Reload {Message.Join(ListStyle.And, Reloads):units} on {First:node}.");
+        }
+
         var absent = Service.Nodes.Except(Files.Reports.Keys, StringComparer.Ordinal).ToList();
         if (absent.Count == 0) yield break;
-        yield return Message.Of("sync-plan-absent", $"{Message.Join(ListStyle.And, absent):nodes} cannot take part now, and will catch up.");
+        yield return Message.Of(
+            "sync-plan-absent", $"{Message.Join(ListStyle.And, absent):nodes} cannot take part now, and will catch up.");
     }
 
-    private static bool NeedsStart(RunningUnit unit, string path) => FileReceiver.IsOfSystemd(path) || unit.ReadAtStart.Contains(path);
+    private static bool NeedsStart(RunningUnit unit, string path) =>
+        FileReceiver.IsOfSystemd(path) || unit.ReadAtStart.Contains(path, StringComparer.Ordinal);
 
     private List<string> FindNew(string home)
     {

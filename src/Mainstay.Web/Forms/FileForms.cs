@@ -1,6 +1,6 @@
 namespace Mainstay.Web.Forms;
 
-/// <summary>The forms for the files and the data of a service. The command itself finds the differences, and shows them as its plan.</summary>
+/// <summary>The forms for the files and the data of a service. The command finds the differences, and shows them.</summary>
 public sealed class FileForms(Words words, ClusterView state) : FormKit(words, state)
 {
     /// <summary>The services that have files: the groups and primitives with a unit of systemd, unless they are cloned.</summary>
@@ -89,7 +89,8 @@ public sealed class FileForms(Words words, ClusterView state) : FormKit(words, s
         return values.Flag("test") == false ? step.With("force") : step;
     }
 
-    private FormField Paths(string name, string label) => new(name, label, Help: T("One absolute path on each line."), Kind: FieldKind.Lines);
+    private FormField Paths(string name, string label) =>
+        new(name, label, Help: T("One absolute path on each line."), Kind: FieldKind.Lines);
 
     private string NameOfAct(string act) => act == "copy" ? T("copy the changed files") : T("undo the last sync");
 

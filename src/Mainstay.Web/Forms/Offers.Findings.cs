@@ -125,7 +125,8 @@ public sealed partial class Offers
         { Code: "files-unknown", Node: null } =>
             Form(T("Name its files"), finding.Resource, ApiScopes.Hosts, Files.Sync(finding.Resource, asksForPaths: true)),
         { Code: "files-unknown" } => SyncFiles(finding.Resource),
-        { Code: "local-data" } => Form(T("Allow local data"), finding.Resource, ApiScopes.Configure, Files.AllowLocalData(finding.Resource)),
+        { Code: "local-data" } =>
+            Form(T("Allow local data"), finding.Resource, ApiScopes.Configure, Files.AllowLocalData(finding.Resource)),
         { Code: "service-unwatched" } when finding.Command?.Split(' ') is ["mainstay", "protect", var unit] => Form(
             T("Protect the service"),
             finding.Resource,

@@ -38,13 +38,15 @@ public sealed class SshInvitationTests : ISetupDialogue
         Assert.Equal(expected, output);
         Assert.Equal(codes, string.Join(' ', _reports.Select(report => report.Code)));
         Assert.All(_calls, call => Assert.DoesNotContain(Password, call.Shell + call.Script));
-        Assert.All(_calls.Where(call => call.Shell.StartsWith("ssh")), call => Assert.Contains("BatchMode=yes", call.Shell));
+        Assert.All(
+            _calls.Where(call => call.Shell.StartsWith("ssh", StringComparison.Ordinal)),
+            call => Assert.Contains("BatchMode=yes", call.Shell));
     }
 
     private HostProgram Run(string shell, string script, string input)
     {
         _calls.Add((shell, script));
-        if (!shell.StartsWith("runuser -u ann")) return new(255, "", "Permission denied (publickey,password).");
+        if (!shell.StartsWith("runuser -u ann", StringComparison.Ordinal)) return new(255, "", "Permission denied (publickey,password).");
         if (!script.Contains("sudo -S")) return new(1, "mainstay-login:ann\n", "sudo: a password is required");
         return input == $"{Password}\n" ? new(0, "invitation", "") : new(1, "mainstay-login:ann\n", "Sorry, try again.");
     }

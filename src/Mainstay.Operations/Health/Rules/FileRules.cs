@@ -15,7 +15,8 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
     private Dictionary<string, FileService> Services => field ??=
         FileService.AllOf(cluster).Where(service => service.Nodes.Count > 1).ToDictionary(service => service.Name, StringComparer.Ordinal);
 
-    private ILookup<string, SurveyedFiles> Surveyed => field ??= (survey?.Files ?? []).ToLookup(files => files.Service, StringComparer.Ordinal);
+    private ILookup<string, SurveyedFiles> Surveyed => field ??=
+        (survey?.Files ?? []).ToLookup(files => files.Service, StringComparer.Ordinal);
 
     public static Message WhoIsNewer(NewerSide newer, string model, string other) => newer switch
     {
@@ -35,7 +36,8 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
         if (survey?.Situation != cluster.Situation || Services.GetValueOrDefault(service) is not { Home: not null } known) return [];
         if (Surveyed[service].FirstOrDefault() is not { } files)
         {
-            return [Fact(FactKind.Files, Missing, service, Message.Of("fact-files-unchecked", $"The files of {service:resource} were not compared."))];
+            var summary = Message.Of("fact-files-unchecked", $"The files of {service:resource} were not compared.");
+            return [Fact(FactKind.Files, Missing, service, summary)];
         }
 
         if (files.Failure is not null) return [Fact(FactKind.Files, Missing, service, DescribeFailure(files, files.Home, files.Failure))];
@@ -82,7 +84,9 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
             Node = standby.Node,
             Resource = files.Service,
             Subject = standby.Signature,
-            Evidence = isEdited ? [Message.Of("health-files-reverse", $"If the files of {standby.Node:node} are right, run '{reverse:command}'.")] : [],
+            Evidence = isEdited
+                ? [Message.Of("health-files-reverse", $"If the files of {standby.Node:node} are right, run '{reverse:command}'.")]
+                : [],
             Command = HealthRules.Command("mainstay sync", isEdited ? [files.Service, "--from", files.Home] : [files.Service]),
         };
     }
@@ -127,7 +131,11 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
         if (files.LocalData.Count > 0 && !Services[files.Service].Choices.AcceptsLocalData) yield return OfLocalData(files);
         foreach (var standby in files.Standbys.Where(standby => cluster.Members.Exists(node => node.Name == standby.Node)))
         {
-            if (standby.Failure is { } reason && IsNews(standby.Node, standby.IsOfOtherRelease)) yield return OfFailure(files, standby.Node, reason);
+            if (standby.Failure is { } reason && IsNews(standby.Node, standby.IsOfOtherRelease))
+            {
+                yield return OfFailure(files, standby.Node, reason);
+            }
+
             if (standby.Count > 0) yield return OfDifference(files, standby);
             foreach (var problem in standby.Problems) yield return OfProblem(files, standby.Node, problem);
         }
@@ -142,13 +150,15 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
 
     private VerdictFact Unless(HealthFinding finding, FactKind kind, FactState state) => cluster.Acceptances.Find(finding) is null
         ? Fact(kind, state, finding.Resource!, finding.Summary)
-        : Fact(kind, Holds, finding.Resource!, Message.Of("fact-accepted", $"An administrator has accepted this: {finding.Summary:finding}"));
+        : Fact(kind, Holds, finding.Resource!, Message.Of(
+            "fact-accepted", $"An administrator has accepted this: {finding.Summary:finding}"));
 
     private VerdictFact OfData(SurveyedFiles files, FileService service)
     {
         if (files.LocalData.Count == 0)
         {
-            var none = Message.Of("fact-no-local-data", $"No data of {files.Service:resource} was found on the own disks of {files.Home:node}.");
+            var none = Message.Of(
+                "fact-no-local-data", $"No data of {files.Service:resource} was found on the own disks of {files.Home:node}.");
             return Fact(FactKind.Data, Holds, files.Service, none);
         }
 

@@ -30,7 +30,8 @@ public static class HealthRules
         var databases = cluster.Databases.Select(facts => facts.View()).ToList();
         var blockers = new ClusterBlockers(cluster, partition);
         var files = new FileRules(cluster, survey);
-        var verdicts = new ServiceVerdicts(cluster, new VerdictInputs(survey, fencing.Nodes, readiness, databases, blockers) { Files = files });
+        var inputs = new VerdictInputs(survey, fencing.Nodes, readiness, databases, blockers) { Files = files };
+        var verdicts = new ServiceVerdicts(cluster, inputs);
         List<HealthFinding> findings =
         [
             .. partition.Find(),

@@ -1,5 +1,4 @@
 using Mainstay.Api;
-using Mainstay.Configuration.Edits;
 using Mainstay.Operations.Failover;
 using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Health.Readiness.Probes;
@@ -160,7 +159,8 @@ internal sealed class WatchFacts(ClusterFacts cluster, HealthSurvey? survey)
             return (Unwatched, Message.Of("fact-unit-processes", $"{unit:unit} would stay active after a crash of its processes."));
         }
 
-        var hasWorkers = missed.Count == 0 && workers.Concat(ProtectedUnits.HeldBy(definition)).Intersect(watched).Any();
+        var hasWorkers = missed.Count == 0
+            && workers.Concat(ProtectedUnits.HeldBy(definition)).Intersect(watched, StringComparer.Ordinal).Any();
         var hasCheck = group.Name == "group" && group.Elements().Any(AddressChecks.IsCheck);
         if (!watchesProcesses && !hasWorkers && !hasCheck) return null;
         return (Holds, Message.Of("fact-unit-covered", $"The cluster would notice a crash of the processes behind {unit:unit}."));

@@ -1,6 +1,8 @@
 namespace Mainstay.Operations.ServiceFiles.Host;
 
-/// <summary>Brings paths of this host into a wanted state, whatever they are now. Each file is replaced whole, and no link is followed.</summary>
+/// <summary>
+/// Brings paths of this host into a wanted state, whatever they are now. Each file is replaced whole, and no link is followed.
+/// </summary>
 internal sealed class EntryWriter(BlobStore blobs, RightsCodec rights)
 {
     /// <summary>The name of a file until it is complete. Its dot keeps servers from loading it.</summary>

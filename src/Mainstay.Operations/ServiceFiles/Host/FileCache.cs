@@ -114,7 +114,8 @@ internal sealed class FileCache
         if (status.IsLink)
         {
             var target = new FileInfo(place.Name).LinkTarget ?? throw new IOException($"{path} has just changed");
-            return new FileNote("", new FileEntry(path, EntryKind.Link, _rights.Describe(status), target) { Modified = modified }, [], false);
+            var link = new FileEntry(path, EntryKind.Link, _rights.Describe(status), target) { Modified = modified };
+            return new FileNote("", link, [], IsScript: false);
         }
 
         using var handle = place.Open();

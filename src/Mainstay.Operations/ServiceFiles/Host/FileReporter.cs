@@ -38,7 +38,8 @@ internal sealed class FileReporter(FileStore store, FileCache cache)
         var known = new FileScope(state.Noted?.List ?? FileList.Empty);
         var agreed = agreement.Paths.ToHashSet(StringComparer.Ordinal);
         var old = Within(snapshot.List, state.Noted);
-        var changes = FileChange.Between(old, snapshot.Entries).FindAll(change => agreed.Contains(change.Path) || !known.Covers(change.Path));
+        var changes = FileChange.Between(old, snapshot.Entries)
+            .FindAll(change => agreed.Contains(change.Path) || !known.Covers(change.Path));
         var files = changes.Select(change => change.After).Where(entry => entry is { Kind: EntryKind.File, Size: <= NotedBytesMax });
         foreach (var file in files) store.Blobs.Keep(file!);
         store.Write(state with { Noted = snapshot with { Entries = FileChange.Apply(old, changes) } });

@@ -33,7 +33,8 @@ internal sealed class FileTransaction(FileStore store, FileCache cache)
 
         var changes = ChangesOf(present, wanted);
         var changed = changes.ToDictionary(change => change.Path, change => change.After, StringComparer.Ordinal);
-        var models = wanted.Parents.Where(parent => parent.Kind == EntryKind.Folder).ToLookup(parent => parent.Path, StringComparer.Ordinal);
+        var models = wanted.Parents.Where(parent => parent.Kind == EntryKind.Folder)
+            .ToLookup(parent => parent.Path, StringComparer.Ordinal);
         var written = changes.Where(change => change.After is not null).Select(change => change.Path).ToList();
         foreach (var folder in written.SelectMany(path => ServicePaths.SelfAndParents(path).Skip(1)).Distinct(StringComparer.Ordinal))
         {
@@ -57,7 +58,8 @@ internal sealed class FileTransaction(FileStore store, FileCache cache)
     public static List<FileChange> ChangesOf(FileSnapshot present, FileSnapshot wanted)
     {
         var data = wanted.List.Data.Select(place => place.Path).ToHashSet(StringComparer.Ordinal);
-        return FileChange.Between(present.Entries, wanted.Entries).FindAll(change => change.After is not null || !data.Contains(change.Path));
+        return FileChange.Between(present.Entries, wanted.Entries)
+            .FindAll(change => change.After is not null || !data.Contains(change.Path));
     }
 
     /// <summary>Makes the changes. They stay only if the check returns.</summary>
@@ -110,7 +112,8 @@ internal sealed class FileTransaction(FileStore store, FileCache cache)
     // With all contents, this node can serve one that has missed the sync, and can undo a later edit of its own.
     private void KeepUnchanged(FileSnapshot snapshot)
     {
-        foreach (var file in snapshot.Entries.Where(entry => entry.Kind == EntryKind.File && !store.Blobs.Has(entry))) store.Blobs.Keep(file);
+        var missing = snapshot.Entries.Where(entry => entry.Kind == EntryKind.File && !store.Blobs.Has(entry));
+        foreach (var file in missing) store.Blobs.Keep(file);
     }
 
     private void Write(IReadOnlyList<FileChange> changes)

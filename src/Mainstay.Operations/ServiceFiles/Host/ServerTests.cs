@@ -9,7 +9,8 @@ internal static class ServerTests
     private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(1);
 
     // Many units run their server's test before a start or a reload.
-    private static readonly string[] s_testWords = ["-t", "-tt", "--test", "--test-config", "--check", "configtest", "checkconfig", "validate"];
+    private static readonly string[] s_testWords =
+        ["-t", "-tt", "--test", "--test-config", "--check", "configtest", "checkconfig", "validate"];
 
     // These units do not. Each test takes the main file as its last word, after the option if there is one.
     private static readonly Dictionary<string, (string[] Command, string? FileOption)> s_separateTests = new(StringComparer.Ordinal)
@@ -67,7 +68,8 @@ internal static class ServerTests
         tests.AddRange(
             from line in definition.All("ExecStartPre").Concat(definition.All("ExecReload"))
             let words = Words(line)
-            where !line.StartsWith('-') && words.Count > 1 && programs.Contains(words[0]) && words.Intersect(s_testWords).Any()
+            where !line.StartsWith('-') && words.Count > 1 && programs.Contains(words[0])
+                && words.Intersect(s_testWords, StringComparer.Ordinal).Any()
             select new ServerTest(words, line.StartsWith('+') || definition.IsOn("PermissionsStartOnly")));
         return tests.Count > 0 ? tests : [.. SeparateTests(unit, starts)];
 
@@ -80,8 +82,10 @@ internal static class ServerTests
         var commands = running.Concat(starts).Append([unit.Stem]).Where(words => words.Count > 0);
         foreach (var words in commands.DistinctBy(words => Path.GetFileName(words[0]), StringComparer.Ordinal))
         {
-            if (!s_separateTests.TryGetValue(Path.GetFileName(words[0]), out var test) || HostProgram.Find(test.Command[0]) is null) continue;
-            var file = words.Skip(1).Select(word => word.Split('=')[^1]).FirstOrDefault(word => word.EndsWith(".conf", StringComparison.Ordinal));
+            if (!s_separateTests.TryGetValue(Path.GetFileName(words[0]), out var test)) continue;
+            if (HostProgram.Find(test.Command[0]) is null) continue;
+            var file = words.Skip(1).Select(word => word.Split('=')[^1])
+                .FirstOrDefault(word => word.EndsWith(".conf", StringComparison.Ordinal));
             string?[] choice = file is ['/', ..] && File.Exists(file) ? [test.FileOption, file] : [];
             yield return new ServerTest([.. test.Command, .. choice.OfType<string>()], NeedsRoot: false);
         }

@@ -24,7 +24,8 @@ internal static partial class ConfigurationText
 {
     private const int NamesMax = 1000;
 
-    private static readonly string[] s_documents = [".html", ".htm", ".css", ".js", ".md", ".txt", ".http", ".svg", ".csv", ".tmpl", ".tpl"];
+    private static readonly string[] s_documents =
+        [".html", ".htm", ".css", ".js", ".md", ".txt", ".http", ".svg", ".csv", ".tmpl", ".tpl"];
     private static readonly string[] s_scripts = [".sh", ".py", ".pl", ".rb"];
     private static readonly string[] s_directives = ["#!", "#include", "#tryinclude", "#define", "#exec"];
     private static readonly string[] s_contentKeys = ["root", "documentroot", "server.document-root", "alias", "scriptalias", "tftp-root"];
@@ -113,7 +114,10 @@ internal static partial class ConfigurationText
         {
             if (line[index] == quote) quote = null;
             else if (quote is null && line[index] is '"' or '\'') quote = line[index];
-            else if (quote is null && line.AsSpan(index) is [' ' or '\t', '#', ' ', ..] or [' ' or '\t', '/', '/', ' ', ..]) return line[..index];
+            else if (quote is null && line.AsSpan(index) is [' ' or '\t', '#', ' ', ..] or [' ' or '\t', '/', '/', ' ', ..])
+            {
+                return line[..index];
+            }
         }
 
         return line;
@@ -131,7 +135,8 @@ internal static partial class ConfigurationText
         foreach (var match in AbsolutePath.Matches(text).AsEnumerable())
         {
             var path = match.Groups["pattern"].Success ? match.Value[..match.Value.LastIndexOf('/')] : match.Value.TrimEnd('/');
-            var isReadOnlyVolume = text[(match.Index + match.Length)..].Split(' ')[0].Split(':', ',').Contains("ro", StringComparer.Ordinal);
+            var isReadOnlyVolume = text[(match.Index + match.Length)..].Split(' ')[0].Split(':', ',')
+                .Contains("ro", StringComparer.Ordinal);
             if (path.Length > 0) yield return new NamedPath(path, isReadOnlyVolume ? PathUse.Content : UseOf(key));
         }
 

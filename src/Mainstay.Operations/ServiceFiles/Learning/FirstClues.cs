@@ -20,7 +20,8 @@ internal sealed class FirstClues(IReadOnlyList<UnitReading> units, ServiceProces
     /// <summary>The packages of the units and of their servers. An interpreter or a tool has no unit of its own.</summary>
     public IReadOnlyList<string> Family => field ??= FindFamily();
 
-    public IEnumerable<PathClue> All() => [.. units.SelectMany(OfUnit), .. OfPackages(), .. OfDefaults(), .. OfAccounts(), .. OfProcesses()];
+    public IEnumerable<PathClue> All() =>
+        [.. units.SelectMany(OfUnit), .. OfPackages(), .. OfDefaults(), .. OfAccounts(), .. OfProcesses()];
 
     private static IEnumerable<PathClue> NamedBy(IEnumerable<string> lines, RootSource source) =>
         ConfigurationText.Names(lines.Select(line => $"command {line}")).Select(name => PathClue.Of(name, source));

@@ -40,7 +40,8 @@ internal sealed class PackageIndex(FileCache cache)
             : HostProgram.Require("rpm", "--query", "--all", "--queryformat", "%{NAME} %{SOURCERPM}\n");
         var sources = listing.Split('\n').Select(line => line.Split(' ')).Where(words => words.Length == 2).ToList();
         var source = sources.Find(words => words[0] == package)?[1];
-        return cache.Remember($"family {package}", [.. sources.Where(words => words[1] == source).Select(words => words[0]).Distinct()]);
+        var family = sources.Where(words => words[1] == source).Select(words => words[0]);
+        return cache.Remember($"family {package}", [.. family.Distinct(StringComparer.Ordinal)]);
     }
 
     /// <summary>The units of some packages, and their paths outside /usr.</summary>

@@ -50,7 +50,8 @@ internal static class SyncCommands
     public static FileChoices ReadChoices(PcsOptions options)
     {
         List<string> Paths(string name) =>
-            [.. options.Given.Where(option => option.Key == name).Select(option => option.Value.TrimEnd('/')).Distinct(StringComparer.Ordinal)];
+            [.. options.Given.Where(option => option.Key == name).Select(option => option.Value.TrimEnd('/'))
+                .Distinct(StringComparer.Ordinal)];
         return new FileChoices
         {
             Added = Paths("file"),
