@@ -3,7 +3,6 @@ using Mainstay.Agents;
 using Mainstay.Hosts.Setup;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Resources;
-using EffectiveResource = Mainstay.Cib.EffectiveResource;
 using ProtectedUnits = Mainstay.Cib.ProtectedUnits;
 
 namespace Mainstay.Operations.Protection;
@@ -95,9 +94,10 @@ internal sealed partial class ServiceGroup(OperationContext context, XDocument o
         Unpin();
         Exclude(wish);
         if (!isNew) return this;
+        ResourceEdits.SetMeta(this, Element!, ServiceDefaults.MissingIn(Cib));
 
-        // The address keeps its own failure-timeout, which an edit like an administrator's would warn of.
-        foreach (var (setting, value) in ServiceDefaults.MissingIn(Cib)) SetOwn(Element!, EffectiveResource.MetaSet, setting, value);
+        // The address is meant to keep its own failure-timeout, so no check may warn that it overrides the group's.
+        Element!.RemoveAnnotations<ValueWish>();
         Limit(wish.Nodes);
         return this;
     }
