@@ -33,7 +33,7 @@ LIGHTTPD = Service(
     configure=write("/etc/lighttpd/conf-available/50-shop.conf", 'server.tag = "amber"') + "lighty-enable-mod shop",
     change=replace_setting("/etc/lighttpd/conf-available/50-shop.conf"),
     client=f"{CURL} http://$ADDRESS/",
-    doubtful_state=["/var/cache/lighttpd", "/var/www"])
+    doubtful_state=["/var/www"])
 
 
 def _issue_certificate(name: str) -> str:

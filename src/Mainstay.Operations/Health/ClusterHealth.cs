@@ -82,7 +82,11 @@ public static class ClusterHealth
         var hosts = Inspect(context, cluster, devices);
         var files = new FileSurvey(context);
         var reachable = hosts.Where(host => host.Inspection is not null).Select(host => host.Node).ToList();
-        var comparing = Task.Run(() => cluster.IsLimitedByAcls ? [] : files.Run(cluster, reachable));
+        var online = cluster.Members.ConvertAll(node => node.Name);
+
+        // The facts fill their caches as they are read, so only this thread may use them.
+        var services = cluster.IsLimitedByAcls ? [] : FileService.AllOf(cluster);
+        var comparing = Task.Run(() => files.Run(services, online, reachable));
         var readiness = ReadinessSurvey.Of(context, cluster, includesHosts: true).Run(cluster, hosts);
 
         // A service that has moved meanwhile looks like a second copy, and seems to hold its own port.

@@ -32,6 +32,16 @@ internal sealed class FileComparison(FileReport model, FileReport other)
     /// <summary>The differing paths that were edited on the other node.</summary>
     public List<string> OtherEdits => EditsOf(other);
 
+    /// <summary>What the other node lacks, and no sync can give it.</summary>
+    public List<Message> Problems =>
+    [
+        .. other.Lacking.Except(model.Lacking).Select(file => Message.Of(
+            "files-package-missing", $"it lacks {file.Path:path}: install the package {file.Package:package} there")),
+        .. model.OwnFiles.Except(other.OwnFiles, StringComparer.Ordinal)
+            .Select(path => Message.Of("ready-path-missing", $"{path:path} does not exist")),
+        .. other.DataProblems,
+    ];
+
     public NewerSide Newer => (ModelEdits.Count > 0 || IsAhead(model, other), OtherEdits.Count > 0 || IsAhead(other, model)) switch
     {
         _ when RealChanges.Count == 0 => NewerSide.Neither,

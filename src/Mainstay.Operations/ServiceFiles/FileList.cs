@@ -38,6 +38,9 @@ public sealed record FileRoot(string Path, RootSource Source);
 /// <summary>A folder or a file with data. A folder must exist on all nodes, but its content is never compared or copied.</summary>
 public sealed record DataPlace(string Path, DataEvidence Evidence);
 
+/// <summary>A program, a module or another file of a package that a service uses. It must exist on all nodes, and is never copied.</summary>
+public sealed record PackagedFile(string Path, string Package);
+
 /// <summary>The paths that make up a service. Where one lies below another, the longer path decides.</summary>
 /// <param name="Roots">What must be equal on all nodes.</param>
 /// <param name="Data">Where the service keeps data on the node's own disks.</param>
@@ -52,6 +55,9 @@ public sealed record FileList(IReadOnlyList<FileRoot> Roots, IReadOnlyList<DataP
 
     /// <summary>The list of a service about which nothing is known.</summary>
     public static FileList Empty { get; } = new([], [], []);
+
+    /// <summary>What the service uses of packages.</summary>
+    public IReadOnlyList<PackagedFile> Packaged { get; set; } = [];
 
     /// <summary>The outermost places that hold data, or probably do.</summary>
     internal List<DataPlace> LocalData()
@@ -73,6 +79,9 @@ public sealed record FileList(IReadOnlyList<FileRoot> Roots, IReadOnlyList<DataP
         return new FileList(
             [.. Roots, .. other.Roots.Where(root => scope.RoleOf(root.Path) == PathRole.Outside)],
             [.. Data, .. other.Data.Where(place => scope.RoleOf(place.Path) == PathRole.Outside)],
-            [.. Excluded.Union(other.Excluded, StringComparer.Ordinal)]);
+            [.. Excluded.Union(other.Excluded, StringComparer.Ordinal)])
+        {
+            Packaged = [.. Packaged.Union(other.Packaged)],
+        };
     }
 }

@@ -39,6 +39,9 @@ public sealed record FileReport(FileSnapshot Snapshot, FileRevision? Revision, I
     /// <summary>Why the service could not write to its data folders.</summary>
     public IReadOnlyList<Message> DataProblems { get; set; } = [];
 
+    /// <summary>The files of packages that the list has, and this node lacks. There is one for each package.</summary>
+    public IReadOnlyList<PackagedFile> Lacking { get; set; } = [];
+
     /// <summary>The units that run. Only the node that has learnt the list says that.</summary>
     public IReadOnlyList<RunningUnit> Running { get; set; } = [];
 

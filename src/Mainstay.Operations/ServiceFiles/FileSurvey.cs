@@ -1,4 +1,3 @@
-using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Hosts;
@@ -56,11 +55,12 @@ internal sealed class FileSurvey(OperationContext context)
         && _scopes.TryGetValue(id, out var scope)
         && (scope.Covers(subject) || scope.Covers($"/etc/systemd/system/{subject}"));
 
-    /// <param name="cluster">The running cluster.</param>
+    /// <param name="all">The services of the cluster.</param>
+    /// <param name="online">Its members.</param>
     /// <param name="reachable">The members whose node agents answer.</param>
-    public List<SurveyedFiles> Run(ClusterFacts cluster, IReadOnlyList<string> reachable)
+    public List<SurveyedFiles> Run(List<FileService> all, List<string> online, IReadOnlyList<string> reachable)
     {
-        var services = FileService.AllOf(cluster).FindAll(service => service is { Home: not null, Nodes.Count: > 1 });
+        var services = all.FindAll(service => service is { Home: not null, Nodes.Count: > 1 });
         if (services.Count == 0) return [];
         using var session = new HostSession(context, new HostOptions { RequestTimeout = s_limit });
         var calls = new ServiceFileCalls(session);
@@ -76,7 +76,6 @@ internal sealed class FileSurvey(OperationContext context)
             select (node, new FileQuestion(service.Subject, list)));
         var agreements = services.SelectMany(Agreements).ToLookup(entry => entry.Node, entry => entry.Agreement, StringComparer.Ordinal);
         Peers.Each(agreements.Select(node => node.Key), node => calls.Tell(node, new FileRequest.Note([.. agreements[node]])));
-        var online = cluster.Members.ConvertAll(node => node.Name);
         return services.ConvertAll(service => Summarize(service, online));
     }
 
@@ -110,11 +109,9 @@ internal sealed class FileSurvey(OperationContext context)
         var comparison = new FileComparison(model, report);
         var paths = comparison.RealChanges.ConvertAll(change => change.Path);
         var signature = paths is [var only] ? only : HostInspector.DigestOf(string.Join('\0', paths))[..8];
-        var missing = model.OwnFiles.Except(report.OwnFiles, StringComparer.Ordinal)
-            .Select(path => Message.Of("ready-path-missing", $"{path:path} does not exist"));
         return new StandbyFiles(answer.Name, [.. paths.Take(PathsMax)], paths.Count, signature, comparison.Newer)
         {
-            Problems = [.. missing, .. report.DataProblems],
+            Problems = comparison.Problems,
         };
     }
 

@@ -73,6 +73,9 @@ internal static class ServicePaths
     public static bool IsLeftover(string path) => (path.EndsWith('~') || s_leftovers.Contains(Path.GetExtension(path)))
         && Path.GetDirectoryName(path)?.EndsWith("-enabled", StringComparison.Ordinal) != true;
 
+    /// <summary>Whether a path has a version such as 3.11 or so.6 in it.</summary>
+    public static bool HasVersion(string path) => path.Split('.').Skip(1).Any(part => part is [>= '0' and <= '9', ..]);
+
     public static bool HasSettingsName(string path) => s_settings.Contains(Path.GetExtension(path));
 
     public static bool HasCredentialsName(string path) => s_credentials.Contains(Path.GetExtension(path));

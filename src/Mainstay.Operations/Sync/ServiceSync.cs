@@ -60,6 +60,7 @@ public sealed class ServiceSync
         var files = new NodeFiles(_session, _service, _online, _online.Contains(_wish.From, StringComparer.Ordinal) ? _wish.From : null);
         foreach (var failure in files.Failures) _session.Emit(Report.Warning("sync-node-silent", $"{failure.Problem:problem}"));
         var plan = _wish.IsRollback ? PlanRollback(files) : PlanCopy(files);
+        WarnOfProblems(files, plan.Source ?? files.Model);
         var changesList = _service.Resources.Count > 0 && !StoredChoices().IsSameAs(_service.Choices);
         if (plan.IsEmpty && !changesList)
         {
@@ -77,6 +78,15 @@ public sealed class ServiceSync
         if (!_dialogue.Approve([.. list, .. plan.Describe(new DifferenceText(_session, files))], verdict)) return false;
         Apply(plan);
         return true;
+    }
+
+    private void WarnOfProblems(NodeFiles files, string model)
+    {
+        var problems = files.Reports.Keys.SelectMany(node => files.Compare(model, node).Problems, (node, problem) => (node, problem));
+        foreach (var (node, problem) in problems)
+        {
+            _session.Emit(Report.Warning("sync-node-unfit", $"the sync does not make {node:node} ready: {problem:reason}"));
+        }
     }
 
     private FileChoices StoredChoices() => FileChoices.Of(CibTree.FindResource(CibSource.Of(_context).Read(), _service.Name));

@@ -49,6 +49,17 @@ public sealed class FileLearnerTests : IDisposable
     [InlineData("proxy_pass http://backend/var/lib")]
     public void A_url_is_no_path(string line) => Assert.DoesNotContain(ConfigurationText.Names([line]), name => name.Path.StartsWith('/'));
 
+    [Theory]
+    [InlineData("#!/bin/sh", "total=$(cat orders | jq .sum) && exec report-tool --all", "cat jq report-tool")]
+    [InlineData("#!/usr/bin/env bash", "if grep -q x y; then gzip y; fi", "grep gzip")]
+    [InlineData("#!/usr/bin/python3", "import json", "")]
+    public void The_commands_of_a_shell_script_are_looked_for(string first, string line, string commands)
+    {
+        var paths = ConfigurationText.CommandsOf([first, line]).Select(name => name.Path);
+
+        Assert.Equal(commands, string.Join(' ', paths.Select(Path.GetFileName).Distinct()));
+    }
+
     [Fact]
     public void Includes_keys_and_the_links_to_them_are_followed()
     {

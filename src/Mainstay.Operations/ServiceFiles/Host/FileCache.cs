@@ -104,6 +104,7 @@ internal sealed class FileCache
         var hasKey = text.Contains("-----BEGIN ", StringComparison.Ordinal);
         var readable = statements.Select(line => Encoding.UTF8.GetString(Encoding.Latin1.GetBytes(line)));
         var names = ConfigurationText.Names(hasKey ? readable.Where(line => line.AsSpan().ContainsAny(' ', '\t')) : readable);
+        names.AddRange(ConfigurationText.CommandsOf(statements));
         return new FileNote("", entry with { Meaning = meaning }, names, ConfigurationText.IsScript(entry.Path, text));
     }
 

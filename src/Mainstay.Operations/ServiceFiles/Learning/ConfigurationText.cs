@@ -27,6 +27,8 @@ internal static partial class ConfigurationText
     private static readonly string[] s_documents =
         [".html", ".htm", ".css", ".js", ".md", ".txt", ".http", ".svg", ".csv", ".tmpl", ".tpl"];
     private static readonly string[] s_scripts = [".sh", ".py", ".pl", ".rb"];
+    private static readonly string[] s_programFolders = ["/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin"];
+    private static readonly string[] s_shellWords = ["!", "{", "if", "then", "elif", "else", "fi", "while", "until", "do", "done", "exec"];
     private static readonly string[] s_directives = ["#!", "#include", "#tryinclude", "#define", "#exec"];
     private static readonly string[] s_contentKeys = ["root", "documentroot", "server.document-root", "alias", "scriptalias", "tftp-root"];
     private static readonly string[] s_scratchWords = ["cache", "temp_", "tmp", "coredump", "chroot"];
@@ -46,6 +48,9 @@ internal static partial class ConfigurationText
 
     [GeneratedRegex(@"\A\w[\w./-]*\.[a-zA-Z]\w{1,9}\z", RegexOptions.NonBacktracking)]
     private static partial Regex FileName { get; }
+
+    [GeneratedRegex(@"\A[a-z][\w.+-]*\z", RegexOptions.NonBacktracking)]
+    private static partial Regex CommandName { get; }
 
     /// <summary>Whether a file has settings or commands, in which a comment means nothing.</summary>
     public static bool IsConfiguration(string path, string text)
@@ -87,6 +92,20 @@ internal static partial class ConfigurationText
     [
         .. statements.SelectMany(line => line.Split([";", "{ "], StringSplitOptions.None)).SelectMany(NamesIn).Distinct().Take(NamesMax),
     ];
+
+    /// <summary>The paths at which a shell would look for the commands of its script. Other scripts give none.</summary>
+    public static IEnumerable<NamedPath> CommandsOf(List<string> statements)
+    {
+        var interpreter = statements is [['#', '!', ..] first, ..] ? first.Split(' ') : [];
+        if (!interpreter.Any(word => word.EndsWith("sh", StringComparison.Ordinal))) return [];
+        var commands = statements.SelectMany(line => line.Split([';', '|', '&', '(', ')', '`']));
+        var words = commands.Select(command => command.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries))
+            .Select(parts => Array.Find(parts, part => !s_shellWords.Contains(part, StringComparer.Ordinal)) ?? "")
+            .Where(word => CommandName.IsMatch(word));
+        return from word in words.Distinct(StringComparer.Ordinal).Take(NamesMax)
+               from folder in s_programFolders
+               select new NamedPath($"{folder}/{word}", PathUse.Unknown);
+    }
 
     /// <summary>The files in /etc that a program names, such as the configuration that it reads by default.</summary>
     public static List<NamedPath> NamesInProgram(ReadOnlySpan<byte> program)

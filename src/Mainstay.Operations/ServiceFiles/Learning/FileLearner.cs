@@ -30,6 +30,7 @@ internal sealed class FileLearner(
     private readonly HashSet<string> _bases = new(StringComparer.Ordinal);
     private readonly HashSet<string> _words = new(StringComparer.Ordinal);
     private readonly HashSet<string> _configured = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, string> _packaged = new(StringComparer.Ordinal);
     private List<PathClue> _next = [];
 
     private bool RunsAsRoot => users.Count == 0 || users.Any(user => user.Id == 0);
@@ -54,7 +55,10 @@ internal sealed class FileLearner(
         return new FileList(
             [.. roots.Select(root => new FileRoot(root.Key, root.Value)).OrderBy(root => root.Path, StringComparer.Ordinal)],
             [.. data.Select(place => new DataPlace(place.Key, place.Value)).OrderBy(place => place.Path, StringComparer.Ordinal)],
-            [.. excluded.Order(StringComparer.Ordinal)]);
+            [.. excluded.Order(StringComparer.Ordinal)])
+        {
+            Packaged = [.. _packaged.Select(file => new PackagedFile(file.Key, file.Value))],
+        };
     }
 
     private static bool IsInEtc(string path) => ServicePaths.IsWithinAny(path, "/etc", "/usr/local/etc");
@@ -132,7 +136,14 @@ internal sealed class FileLearner(
         if (ServicePaths.IsByproduct(path)) return false;
         if (found is not { } status) return TakeMissing(clue, path);
         if (clue.Kind == ClueKind.Data) return TakeWritten(path, status);
-        if (IsOfOtherPackage(clue, path)) return false;
+        if (IsOfOtherPackage(clue, path))
+        {
+            // A file with a version in its name has another name on a node that is a step ahead with its updates.
+            var isLasting = !ServicePaths.HasVersion(path) && packages.OwnersOf(path).Count == 1;
+            if (isLasting) _packaged[path] = packages.OwnersOf(path)[0];
+            return false;
+        }
+
         if (IsCompared(path) || IsInEtc(path) || ServicePaths.IsOfDistribution(path)) return TakeSetting(clue, path, status);
         return status.IsFolder ? TakeFolder(clue, path, status) : TakeFile(clue, path, status);
     }
@@ -170,7 +181,8 @@ internal sealed class FileLearner(
         if (clue.Kind == ClueKind.Scratch) return AddData(path, DataEvidence.None);
         if (clue.Kind is ClueKind.PackagedData or ClueKind.Home)
         {
-            var takesUploads = clue.Kind == ClueKind.Home && Directory.EnumerateDirectories(path).Any(IsOfOtherUser);
+            var isPublicHome = clue.Kind == ClueKind.Home && !ServicePaths.IsWithin(path, "/var/lib");
+            var takesUploads = isPublicHome && Directory.EnumerateDirectories(path).Any(IsOfOtherUser);
 
             // A package's tools keep empty files as marks, as a2enmod does.
             var holdsData = FilesIn(path).Any(file => file.Size > 0);
@@ -183,7 +195,10 @@ internal sealed class FileLearner(
 
         // A queue or a share is often empty.
         var isForClients = ServicePaths.IsWithinAny(path, "/var/spool", "/srv");
-        var isInUse = isForClients || IsOfOtherUser(path) || MayWrite(status) || FilesIn(path).Any();
+        var awaitsData = isForClients || IsOfOtherUser(path) || MayWrite(status);
+
+        // BIND keeps zones in /var/cache, so a folder there counts once it has a file.
+        var isInUse = (awaitsData && !ServicePaths.IsWithin(path, "/var/cache")) || FilesIn(path).Any();
         return AddData(path, isInUse ? DataEvidence.Likely : DataEvidence.None);
     }
 

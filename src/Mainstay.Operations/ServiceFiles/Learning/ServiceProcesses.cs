@@ -25,6 +25,9 @@ internal sealed class ServiceProcesses
 
     public HashSet<string> CommandLines { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The plug-ins that the processes have loaded. Ordinary libraries have a version behind their .so.</summary>
+    public HashSet<string> Modules { get; } = new(StringComparer.Ordinal);
+
     /// <summary>The open files, and whether they are open for writing.</summary>
     public Dictionary<string, bool> OpenFiles { get; } = new(StringComparer.Ordinal);
 
@@ -70,7 +73,12 @@ internal sealed class ServiceProcesses
         }
 
         CommandLines.Add(File.ReadAllText($"{folder}/cmdline").Replace('\0', ' '));
-        if (new FileInfo($"{folder}/exe").LinkTarget is { } program) Programs.Add(program.Split(" (deleted)")[0]);
+        if (new FileInfo($"{folder}/exe").LinkTarget is { } program && Programs.Add(program.Split(" (deleted)")[0]))
+        {
+            var modules = File.ReadLines($"{folder}/maps").Where(line => line.EndsWith(".so", StringComparison.Ordinal));
+            Modules.UnionWith(modules.Select(line => line[Math.Max(0, line.IndexOf('/', StringComparison.Ordinal))..]));
+        }
+
         foreach (var link in Directory.EnumerateFileSystemEntries($"{folder}/fd").TakeWhile(_ => _descriptors++ < DescriptorsMax))
         {
             if (new FileInfo(link).LinkTarget is not ['/', ..] path || FileStatus.FindLink(link) is not { } descriptor) continue;
