@@ -38,7 +38,9 @@ public sealed record FileRoot(string Path, RootSource Source);
 /// <summary>A folder or a file with data. A folder must exist on all nodes, but its content is never compared or copied.</summary>
 public sealed record DataPlace(string Path, DataEvidence Evidence);
 
-/// <summary>A program, a module or another file of a package that a service uses. It must exist on all nodes, and is never copied.</summary>
+/// <summary>
+/// A program, a module or another file of a package that a service uses. It must exist on all nodes, and is never copied.
+/// </summary>
 public sealed record PackagedFile(string Path, string Package);
 
 /// <summary>The paths that make up a service. Where one lies below another, the longer path decides.</summary>

@@ -100,7 +100,8 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
         Node = node,
         Resource = files.Service,
         Subject = problem.ValueOf("path"),
-        Command = HealthRules.Command(problem.Code is "ready-path-missing" or "files-package-missing" ? "namei -l" : "df -h", problem.ValueOf("path") ?? "/"),
+        Command = HealthRules.Command(
+            problem.Code is "ready-path-missing" or "files-package-missing" ? "namei -l" : "df -h", problem.ValueOf("path") ?? "/"),
     };
 
     private static HealthFinding OfLocalData(SurveyedFiles files) => new(LocalData, Warning, HealthArea.Service, Message.Of(

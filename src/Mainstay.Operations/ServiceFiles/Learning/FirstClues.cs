@@ -130,7 +130,8 @@ internal sealed class FirstClues(IReadOnlyList<UnitReading> units, ServiceProces
     private IEnumerable<PathClue> OfProcesses() =>
     [
         .. NamedBy(processes.CommandLines, RootSource.Opened),
-        .. processes.Programs.Union(processes.Modules).Select(program => new PathClue(program, RootSource.Opened, ClueKind.Program)),
+        .. processes.Programs.Union(processes.Modules, StringComparer.Ordinal)
+            .Select(program => new PathClue(program, RootSource.Opened, ClueKind.Program)),
         .. from file in processes.OpenFiles
            where file.Value || ServicePaths.IsWithin(file.Key, "/etc")
            select new PathClue(file.Key, RootSource.Opened, file.Value ? ClueKind.Data : ClueKind.Mention),
