@@ -23,7 +23,8 @@ internal sealed class FileReporter(FileStore store, FileCache cache)
         {
             OwnFiles = [.. question.Subject.PerNode.Where(Path.Exists)],
             DataProblems = [.. snapshot.List.LocalData().Select(place => ProblemOf(place.Path)).OfType<Message>()],
-            Lacking = [.. snapshot.List.Packaged.Where(file => !Path.Exists(file.Path)).DistinctBy(file => file.Package, StringComparer.Ordinal)],
+            Lacking = [.. snapshot.List.Packaged.Where(file => !Path.Exists(file.Path))
+                .DistinctBy(file => file.Package, StringComparer.Ordinal)],
             Running = [.. units.Where(HasLastingProcess).Select(AsRunning)],
             ReadCount = cache.ReadCount,
         };
