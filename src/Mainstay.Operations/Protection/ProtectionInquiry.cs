@@ -61,6 +61,9 @@ internal sealed class ProtectionInquiry(HostSession session, ClusterFacts cluste
         }
 
         if (!IsOnline(source)) throw new CommandFailure(UnknownObject.Node(source, nodes).Reports);
+
+        // What speaks against the service on its own node must end the command before a file changes.
+        if (present is null) Plan(given with { Nodes = [source], From = source });
         var syncWish = new SyncWish { From = source, Reload = ReloadChoice.Never };
         return new ServiceSync(session, service, cluster.Members.ConvertAll(node => node.Name), syncWish, dialogue);
     }

@@ -1,5 +1,7 @@
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Local;
+using Mainstay.Operations.Resources;
 using Mainstay.Operations.ServiceFiles.Host;
 
 namespace Mainstay.Operations.ServiceFiles;
@@ -29,17 +31,31 @@ public sealed class CatchUp(HostSession session)
         var online = cluster.Members.ConvertAll(node => node.Name);
         var wanted = services.Where(service => service.RevisionId is not null && service.Nodes.Contains(own, StringComparer.Ordinal));
         var others = online.FindAll(node => node != own);
-        var answers = wanted.Select(service =>
-            Peers.Try(service.Name, _ => Run(service, [.. service.Nodes.Intersect(others, StringComparer.Ordinal)])));
+        var answers = wanted.Select(service => Peers.Try(service.Name, _ =>
+        {
+            var hasCaughtUp = Run(service, [.. service.Nodes.Intersect(others, StringComparer.Ordinal)]);
+            ClearMark(service, own!);
+            return hasCaughtUp;
+        }));
         Peers.Require([.. answers]);
     }
+
+    private void ClearMark(FileService service, string node) => CibSource.Of(session.Context).Rewrite(cib =>
+    {
+        var draft = new ResourceDraft(session.Context, cib);
+        BehindMarks.Clear(draft, service.Name, node);
+        return draft.Cib;
+    });
 
     private bool Run(FileService service, List<string> others)
     {
         Recover(service.Name);
         var own = _host.StoreOf(service.Name).Read().Synced?.Revision;
         if (own is not null && own.Ancestors.Append(own.Id).Contains(service.RevisionId, StringComparer.Ordinal)) return false;
-        var (source, synced) = FindHolder(service, others);
+        var (source, stored) = FindHolder(service, others);
+
+        // The service may have got a shared disk, or a file of each node, since that sync.
+        var synced = stored with { Snapshot = stored.Snapshot.Without([.. service.Choices.PerNode, .. service.Mounts]) };
         var report = _host.Look(new FileQuestion(service.Subject, synced.Snapshot.List));
         var changes = FileTransaction.ChangesOf(report.Snapshot, synced.Snapshot).FindAll(change => change.IsReal);
         var hasEdits = changes.Select(change => change.Path).Intersect(report.Edited ?? [], StringComparer.Ordinal).Any();

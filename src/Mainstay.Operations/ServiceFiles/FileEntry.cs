@@ -94,6 +94,14 @@ public sealed record FileChange(string Path, FileEntry? Before, FileEntry? After
 /// <param name="Parents">The folders above them. A node that lacks one creates it like this.</param>
 public sealed record FileSnapshot(FileList List, IReadOnlyList<FileEntry> Entries, IReadOnlyList<FileEntry> Parents)
 {
+    /// <summary>Leaves some more paths alone.</summary>
+    internal FileSnapshot Without(IEnumerable<string> paths)
+    {
+        var list = List.Without(paths);
+        var scope = new FileScope(list);
+        return this with { List = list, Entries = [.. Entries.Where(entry => scope.Covers(entry.Path))] };
+    }
+
     /// <summary>Equal for two snapshots with the same entries.</summary>
     internal string Fingerprint() => Health.Inspection.HostInspector.DigestOf(string.Join(
         '\0',

@@ -74,6 +74,9 @@ public sealed record FileList(IReadOnlyList<FileRoot> Roots, IReadOnlyList<DataP
         ];
     }
 
+    /// <summary>Leaves some more paths alone.</summary>
+    internal FileList Without(IEnumerable<string> paths) => this with { Excluded = [.. Excluded.Union(paths, StringComparer.Ordinal)] };
+
     /// <summary>Adds what another node has learnt, unless this list has decided about that path.</summary>
     internal FileList Union(FileList other)
     {

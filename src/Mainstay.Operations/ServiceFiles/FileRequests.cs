@@ -116,6 +116,9 @@ public abstract record FileRequest
         /// <summary>Whether the node has the new files already. Its earlier ones are then those of its note.</summary>
         public bool IsSource { get; init; }
 
+        /// <summary>Whether the node's present files are of no use. A rollback then gives it those of another node.</summary>
+        public bool DropsEarlierFiles { get; init; }
+
         /// <summary>Whether the server must accept the new files in its own test.</summary>
         public bool Tests { get; init; }
 

@@ -8,7 +8,7 @@ namespace Mainstay.Operations.ServiceFiles;
 /// <param name="Node">The standby.</param>
 /// <param name="Paths">The first few paths with a real difference.</param>
 /// <param name="Count">The number of all those paths.</param>
-/// <param name="Signature">Changes with that set of paths.</param>
+/// <param name="Signature">Changes with each edit of those paths, so that an accepted difference covers no later one.</param>
 /// <param name="Newer">Who has changed them.</param>
 public sealed record StandbyFiles(string Node, IReadOnlyList<string> Paths, int Count, string Signature, NewerSide Newer)
 {
@@ -108,7 +108,11 @@ internal sealed class FileSurvey(OperationContext context)
 
         var comparison = new FileComparison(model, report);
         var paths = comparison.RealChanges.ConvertAll(change => change.Path);
-        var signature = paths is [var only] ? only : HostInspector.DigestOf(string.Join('\0', paths))[..8];
+
+        // A digest of the content would let a reader of the report guess a password.
+        var states = comparison.RealChanges.SelectMany(change => new[] { change.Before, change.After })
+            .Select(entry => $"{entry?.Path} {entry?.Size} {(entry?.Kind == EntryKind.Folder ? 0 : entry?.Modified)} {entry?.Rights}");
+        var signature = HostInspector.DigestOf(string.Join('\0', states))[..8];
         return new StandbyFiles(answer.Name, [.. paths.Take(PathsMax)], paths.Count, signature, comparison.Newer)
         {
             Problems = comparison.Problems,

@@ -23,7 +23,13 @@ public static class NewNodeFiles
             var model = Peers.One(source, _ => calls.Look(source, service.Subject, list: null));
             Peers.One(source, _ => calls.Tell(source, new FileRequest.Keep(service.Name, model.Snapshot)));
             var present = Peers.One(node, _ => calls.Look(node, service.Subject, model.Snapshot.List));
-            var commit = new FileRequest.Commit(service.Subject, model.Snapshot, present.Snapshot.Fingerprint(), model.Revision);
+
+            // Files with a later edit are not those of the last sync.
+            var revision = model.Edited is [_, ..] ? null : model.Revision;
+            var commit = new FileRequest.Commit(service.Subject, model.Snapshot, present.Snapshot.Fingerprint(), revision)
+            {
+                DropsEarlierFiles = true,
+            };
             Peers.One(node, _ => calls.Tell(node, new FileRequest.Prepare(service.Name, model.Snapshot, source)));
             Peers.One(node, _ => calls.Tell(node, commit));
             session.Emit(Report.Info(

@@ -51,6 +51,19 @@ internal sealed class NodeFiles
         Use(List.Union(learnt.Snapshot.List));
     }
 
+    /// <summary>Spares the data that a node keeps within a compared folder, if the source has never had that place.</summary>
+    public void SpareDataOfOthers(string source)
+    {
+        var scope = new FileScope(List);
+        var known = Reports[source].Snapshot.Entries.Select(entry => entry.Path).ToHashSet(StringComparer.Ordinal);
+        var losers = Reports.Keys.Where(node => Compare(source, node).Changes.Exists(change => change.After is null));
+        var places = Peers.All(losers, node => _calls.Look(node, Service.Subject, list: null).Snapshot.List.LocalData())
+            .SelectMany(found => found)
+            .Where(place => scope.RoleOf(place.Path) == PathRole.Compared && !known.Contains(place.Path))
+            .ToList();
+        if (places.Count > 0) Use(List.Without(places.Select(place => place.Path)));
+    }
+
     /// <summary>Asks all nodes again, by another list.</summary>
     public void Use(FileList list)
     {

@@ -80,6 +80,15 @@ public sealed class ServiceSync
         return true;
     }
 
+    /// <summary>The id of the newest sync. One that has failed after its first node is newer than the one in the configuration.</summary>
+    internal static string? LastRevision(IEnumerable<FileReport> reports, string? published)
+    {
+        var later = reports.Select(report => report.Revision).OfType<FileRevision>()
+            .Where(revision => published is null || revision.Ancestors.Contains(published, StringComparer.Ordinal))
+            .ToList();
+        return later.Find(revision => !later.Exists(other => other.Supersedes(revision)))?.Id ?? published;
+    }
+
     private void WarnOfProblems(NodeFiles files, string model)
     {
         var problems = files.Reports.Keys.SelectMany(node => files.Compare(model, node).Problems, (node, problem) => (node, problem));
@@ -95,31 +104,35 @@ public sealed class ServiceSync
     {
         var source = new SourceChoice(_session, files, _dialogue).Choose(_wish.From);
         files.LearnFrom(source);
+        files.SpareDataOfOthers(source);
         var wanted = files.Reports.ToDictionary(pair => pair.Key, _ => files.Reports[source].Snapshot, StringComparer.Ordinal);
-        return new SyncPlan(files, wanted, source, _wish.Reload);
+        return new SyncPlan(files, wanted, source, _wish.Reload) { Holder = source };
     }
 
     private SyncPlan PlanRollback(NodeFiles files)
     {
         var name = _service.Name;
-        var nodes = files.Reports.Keys.Where(node => files.Reports[node].Revision is { } last && last.Id == _service.RevisionId).ToList();
-        if (nodes.Count == 0)
+        var last = LastRevision(files.Reports.Values, _service.RevisionId);
+        var nodes = files.Reports.Keys.Where(node => last is not null && files.Reports[node].Revision?.Id == last).ToList();
+        var undos = nodes.Zip(Peers.All(nodes, node => _calls.Ask<List<FileChange>>(node, new FileRequest.ReadUndo(name))))
+            .Where(pair => pair.Second is not null)
+            .ToDictionary(pair => pair.First, pair => pair.Second!, StringComparer.Ordinal);
+        if (nodes.Where(undos.ContainsKey).OrderBy(node => node != _service.Home).FirstOrDefault() is not { } holder)
         {
             throw CommandFailure.Of("sync-nothing-to-undo", $"no node that is online has taken part in a sync of {name:resource}");
         }
 
-        var synced = Peers.One(nodes[0], node => _calls.Ask<SyncedFiles>(node, new FileRequest.ReadSynced(name))!);
+        var synced = Peers.One(holder, node => _calls.Ask<SyncedFiles>(node, new FileRequest.ReadSynced(name))!);
         files.Use(synced.Snapshot.List.Union(files.List));
-        var wanted = nodes.ToDictionary(node => node, node => Undone(name, node, files.Reports[node].Snapshot), StringComparer.Ordinal);
-        return new SyncPlan(files, wanted, Source: null, _wish.Reload);
-    }
+        var wanted = nodes.ToDictionary(node => node, node => Undone(undos.ContainsKey(node) ? node : holder), StringComparer.Ordinal);
+        return new SyncPlan(files, wanted, Source: null, _wish.Reload) { Holder = undos.Count < nodes.Count ? holder : null };
 
-    /// <summary>The files of a node without its last sync.</summary>
-    private FileSnapshot Undone(string service, string node, FileSnapshot present)
-    {
-        var scope = new FileScope(present.List);
-        var undo = Peers.One(node, _ => _calls.Ask<List<FileChange>>(node, new FileRequest.ReadUndo(service))) ?? [];
-        return present with { Entries = FileChange.Apply(present.Entries, undo.FindAll(change => scope.Covers(change.Path))) };
+        FileSnapshot Undone(string node)
+        {
+            var present = files.Reports[node].Snapshot;
+            var scope = new FileScope(present.List);
+            return present with { Entries = FileChange.Apply(present.Entries, undos[node].FindAll(change => scope.Covers(change.Path))) };
+        }
     }
 
     private void Apply(SyncPlan plan)
@@ -129,12 +142,12 @@ public sealed class ServiceSync
         var unchanged = new RepeatableSteps(_session, Message.Of("sync-nothing-changed", "no node has got new files"));
         unchanged.Take(Message.Of("sync-step-prepare", "Preparing the nodes"), () =>
         {
-            if (plan.Source is { } source)
+            if (plan.Holder is { } holder)
             {
-                Peers.One(source, _ => _calls.Tell(source, new FileRequest.Keep(_service.Name, plan.Wanted[source])));
+                Peers.One(holder, _ => _calls.Tell(holder, new FileRequest.Keep(_service.Name, plan.Wanted[holder])));
             }
 
-            Peers.All(plan.Wanted.Keys, node => _calls.Tell(node, new FileRequest.Prepare(_service.Name, plan.Wanted[node], plan.Source)));
+            Peers.All(plan.Wanted.Keys, node => _calls.Tell(node, new FileRequest.Prepare(_service.Name, plan.Wanted[node], plan.Holder)));
         });
         var first = CommitOf(plan, plan.First, revision) with { Tests = !_session.IsForced, Reloads = plan.Reloads };
         var title = plan.Reloads.Count > 0
@@ -150,7 +163,7 @@ public sealed class ServiceSync
 
         unfinished.Take(Message.Of("sync-step-copy", "Changing the files of the other nodes"), () =>
         {
-            if (_service.Resources.Count > 0) Publish(revision);
+            if (_service.Resources.Count > 0) Publish(plan, revision);
             Peers.All(plan.Wanted.Keys.Where(node => node != plan.First), node => _calls.Tell(node, CommitOf(plan, node, revision)));
         });
         Revision = revision;
@@ -163,10 +176,17 @@ public sealed class ServiceSync
             IsSource = node == plan.Source,
         };
 
-    private void Publish(FileRevision revision) => CibSource.Of(_context).Rewrite(cib =>
+    private void Publish(SyncPlan plan, FileRevision revision) => CibSource.Of(_context).Rewrite(cib =>
     {
         var draft = new ResourceDraft(_context, cib);
-        if (CibTree.FindResource(draft.Cib, _service.Name) is { } resource) _wish.Choices.AddTo(draft, resource, revision);
+        if (CibTree.FindResource(draft.Cib, _service.Name) is not { } resource) return draft.Cib;
+        _wish.Choices.AddTo(draft, resource, revision);
+        foreach (var node in _service.Nodes)
+        {
+            if (plan.Wanted.ContainsKey(node)) BehindMarks.Clear(draft, _service.Name, node);
+            else BehindMarks.Set(draft, _service.Name, node);
+        }
+
         return draft.Cib;
     });
 
@@ -194,7 +214,10 @@ public sealed class ServiceSync
     private void TakeBack(SyncPlan plan)
     {
         var earlier = plan.Files.Reports[plan.First];
-        var commit = new FileRequest.Commit(_service.Subject, earlier.Snapshot, plan.Wanted[plan.First].Fingerprint(), earlier.Revision);
+        var commit = new FileRequest.Commit(_service.Subject, earlier.Snapshot, plan.Wanted[plan.First].Fingerprint(), earlier.Revision)
+        {
+            DropsEarlierFiles = true,
+        };
         Peers.One(plan.First, node => _calls.Tell(node, commit));
     }
 

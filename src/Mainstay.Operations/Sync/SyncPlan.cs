@@ -10,18 +10,23 @@ namespace Mainstay.Operations.Sync;
 /// <param name="Choice">What the administrator allows.</param>
 internal sealed record SyncPlan(NodeFiles Files, IReadOnlyDictionary<string, FileSnapshot> Wanted, string? Source, ReloadChoice Choice)
 {
+    /// <summary>The node from which the others fetch the contents that they lack, or null if each has its own.</summary>
+    public string? Holder { get; init; }
+
     /// <summary>The node that goes first, and whose server tests the files.</summary>
     public string First => Service.Home is { } home && Wanted.ContainsKey(home) ? home : Source ?? Wanted.Keys.First();
 
     /// <summary>Whether nothing would change, not even for a node that is away.</summary>
-    public bool IsEmpty => Wanted.Keys.All(node => ChangesOn(node).Count == 0)
+    public bool IsEmpty => Wanted.Keys.All(node => ChangesOn(node).Count == 0) && !Restarts && Reloads.Count == 0
         && (Files.IsComplete || Source is null || Files.Reports[Source] is { Revision: not null, Unnoted: [] });
 
     /// <summary>Whether the running service has to be restarted.</summary>
-    public bool NeedsRestart => Choice != ReloadChoice.Never && NewToService.Count > 0 && (
-        NewToService.Exists(path => FileReceiver.IsOfSystemd(path) && path.Contains(".socket", StringComparison.Ordinal))
-        || Files.Running.Any(unit =>
-            Choice == ReloadChoice.Restart || !unit.CanReload || NewToService.Exists(path => NeedsStart(unit, path))));
+    public bool NeedsRestart => Choice switch
+    {
+        ReloadChoice.Never => false,
+        ReloadChoice.Restart when Files.Running.Count > 0 => First == Service.Home,
+        _ => NewToService.Exists(path => IsOfSocket(path) || Files.Running.Any(unit => !unit.CanReload || NeedsStart(unit, path))),
+    };
 
     public bool Restarts => NeedsRestart && Service.IsManaged;
 
@@ -59,13 +64,16 @@ internal sealed record SyncPlan(NodeFiles Files, IReadOnlyDictionary<string, Fil
             "sync-plan-absent", $"{Message.Join(ListStyle.And, absent):nodes} cannot take part now, and will catch up.");
     }
 
+    private static bool IsOfSocket(string path) => FileReceiver.IsOfSystemd(path) && path.Contains(".socket", StringComparison.Ordinal);
+
     private static bool NeedsStart(RunningUnit unit, string path) =>
         FileReceiver.IsOfSystemd(path) || unit.ReadAtStart.Contains(path, StringComparer.Ordinal);
 
     private List<string> FindNew(string home)
     {
         var differing = Wanted.Keys.SelectMany(ChangesOn).Select(change => change.Path).ToHashSet(StringComparer.Ordinal);
-        var edited = (Files.Reports[home].Edited ?? []).Where(path => home == Source && (!Files.IsComplete || differing.Contains(path)));
+        var hasAllWitnesses = Files.IsComplete && Wanted.Count > 1;
+        var edited = (Files.Reports[home].Edited ?? []).Where(path => home == Source && (!hasAllWitnesses || differing.Contains(path)));
         return [.. ChangesOn(home).Where(change => change.IsReal).Select(change => change.Path), .. edited];
     }
 }

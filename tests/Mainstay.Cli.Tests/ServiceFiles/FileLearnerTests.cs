@@ -134,6 +134,17 @@ public sealed class FileLearnerTests : IDisposable
     }
 
     [Fact]
+    public void A_folder_for_uploads_that_only_another_node_has_is_not_compared()
+    {
+        _files.Write("site/index.html", "page");
+
+        var list = Learn(_files.Write("main.conf", $"root {_files["site"]};"), s_root, s_worker);
+
+        Assert.False(new FileScope(list).Covers(_files["site/uploads/picture.png"]));
+        Assert.Empty(list.LocalData());
+    }
+
+    [Fact]
     public void Storage_of_the_cluster_is_neither_file_nor_local_data()
     {
         _files.Write("mounted/share/letter.txt", "of a client");

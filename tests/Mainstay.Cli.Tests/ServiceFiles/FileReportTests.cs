@@ -97,6 +97,25 @@ public sealed class FileReportTests : IDisposable
         Assert.Equal([null, "ssl_certificate_key /etc/shop/tls.key;", null, null], _files.Look().Entries.Select(ShownText.Of));
     }
 
+    [Fact]
+    public void A_private_file_shows_only_the_names_of_its_settings()
+    {
+        _files.Write("main.conf", "user alice on >hunter2\ncreateUser bob SHA pw1\nhunter3\nappendonly yes", HostFile.Private);
+
+        Assert.Equal("user ******\ncreateUser ******\n******\nappendonly yes", ShownText.Of(_files.Look().Entries[1]));
+    }
+
+    [Fact]
+    public void Storage_that_only_this_node_has_mounted_is_never_compared()
+    {
+        var scope = new FileScope(_files.List);
+        var without = _files.List.Without([_files["pages"]]);
+
+        Assert.Throws<HostException>(() => FileInventory.RefuseSharedStorage(_files.List, scope, [_files["pages"]]));
+        Assert.Throws<HostException>(() => FileInventory.RefuseSharedStorage(_files.List, scope, [_files.Beside("").TrimEnd('/')]));
+        FileInventory.RefuseSharedStorage(without, new FileScope(without), [_files["pages"], "/mnt/other"]);
+    }
+
     public void Dispose() => _files.Dispose();
 
     private sealed class LaterClock : TimeProvider

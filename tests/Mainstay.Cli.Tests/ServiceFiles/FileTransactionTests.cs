@@ -197,6 +197,33 @@ public sealed class FileTransactionTests : IDisposable
         }
     }
 
+    [Fact]
+    public void A_link_in_the_place_of_a_data_folder_stays()
+    {
+        _files.List = _files.List with { Data = [new DataPlace(_files["spool"], DataEvidence.Certain)] };
+        Directory.CreateDirectory(_files["spool"]);
+        var wanted = _files.Remember();
+        Directory.Move(_files["spool"], _files.Beside("disk"));
+        File.CreateSymbolicLink(_files["spool"], _files.Beside("disk"));
+
+        Assert.Throws<HostException>(() => _files.Sync(wanted));
+
+        Assert.Equal(_files.Beside("disk"), new FileInfo(_files["spool"]).LinkTarget);
+    }
+
+    [Fact]
+    public void A_rollback_undoes_a_sync_that_has_failed_after_its_first_node()
+    {
+        var published = FileRevision.After([], DateTimeOffset.UnixEpoch);
+        var failed = FileRevision.After([published], DateTimeOffset.UnixEpoch);
+        var standby = _files.Report() with { Revision = published };
+        var home = standby with { Revision = failed };
+
+        Assert.Equal(failed.Id, Operations.Sync.ServiceSync.LastRevision([standby, home], published.Id));
+        Assert.Equal(published.Id, Operations.Sync.ServiceSync.LastRevision([standby], published.Id));
+        Assert.Equal(failed.Id, Operations.Sync.ServiceSync.LastRevision([standby], failed.Id));
+    }
+
     public void Dispose() => _files.Dispose();
 
     private (FileSnapshot Before, FileSnapshot Wanted) TwoTrees(int seed)

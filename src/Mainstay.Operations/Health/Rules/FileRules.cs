@@ -110,6 +110,7 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
         + $"A failover would leave the data behind."))
     {
         Resource = files.Service,
+        Subject = string.Join(',', files.LocalData.Select(place => place.Path)),
         Evidence =
         [
             Message.Of(

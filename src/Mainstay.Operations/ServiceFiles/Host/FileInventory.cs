@@ -1,12 +1,15 @@
+using Mainstay.Operations.ServiceFiles.Learning;
+
 namespace Mainstay.Operations.ServiceFiles.Host;
 
 /// <summary>Finds the files of a list on this host. It follows no link.</summary>
 internal static class FileInventory
 {
-    /// <exception cref="HostException">The files pass a limit.</exception>
+    /// <exception cref="HostException">The files pass a limit, or lie on shared storage.</exception>
     public static FileSnapshot Take(FileList list, FileCache cache)
     {
         var scope = new FileScope(list);
+        RefuseSharedStorage(list, scope, LinkResolver.SharedMounts());
         var found = new SortedDictionary<string, FileStatus>(StringComparer.Ordinal);
         var bytes = 0L;
         var starts = list.Roots.Select(root => root.Path).Concat(list.Data.Select(place => place.Path));
@@ -25,6 +28,16 @@ internal static class FileInventory
             .Where(path => !found.ContainsKey(path))
             .Select(path => cache.Describe(path, FileStatus.OfLink(path)).Entry);
         return new FileSnapshot(list, [.. found.Select(pair => cache.Describe(pair.Key, pair.Value).Entry)], [.. parents]);
+    }
+
+    /// <summary>The node that has learnt the list may lack a mount. A sync would then empty the file system through this node.</summary>
+    public static void RefuseSharedStorage(FileList list, FileScope scope, IEnumerable<string> mounts)
+    {
+        var starts = list.Roots.Select(root => root.Path).Concat(list.Data.Select(place => place.Path)).Where(scope.Covers).ToList();
+        var used = mounts.FirstOrDefault(mount => scope.Covers(mount) || starts.Exists(start => ServicePaths.IsWithin(start, mount)));
+        if (used is null) return;
+        throw new HostException(Message.Of(
+            "files-mount-differs", $"{used:path} is shared storage here, but not on the service's node: mount it on all nodes"));
     }
 
     /// <summary>A path and all that lies below it, without sockets, pipes and devices.</summary>

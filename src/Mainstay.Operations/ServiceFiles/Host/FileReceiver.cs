@@ -63,6 +63,8 @@ internal sealed class FileReceiver(string service, FileStore store, FileCache ca
             foreach (var unit in request.Reloads) HostProgram.Run("systemctl", ["reload", "--", unit]);
             throw;
         }
+
+        if (request.DropsEarlierFiles) store.Write(store.Read() with { Undo = null });
     }
 
     private static void ReloadSystemd(IReadOnlyList<FileChange> changes)

@@ -32,6 +32,8 @@ internal sealed class FileTransaction(FileStore store, FileCache cache)
         }
 
         var changes = ChangesOf(present, wanted);
+        var data = changes.Where(change => change.Before is null && scope.RoleOf(change.Path) == PathRole.DataPlace);
+        if (data.FirstOrDefault(change => FileStatus.FindLink(change.Path) is { IsFolder: false }) is { } taken) throw NoFolder(taken.Path);
         var changed = changes.ToDictionary(change => change.Path, change => change.After, StringComparer.Ordinal);
         var models = wanted.Parents.Where(parent => parent.Kind == EntryKind.Folder)
             .ToLookup(parent => parent.Path, StringComparer.Ordinal);
@@ -43,8 +45,7 @@ internal sealed class FileTransaction(FileStore store, FileCache cache)
             if (status is { IsFolder: true } && !changed.ContainsKey(folder)) continue;
             if (status is not null || changed.ContainsKey(folder) || models[folder].FirstOrDefault() is not { } model)
             {
-                throw new HostException(Message.Of(
-                    "files-folder-is-link", $"{folder:path} is a link or a file here, and a folder on the source: make it a folder"));
+                throw NoFolder(folder);
             }
 
             changes.Add(new FileChange(folder, Before: null, model));
@@ -98,6 +99,9 @@ internal sealed class FileTransaction(FileStore store, FileCache cache)
         store.Tidy(state);
         cache.Save();
     }
+
+    private static HostException NoFolder(string path) => new(Message.Of(
+        "files-folder-is-link", $"{path:path} is a link or a file here, and a folder on the source: make it a folder"));
 
     private static List<FileEntry> FilesOf(IEnumerable<FileChange> changes) =>
         [.. changes.Select(change => change.After).OfType<FileEntry>().Where(entry => entry.Kind == EntryKind.File)];

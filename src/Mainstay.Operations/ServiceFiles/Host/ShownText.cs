@@ -20,6 +20,9 @@ internal static partial class ShownText
     [GeneratedRegex(@"\$\w{1,8}\$\S+|[A-Za-z0-9+=]{22,}[A-Za-z0-9+/=]*", RegexOptions.NonBacktracking)]
     private static partial Regex Random { get; }
 
+    [GeneratedRegex("""\A(?<name>\s*"?[A-Za-z][\w.-]*"?[\s=:]+)(?<value>[^\s=:].*)""", RegexOptions.NonBacktracking)]
+    private static partial Regex Setting { get; }
+
     /// <summary>Returns null for a key, a binary or large file, and a private file that is not known to hold settings.</summary>
     public static string? Of(FileEntry file)
     {
@@ -32,8 +35,9 @@ internal static partial class ShownText
         if (!status.Mode.HasFlag(UnixFileMode.OtherRead) && !ServicePaths.HasSettingsName(file.Path)) return null;
         var content = new byte[status.Size];
         RandomAccess.Read(handle, content, 0);
-        var hidesAll = !status.Mode.HasFlag(UnixFileMode.OtherRead) && Path.GetExtension(file.Path) == ".env";
-        return hidesAll ? null : Hide(Encoding.UTF8.GetString(content));
+        var text = Hide(Encoding.UTF8.GetString(content));
+        if (text is null || status.Mode.HasFlag(UnixFileMode.OtherRead)) return text;
+        return string.Join('\n', text.Split('\n').Select(HideValue));
     }
 
     /// <summary>Replaces what could be a secret, and what a terminal would obey.</summary>
@@ -41,6 +45,14 @@ internal static partial class ShownText
     {
         if (text.Contains('\0', StringComparison.Ordinal) || text.Contains("-----BEGIN ", StringComparison.Ordinal)) return null;
         return string.Join('\n', text.Split('\n').Select(HideInLine));
+    }
+
+    // In a file that others cannot read, any word but the name of a setting can be a password.
+    private static string HideValue(string line)
+    {
+        if (line.Trim() is "" or "{" or "}") return line;
+        if (Setting.Match(line) is not { Success: true } setting) return SecretMask.Mask;
+        return HarmlessValue.IsMatch(setting.Groups["value"].Value) ? line : setting.Groups["name"].Value + SecretMask.Mask;
     }
 
     private static string HideInLine(string line)

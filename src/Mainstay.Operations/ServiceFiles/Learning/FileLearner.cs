@@ -20,6 +20,7 @@ internal sealed class FileLearner(
     private static readonly string[] s_dataEndings = [".db", ".sqlite", ".sqlite3", ".db-wal", ".db-shm", ".mdb"];
     private static readonly string[] s_dataNames = ["data", "db", "state", "storage", "uploads", "var", "logs", "log", "cache", "tmp"];
     private static readonly string[] s_codeEndings = [".py", ".js", ".mjs", ".rb", ".pl", ".php", ".sh", ".jar", ".war", ".dll"];
+    private static readonly string[] s_codeFolders = ["bin", "conf", "etc", "lib", "venv", ".venv"];
     private static readonly string[] s_tableEndings = [".db", ".lmdb", ".cdb"];
 
     private readonly LinkResolver _resolver = new(excluded);
@@ -67,6 +68,12 @@ internal sealed class FileLearner(
         from found in FileInventory.Walk(folder, path => !ServicePaths.IsByproduct(path), _ => true).Take(FileList.CountMax)
         where found.Status.IsRegular
         select found.Status;
+
+    private static bool HoldsCode(string folder) => Directory.EnumerateFileSystemEntries(folder).Take(FileList.CountMax).Any(path =>
+        s_codeFolders.Contains(Path.GetFileName(path), StringComparer.Ordinal)
+        || s_codeEndings.Contains(Path.GetExtension(path), StringComparer.Ordinal)
+        || ServicePaths.HasCredentialsName(path)
+        || Path.GetExtension(path) is ".conf" or ".cfg" or ".yaml" or ".yml" or ".toml");
 
     private static bool IsOfOtherUser(string folder) =>
         FileStatus.FindLink(folder) is { } status && (status.Owner != 0 || status.Mode.HasFlag(UnixFileMode.OtherWrite));
@@ -189,8 +196,7 @@ internal sealed class FileLearner(
             return (takesUploads || holdsData) && AddData(path, DataEvidence.Likely);
         }
 
-        var isCode = ServicePaths.IsWithinAny(path, "/opt", "/usr/local") && !s_dataNames.Contains(Path.GetFileName(path));
-        var isOnlyRead = !MayWrite(status) && (clue.Kind == ClueKind.Content || !RunsAsRoot || isCode);
+        var isOnlyRead = !MayWrite(status) && (clue.Kind == ClueKind.Content || IsOfAdministrator(path, status));
         if (isOnlyRead && !IsInData(path) && TryAddTree(path, clue.Source)) return true;
 
         // A queue or a share is often empty.
@@ -200,6 +206,15 @@ internal sealed class FileLearner(
         // BIND keeps zones in /var/cache, so a folder there counts once it has a file.
         var isInUse = (awaitsData && !ServicePaths.IsWithin(path, "/var/cache")) || FilesIn(path).Any();
         return AddData(path, isInUse ? DataEvidence.Likely : DataEvidence.None);
+    }
+
+    // That the service cannot write a folder is not enough: a backup job only reads the data of others.
+    private bool IsOfAdministrator(string folder, FileStatus status)
+    {
+        var isForData = ServicePaths.IsWithinAny(folder, "/var/lib", "/var/spool", "/var/backups");
+        if (isForData || s_dataNames.Contains(Path.GetFileName(folder), StringComparer.Ordinal)) return false;
+        if (RunsAsRoot) return ServicePaths.IsWithinAny(folder, "/opt", "/usr/local") && HoldsCode(folder);
+        return HoldsCode(folder) || (status.Owner == 0 && !ServicePaths.IsWithinAny(folder, "/srv", "/home", "/root"));
     }
 
     private bool TakeFile(PathClue clue, string path, FileStatus status)
@@ -231,6 +246,9 @@ internal sealed class FileLearner(
             AddData(path, isScratch ? DataEvidence.None : DataEvidence.Likely);
         }
 
+        // Another node can have such a folder from the time when it ran the service.
+        var absent = s_dataNames.Select(name => Path.Join(top, name)).Where(path => !Path.Exists(path));
+        foreach (var path in absent) AddData(path, DataEvidence.None);
         _data.Remove(top);
         return AddRoot(top, source, FileStatus.OfLink(top));
 
@@ -268,7 +286,7 @@ internal sealed class FileLearner(
         var files = FileInventory.Walk(path, IsInUse, folder => !folder.EndsWith("-available", StringComparison.Ordinal));
         foreach (var (file, state) in files.Take(FileList.CountMax))
         {
-            if (state.IsLink) _next.Add(new PathClue(file, RootSource.Named, ClueKind.Mention));
+            if (state.IsLink && MayFollow(file, state)) _next.Add(new PathClue(file, RootSource.Named, ClueKind.Mention));
             if (state.IsRegular && IsReadWithFolder(file, state) && _read.Add(file)) Read(file, state, isAlone: false);
         }
 
@@ -282,6 +300,10 @@ internal sealed class FileLearner(
             ? !cache.Describe(file, state).IsScript
             : Path.GetDirectoryName(file) == path && ServicePaths.HasSettingsName(file);
     }
+
+    // Otherwise a user who can write into the service's folder could have a sync overwrite any file on the other nodes.
+    private bool MayFollow(string link, FileStatus status) => status.Owner == 0
+        || (_resolver.Resolve(link) is { } target && FileStatus.FindLink(target.Path)?.Owner == status.Owner);
 
     private void Read(string file, FileStatus status, bool isAlone)
     {
