@@ -27,6 +27,10 @@ internal sealed partial class ServiceGroup
         Pin(node, wish);
         if (CheckElement is { } check) SetOwn(check, EffectiveResource.MetaSet, TargetRole, "Stopped");
         RemoveMembers(removed.Select(member => member.Id));
+
+        // A repetition after an interruption must still know the units that it is told to remove.
+        var excluded = ProtectedUnits.Split(CibTree.Effective(Element!).Meta(ProtectedUnits.ExcludedMeta));
+        Exclude(excluded.Union(wish.ExcludedUnits, StringComparer.Ordinal));
         AimCheck();
         return this;
     }
@@ -36,13 +40,7 @@ internal sealed partial class ServiceGroup
     {
         var elements = members.Select(Provide).ToList();
         elements.Remove();
-        if (Stage is { } stage) stage.Add(elements);
-        else GroupEdits.Insert(this, StageOf(name), elements, position: null);
-        if (CibTree.FindById(Cib, $"{StageOf(name)}-here") is null)
-        {
-            AddRule(Rule(StageOf(name), "here", "#uname", "ne", node) with { Discovery = "never" });
-        }
-
+        PutOnStage(node, elements);
         return this;
     }
 
@@ -52,7 +50,33 @@ internal sealed partial class ServiceGroup
         var staged = Stage?.Elements("primitive").Select(CibTree.Id) ?? [];
         RemoveMembers(staged.Except(before.Members.Select(member => member.Id), StringComparer.Ordinal));
         if (before.AddressMember is { } address) SetAddress(CibTree.FindResource(Cib, address.Id)!, AddressParameters(before.Address!));
+        Exclude(before.Excluded);
         return this;
+    }
+
+    /// <summary>Puts the members that <see cref="BeginChange"/> has removed on the stage, with all that has mentioned them.</summary>
+    /// <param name="node">The node of the service.</param>
+    /// <param name="removed">The members, as parts of the CIB from before the change.</param>
+    public ServiceGroup Reinstate(string node, IReadOnlyList<EffectiveResource> removed)
+    {
+        PutOnStage(node, [.. removed.Select(member => new XElement(member.Element))]);
+        var before = removed[0].Element.Document!;
+        var after = new XDocument(before);
+        new ResourceRemoval(after).Remove([.. removed.Select(member => CibTree.FindResource(after, member.Id)!)]);
+        foreach (var section in new[] { "constraints", "tags", "acls" })
+        {
+            var earlier = CibTree.FindSection(before, section)?.Elements() ?? [];
+            foreach (var holder in earlier.Where(holder => !XNode.DeepEquals(holder, Find(after, section, holder))))
+            {
+                if (Find(Cib, section, holder) is { } rest) rest.ReplaceWith(new XElement(holder));
+                else CibTree.FindSection(Cib, section)?.Add(new XElement(holder));
+            }
+        }
+
+        return this;
+
+        static XElement? Find(XDocument cib, string section, XElement holder) =>
+            CibTree.FindSection(cib, section)?.Elements(holder.Name).FirstOrDefault(other => other.Id() == holder.Id());
     }
 
     /// <summary>Moves the members from the stage into the group, in an order, and lets the group go.</summary>
@@ -81,7 +105,7 @@ internal sealed partial class ServiceGroup
         var order = PresentService.Merge(plan.Members.Select(member => member.Id), difference.Present.Members.Select(member => member.Id));
         EndChange(order);
         WatchProcesses(plan.WatchedProcesses);
-        Exclude(plan.Wish);
+        Exclude(plan.Wish.ExcludedUnits);
         if (!difference.ChangesNodes) return this;
         CibTree.FindById(Cib, $"{name}-{ProtectedUnits.NodesSuffix}")?.Remove();
         CibTree.FindById(Cib, $"{name}-{ProtectedUnits.MembersSuffix}")?.Remove();
@@ -102,8 +126,16 @@ internal sealed partial class ServiceGroup
         return this;
     }
 
-    private void Exclude(ProtectionWish wish) =>
-        SetOwn(Element!, EffectiveResource.MetaSet, ProtectedUnits.ExcludedMeta, string.Join(' ', wish.ExcludedUnits));
+    private void PutOnStage(string node, List<XElement> members)
+    {
+        if (Stage is { } stage) stage.Add(members);
+        else GroupEdits.Insert(this, StageOf(name), members, position: null);
+        if (CibTree.FindById(Cib, $"{StageOf(name)}-here") is not null) return;
+        AddRule(Rule(StageOf(name), "here", "#uname", "ne", node) with { Discovery = "never" });
+    }
+
+    private void Exclude(IEnumerable<string> units) =>
+        SetOwn(Element!, EffectiveResource.MetaSet, ProtectedUnits.ExcludedMeta, string.Join(' ', units));
 
     private void Unpin()
     {

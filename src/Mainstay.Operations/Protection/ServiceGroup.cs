@@ -92,7 +92,7 @@ internal sealed partial class ServiceGroup(OperationContext context, XDocument o
         List<string> added = [.. members.Skip(present).Select(member => Add(member).Id())];
         if (added.Count > 0) GroupEdits.AddMembers(this, name, added, position: null);
         Unpin();
-        Exclude(wish);
+        Exclude(wish.ExcludedUnits);
         if (!isNew) return this;
         ResourceEdits.SetMeta(this, Element!, ServiceDefaults.MissingIn(Cib));
 

@@ -61,21 +61,18 @@ public sealed partial class ServiceProtection
         });
     }
 
-    /// <summary>Starts the new parts beside the running service, and tries its check. A failure takes them away again.</summary>
+    /// <summary>Starts the new parts beside the running service, and tries its check. A failure brings back the earlier parts.</summary>
     private void TryParts(ProtectionPlan plan, ServiceDifference difference, ServiceHost home)
     {
         var parts = PartsToStart(plan, difference, home);
         var isPinned = parts.Count > 0 || difference.RemovedUnits.Count > 0;
-        if (isPinned)
-        {
-            // A new unit may need the port of the one that it replaces.
-            Edit(plan, group => group.BeginChange(home.Name, wish, difference.RemovedUnits));
-            Settle();
-        }
 
-        if (parts.Count > 0) Edit(plan, group => group.StartBeside(home.Name, parts));
+        // A new unit may need the port of the one that it replaces.
+        if (isPinned) Edit(plan, group => group.BeginChange(home.Name, wish, difference.RemovedUnits));
         try
         {
+            if (isPinned) Settle();
+            if (parts.Count > 0) Edit(plan, group => group.StartBeside(home.Name, parts));
             if (parts.Count > 0 || difference.Present.HasStage) AwaitGroup(ServiceGroup.StageOf(plan.Name));
             Restart(difference.Restarted, home);
             var hasStarted = difference.Restarted.Count > 0 || parts.Exists(part => part.Agent.Standard == AgentStandard.Systemd);
@@ -86,19 +83,35 @@ public sealed partial class ServiceProtection
         }
         catch (CommandFailure) when (!_context.Cancellation.IsCancellationRequested && isPinned && !difference.Present.HasStage)
         {
-            Edit(plan, group => group.Withdraw(difference.Present));
-            if (difference is { ChangesAddress: true, Present.AddressMember.Id: { } address })
-            {
-                // A failed start of the new address would keep the old one away from this node.
-                ResourceCleanup.RunExactly(_context, new CleanupScope { Resource = address });
-            }
-
-            Settle();
-            Edit(plan, group => group.EndChange(difference.Present.Members.Select(member => member.Id)));
-            Settle();
-            session.Emit(Report.Info("protect-change-rolled-back", "The new parts are removed, and the service has its earlier address."));
+            RollBack(plan, difference, home);
             throw;
         }
+    }
+
+    private void RollBack(ProtectionPlan plan, ServiceDifference difference, ServiceHost home)
+    {
+        Edit(plan, group => group.Withdraw(difference.Present));
+        if (difference is { ChangesAddress: true, Present.AddressMember.Id: { } address })
+        {
+            // A failed start of the new address would keep the old one away from this node.
+            ResourceCleanup.RunExactly(_context, new CleanupScope { Resource = address });
+        }
+
+        // The new units have to give up their ports before the earlier ones start.
+        Settle();
+        if (difference.RemovedUnits.Count > 0)
+        {
+            Edit(plan, group => group.Reinstate(home.Name, difference.RemovedUnits));
+            Settle();
+        }
+
+        Edit(plan, group => group.EndChange(difference.Present.Members.Select(member => member.Id)));
+        Settle();
+        session.Emit(IsActive(plan)
+            ? Report.Info("protect-change-rolled-back", $"The change is rolled back, and {plan.Name:group} runs with its earlier parts.")
+            : Report.Warning(
+                "protect-rolled-back-down",
+                $"the change is rolled back, but {plan.Name:group} does not run: 'mainstay explain {plan.Name:_}' says why"));
     }
 
     // The monitor of a unit waits for a restart, and counts no failure.

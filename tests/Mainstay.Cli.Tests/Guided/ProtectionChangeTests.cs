@@ -68,6 +68,33 @@ public sealed class ProtectionChangeTests : IReportReceiver
     }
 
     [Fact]
+    public void A_rollback_puts_a_removed_unit_back_with_its_constraints()
+    {
+        var order = XElement.Parse("""<rsc_order id="web-first" first="web-service" then="mail-service"/>""");
+        _cib.Descendants("constraints").Single().Add(order);
+        var wish = s_same with { Units = ["mail.service"], Without = ["web"] };
+        var difference = Plan(wish).Difference!;
+        var ids = difference.Present.Members.ConvertAll(member => member.Id);
+
+        var begun = Group(_cib).BeginChange("n1", wish, difference.RemovedUnits).Cib;
+        var withdrawn = Group(begun).Withdraw(difference.Present).Cib;
+        var staged = Group(withdrawn).Reinstate("n1", difference.RemovedUnits).Cib;
+        var ended = Group(staged).EndChange(ids).Cib;
+
+        Assert.Empty(begun.Descendants("rsc_order"));
+        Assert.Equal(["web.service"], PresentService.Find(begun, "shop", [])!.Excluded);
+        var service = PresentService.Find(ended, "shop", [])!;
+        Assert.Equal(ids, service.Members.Select(member => member.Id));
+        Assert.Equal("web-service", service.CheckMember!.Meta("container"));
+        Assert.Empty(service.Excluded);
+        Assert.False(service.HasStage || service.IsUnfinished);
+        Assert.Equal($"{order}", $"{Assert.Single(ended.Descendants("rsc_order"))}");
+
+        // These edits ask nothing of the host.
+        static ServiceGroup Group(XDocument cib) => new(context: null!, cib, "shop");
+    }
+
+    [Fact]
     public void The_plan_names_a_move() =>
         Assert.Contains("Move the service away from n1. This interrupts it.", Lines(Plan(s_same with { Nodes = ["n2"] })));
 
