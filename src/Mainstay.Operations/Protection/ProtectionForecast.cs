@@ -19,7 +19,7 @@ internal sealed class ProtectionForecast(HostSession session, ClusterFacts prese
     private readonly Findings _findings = new(session);
     private readonly HashSet<string?> _members = [.. plan.Members.Select(member => member.Id)];
     private bool _stopsOthers = plan.Changes(UnitChange.Stop).Any() || plan.Difference?.Interrupts(plan.Home?.Name) == true;
-    private bool _hasWarnings;
+    private bool _hasWarnings = plan.Units.Unwatched.Count > 0;
 
     private IEnumerable<string> AllowedNodes => plan.Wish.Nodes.Count > 0 ? plan.Wish.Nodes : plan.Hosts.Select(host => host.Name);
 
@@ -144,7 +144,7 @@ internal sealed class ProtectionForecast(HostSession session, ClusterFacts prese
             _hasWarnings = true;
             var report = Report.Error("protect-not-ready", $"{ReadinessRules.FindingOf(issue).Summary:problem} ({issue.Command:command})");
             var isDoubt = issue is { Kind: ReadinessIssueKind.Difference } or { Kind: ReadinessIssueKind.Unknown, Resource: not null };
-            if (isDoubt || IsOld(issue))
+            if (isDoubt || IsOld(issue) || plan.Units.Unnamed.Any(unit => ServiceGroup.IdOf(unit) == issue.Resource))
             {
                 session.Emit(report.AsWarning());
             }
@@ -156,7 +156,11 @@ internal sealed class ProtectionForecast(HostSession session, ClusterFacts prese
         }
 
         // The copy on this node may be the idle one that the package has started.
-        var stopped = plan.Changes(UnitChange.Stop).Select(step => step.Node).ToList();
+        var named = plan.Units.Members.Except(plan.Units.Unnamed, StringComparer.Ordinal).ToList();
+        var hasNamedCopy = plan.Home?.Survey.Units.Any(unit => unit.IsActive && named.Contains(unit.Name)) == true;
+        var stopped = plan.Changes(UnitChange.Stop).Where(step => !hasNamedCopy || named.Contains(step.Unit))
+            .Select(step => step.Node)
+            .ToList();
         var differ = issues.Exists(issue => issue.Kind == ReadinessIssueKind.Difference && stopped.Contains(issue.Node));
         if (!differ || plan.Difference is not null || plan.Wish.From is not null || plan.Home!.HoldsAddressOrDisk) return;
         _findings.Add(Report.Error("protect-copies-differ", "the running copies differ: name the node that keeps the service in --from"));

@@ -130,12 +130,11 @@ internal sealed class ProtectionInquiry(HostSession session, ClusterFacts cluste
         var own = present?.Units ?? [];
         var others = EffectiveResource.Primitives(CibTree.FindSection(cib, "resources"))
             .Where(member => member.Element.Parent?.Text("id") != wish.Name)
-            .Select(PresentService.UnitOf)
-            .OfType<string>()
+            .SelectMany(ProtectionPlanner.UnitsManagedBy)
             .Except(own, StringComparer.Ordinal);
         var modelFirst = nodes.OrderBy(node => node != model).ToList();
         var selection = new UnitSelection(
-            unit => Peers.All(modelFirst, node => Describe(node, [unit])[0]), [.. others, .. wish.ExcludedUnits], own);
+            modelFirst, unit => Peers.All(modelFirst, node => Describe(node, [unit])[0]), [.. others, .. wish.ExcludedUnits], own);
         var units = selection.Of(wish.Units);
         if (present is null) return units;
 

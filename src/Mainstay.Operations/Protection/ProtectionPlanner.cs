@@ -27,10 +27,20 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
 
     private IReadOnlyList<UnitFacts> Units => hosts[0].Survey.Units;
 
+    /// <summary>The units whose servers a resource may run.</summary>
+    public static string[] UnitsManagedBy(EffectiveResource resource) => resource.Type switch
+    {
+        "apache" => ["apache2.service", "httpd.service"],
+        "mysql" or "galera" => ["mariadb.service", "mysql.service", "mysqld.service"],
+        var type when resource.Parameter("unit") is { } unit => [UnitDefinition.NameOf(type ?? ""), unit],
+        var type => [UnitDefinition.NameOf(type ?? "")],
+    };
+
     /// <exception cref="CommandFailure">Something speaks against the wish.</exception>
     public ProtectionPlan Plan(XDocument cib)
     {
         CheckUnits();
+        WarnOfUnwatched();
         _findings.StopIfAny();
         var name = wish.Name ?? ServiceGroup.IdOf(Path.GetFileNameWithoutExtension(Units[0].Name));
         var complete = wish.Disk is { Type: null } disk ? wish with { Disk = disk with { Type = hosts[0].Survey.Disk?.Type } } : wish;
@@ -111,13 +121,7 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
         }
 
         var unit = UnitDefinition.NameOf(member.Agent.Type);
-        var isSame = other.Type switch
-        {
-            "apache" => unit is "apache2.service" or "httpd.service",
-            "mysql" or "galera" => unit is "mariadb.service" or "mysql.service" or "mysqld.service",
-            var type => UnitDefinition.NameOf(type ?? "") == unit || other.Parameter("unit") == unit,
-        };
-        return isSame ? unit : null;
+        return UnitsManagedBy(other).Contains(unit, StringComparer.Ordinal) ? unit : null;
     }
 
     private UnitFacts WithLongestLimits(UnitFacts unit, int index)
@@ -146,10 +150,12 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
             var byState = hosts.GroupBy(host => host.Survey.Units[index].LoadState, StringComparer.Ordinal);
             foreach (var alike in byState.Where(alike => alike.Key != "loaded"))
             {
-                _findings.Add(Report.Error(
+                var missing = Report.Error(
                     "protect-unit-missing",
                     $"systemd cannot load {unit.Name:unit} on {Names(alike):nodes} ({alike.Key:state}): install or unmask it there, "
-                    + $"or name the other nodes in --nodes"));
+                    + $"or name the other nodes in --nodes");
+                if (alike.All(host => IsMemberOn(host, unit))) receiver.Emit(missing.AsWarning());
+                else _findings.Add(missing);
             }
 
             if (UnitFamily.IsVital(unit.Name))
@@ -157,7 +163,7 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
                 _findings.Add(Report.Error("protect-unit-vital", $"every node needs {unit.Name:unit}, so it cannot run on only one"));
             }
 
-            if (unit is { IsOneShot: true, RemainsAfterExit: false })
+            if (unit is { IsOneShot: true, RemainsAfterExit: false } && IsNamed(unit))
             {
                 _findings.Add(Report.Error(
                     "protect-unit-ends", $"{unit.Name:unit} is a job that ends, so the cluster would repeat it: name only its timer"));
@@ -181,6 +187,28 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
         CheckReleases();
     }
 
+    private bool IsNamed(UnitFacts unit) => !Found.Unnamed.Contains(unit.Name, StringComparer.Ordinal);
+
+    // What the service lacks with and without a change is no reason to refuse the change.
+    private bool IsMemberOn(ServiceHost host, UnitFacts unit) =>
+        Present is { } present && present.Units.Contains(unit.Name) && (present.Nodes.Count == 0 || present.Nodes.Contains(host.Name));
+
+    private void WarnOfUnwatched()
+    {
+        foreach (var (unit, lacking) in Found.Unwatched)
+        {
+            receiver.Emit(lacking.Count > 0
+                ? Report.Warning(
+                    "protect-found-missing",
+                    $"systemd cannot load {unit:unit} on {Message.Join(ListStyle.And, lacking):nodes}, so it gets no monitor, and the "
+                    + $"service would run there without it: install or unmask it there and repeat the command, or repeat it with --sync")
+                : Report.Warning(
+                    "protect-found-early",
+                    $"{unit:unit} runs without an earlier unit of the service, so it gets no monitor yet: "
+                    + $"repeat the command when the cluster runs the service"));
+        }
+    }
+
     private void CheckReleases()
     {
         var isNewCheck = wish.Url is { } check && UrlCheck.Parse(check) is not { Scheme: "http" or "https" } && check != Present?.Check;
@@ -192,11 +220,14 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
 
     private void CheckStarters()
     {
-        var triggers = hosts.SelectMany(host => host.Survey.Units).SelectMany(unit => unit.Triggers);
+        var copies = hosts.SelectMany(host => host.Survey.Units).ToList();
+        var triggers = copies.SelectMany(unit => unit.Triggers);
         foreach (var trigger in triggers.Except([.. Units.Select(unit => unit.Name), .. wish.ExcludedUnits], StringComparer.Ordinal))
         {
-            _findings.Add(Report.Error(
-                "protect-unit-triggered", $"{trigger:unit} could start the service on a second node: name that unit too, or disable it"));
+            var problem = Report.Error(
+                "protect-unit-triggered", $"{trigger:unit} could start the service on a second node: name that unit too, or disable it");
+            if (copies.Exists(unit => IsNamed(unit) && unit.Triggers.Contains(trigger, StringComparer.Ordinal))) _findings.Add(problem);
+            else receiver.Emit(problem.AsWarning());
         }
 
         foreach (var (index, unit) in Units.Index().Where(entry => entry.Item.IsOneShot && wish.Url is null))
@@ -226,6 +257,8 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
                 "protect-not-running-there", $"the service does not run on {named:node}: correct --from, or leave it out");
         }
 
+        // A worker that runs alone is not the copy in use.
+        if (running.FindAll(host => host.Survey.Units.Any(unit => unit.IsActive && IsNamed(unit))) is [_, ..] whole) running = whole;
         if (running.Count <= 1) return running.FirstOrDefault() ?? hosts.Find(host => host.HoldsAddressOrDisk);
         return running.Find(host => host.HoldsAddressOrDisk) ?? running.Find(host => host.Name == preferred) ?? throw CommandFailure.Of(
             "protect-runs-twice", $"the service runs on {Names(running):nodes}: name the node that keeps it in --from");

@@ -2,6 +2,11 @@ using Mainstay.Hosts.Setup;
 
 namespace Mainstay.Operations.Protection;
 
+/// <summary>A found unit that cannot be a member yet.</summary>
+/// <param name="Name">The unit.</param>
+/// <param name="LackingNodes">The nodes that cannot load it. If there are none, its adoption would restart it.</param>
+internal sealed record UnwatchedUnit(string Name, IReadOnlyList<string> LackingNodes);
+
 /// <summary>The units of a service.</summary>
 /// <param name="Members">Those that become members of the group, in the order of their start.</param>
 /// <param name="Held">For each member, the units that it starts. Some of these are members too.</param>
@@ -10,16 +15,25 @@ internal sealed record ServiceUnits(IReadOnlyList<string> Members, ILookup<strin
 {
     public static ServiceUnits None { get; } = new([], Array.Empty<string>().ToLookup(unit => unit, StringComparer.Ordinal), []);
 
+    /// <summary>The new members that the administrator has not named. They are a reason for a warning, and not for a refusal.</summary>
+    public IReadOnlyList<string> Unnamed { get; init; } = [];
+
+    public IReadOnlyList<UnwatchedUnit> Unwatched { get; init; } = [];
+
     /// <summary>The units that have no monitor. The stop of their holder ends them.</summary>
     public List<string> Jobs => [.. Members.SelectMany(member => Held[member]).Except(Members, StringComparer.Ordinal)];
 }
 
 /// <summary>Works out which units make up a service, from those that the administrator has named.</summary>
-/// <param name="describe">Asks all nodes about one unit. The node that should serve as the model comes first.</param>
+/// <param name="nodes">The nodes. The one that should serve as the model comes first.</param>
+/// <param name="describe">Asks these nodes about one unit.</param>
 /// <param name="leftOut">The units that the administrator has excluded, and those of other resources.</param>
 /// <param name="present">The units that are members already.</param>
 internal sealed class UnitSelection(
-    Func<string, IReadOnlyList<UnitFacts>> describe, IReadOnlyCollection<string> leftOut, IReadOnlyCollection<string> present)
+    IReadOnlyList<string> nodes,
+    Func<string, IReadOnlyList<UnitFacts>> describe,
+    IReadOnlyCollection<string> leftOut,
+    IReadOnlyCollection<string> present)
 {
     private readonly Dictionary<string, IReadOnlyList<UnitFacts>> _facts = new(StringComparer.Ordinal);
     private readonly HashSet<string> _seen = new(StringComparer.Ordinal);
@@ -40,10 +54,38 @@ internal sealed class UnitSelection(
         // The start of a member restarts all later ones, so a found unit that has failed goes behind those that run.
         var isRunning = _members.Exists(unit => Model(unit).IsActive);
         var members = _members.OrderBy(unit => isRunning && !_named.Contains(unit) && !Model(unit).IsActive).ToList();
+        var unwatched = TakeUnwatched(members);
         return new ServiceUnits(
             members,
             _held.Distinct().ToLookup(pair => pair.Holder, pair => pair.Unit, StringComparer.Ordinal),
-            [.. _shared.Except(members.Concat(_held.Select(pair => pair.Unit)), StringComparer.Ordinal)]);
+            [.. _shared.Except(members.Concat(_held.Select(pair => pair.Unit)), StringComparer.Ordinal)])
+        {
+            Unnamed = [.. members.Except(_named, StringComparer.Ordinal)],
+            Unwatched = unwatched,
+        };
+    }
+
+    /// <summary>Takes those found units out of a list that would block a failover as members, or that the adoption would restart.</summary>
+    private List<UnwatchedUnit> TakeUnwatched(List<string> members)
+    {
+        // A named unit does not work without its socket or timer.
+        var needed = _named.Concat(_named.SelectMany(TriggersOf)).ToList();
+        var all = Enumerable.Range(0, nodes.Count).ToList();
+        var homes = all.FindAll(node => _named.Exists(unit => Copies(unit)[node].IsActive)) is [var first, ..] ? [first] : all;
+        var unwatched = new List<UnwatchedUnit>();
+        foreach (var unit in members.Except(needed, StringComparer.Ordinal).ToList())
+        {
+            List<string> lacking = [.. nodes.Where((_, node) => Copies(unit)[node].LoadState != "loaded")];
+            if (lacking.Count == 0 && !homes.Exists(node => WouldRestart(unit, node))) continue;
+            members.Remove(unit);
+            unwatched.Add(new UnwatchedUnit(unit, lacking));
+        }
+
+        return unwatched;
+
+        // A unit joins a group that exists without a restart.
+        bool WouldRestart(string unit, int node) => present.Count == 0 && Copies(unit)[node].IsActive
+            && members.TakeWhile(earlier => earlier != unit).Any(earlier => !Copies(earlier)[node].IsActive);
     }
 
     private IReadOnlyList<UnitFacts> Copies(string unit) => _facts.TryGetValue(unit, out var known) ? known : _facts[unit] = describe(unit);

@@ -17,6 +17,7 @@ public sealed class ProtectionPlanTests : IReportReceiver
     private string _resources = "";
     private string _constraints = "";
     private List<Report>? _warnings;
+    private ServiceUnits _found = ServiceUnits.None;
 
     bool IReportReceiver.IsForced => true;
 
@@ -159,12 +160,25 @@ public sealed class ProtectionPlanTests : IReportReceiver
         Assert.Equal("protect-unit-scheduler", Assert.Single(_warnings).Code);
     }
 
+    [Fact]
+    public void Found_units_bring_warnings_and_do_not_choose_the_node()
+    {
+        var worker = s_running with { Name = "worker.service", Triggers = ["other.socket"] };
+        _found = ServiceUnits.None with { Unnamed = [worker.Name], Unwatched = [new("extra.service", ["n1"])] };
+        _warnings = [];
+
+        var plan = Plan(s_wish, s_idle with { Units = [s_stopped, worker] }, s_idle with { Units = [s_running, worker] });
+
+        Assert.Equal("n2", plan.Home?.Name);
+        Assert.Equal(["protect-found-missing", "protect-unit-triggered"], _warnings.Select(warning => warning.Code));
+    }
+
     private ProtectionPlan Plan(ProtectionWish wish, params ServiceSurvey[] surveys)
     {
         var hosts = surveys.Select((survey, index) => new ServiceHost($"n{index + 1}", survey));
         var cib = XDocument.Parse(
             $"<cib><configuration><resources>{_resources}</resources><constraints>{_constraints}</constraints></configuration></cib>");
-        return new ProtectionPlanner(this, wish, [.. hosts], ownNode: "n1").Plan(cib);
+        return new ProtectionPlanner(this, wish, [.. hosts], ownNode: "n1") { Found = _found }.Plan(cib);
     }
 
     private void AssertRefused(string code, ProtectionWish wish, params ServiceSurvey[] surveys) =>

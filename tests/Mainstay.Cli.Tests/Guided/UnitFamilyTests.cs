@@ -10,6 +10,7 @@ public sealed class UnitFamilyTests
 
     private readonly Dictionary<string, string> _units = [];
     private readonly List<string> _onStandby = [];
+    private readonly Dictionary<string, string> _loadStatesOnStandby = [];
 
     [Fact]
     public void The_instances_behind_a_wrapper_become_members()
@@ -40,6 +41,35 @@ public sealed class UnitFamilyTests
         Assert.Equal([holder, "shop-web.service"], units.Members);
         Assert.Equal(["db.service"], units.Shared);
         Assert.Empty(units.Jobs);
+    }
+
+    [Theory]
+    [InlineData("not-found")]
+    [InlineData("masked")]
+    public void A_worker_that_a_standby_cannot_load_is_held_without_a_monitor(string state)
+    {
+        _units["vpn.service"] = $"{Wrapper};Wants=vpn@a.service vpn@b.service";
+        _units["vpn@a.service"] = _units["vpn@b.service"] = "PartOf=vpn.service";
+        _loadStatesOnStandby["vpn@a.service"] = state;
+
+        var units = Select("vpn.service");
+
+        Assert.Equal(["vpn.service", "vpn@b.service"], units.Members);
+        Assert.Equal(["vpn@b.service"], units.Unnamed);
+        Assert.Equal(["vpn@a.service"], units.Jobs);
+        Assert.Equal(["n2"], Assert.Single(units.Unwatched).LackingNodes);
+    }
+
+    [Fact]
+    public void A_worker_that_runs_without_its_wrapper_is_not_restarted_for_a_monitor()
+    {
+        _units["vpn.service"] = $"{Wrapper};ActiveState=inactive;Wants=vpn@a.service";
+        _units["vpn@a.service"] = "PartOf=vpn.service";
+
+        var units = Select("vpn.service");
+
+        Assert.Equal(["vpn.service"], units.Members);
+        Assert.Empty(Assert.Single(units.Unwatched).LackingNodes);
     }
 
     [Fact]
@@ -97,7 +127,7 @@ public sealed class UnitFamilyTests
     private ShownUnit Show(string name) => new(
         $"{_units.GetValueOrDefault(name, "ActiveState=inactive")};Id={name};LoadState=loaded;ActiveState=active".Replace(';', '\n'));
 
-    private ServiceUnits Select(string named) => new UnitSelection(Describe, leftOut: [], present: []).Of([named]);
+    private ServiceUnits Select(string named) => new UnitSelection(["n1", "n2"], Describe, leftOut: [], present: []).Of([named]);
 
     private UnitFacts[] Describe(string name)
     {
@@ -108,6 +138,7 @@ public sealed class UnitFamilyTests
         {
             Holds = new UnitFamily(Show).Behind(unit),
         };
-        return [facts, facts with { IsActive = _onStandby.Contains(name) }];
+        var loadState = _loadStatesOnStandby.GetValueOrDefault(name, "loaded");
+        return [facts, facts with { IsActive = _onStandby.Contains(name), LoadState = loadState }];
     }
 }
