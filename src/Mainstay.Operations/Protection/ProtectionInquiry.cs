@@ -63,7 +63,12 @@ internal sealed class ProtectionInquiry(HostSession session, ClusterFacts cluste
         if (!IsOnline(source)) throw new CommandFailure(UnknownObject.Node(source, nodes).Reports);
 
         // What speaks against the service on its own node must end the command before a file changes.
-        if (present is null) Plan(given with { Nodes = [source], From = source });
+        if (present is null)
+        {
+            var found = Plan(given with { Nodes = [source], From = source }).Units;
+            service = service with { Units = [.. found.Members.Union(found.Jobs, StringComparer.Ordinal)] };
+        }
+
         var syncWish = new SyncWish { From = source, Reload = ReloadChoice.Never };
         return new ServiceSync(session, service, cluster.Members.ConvertAll(node => node.Name), syncWish, dialogue);
     }

@@ -69,12 +69,14 @@ public sealed partial class ServiceProtection
 
         // A new unit may need the port of the one that it replaces.
         if (isPinned) Edit(plan, group => group.BeginChange(home.Name, wish, difference.RemovedUnits));
+        IEnumerable<string> restarted = [];
         try
         {
             if (isPinned) Settle();
             if (parts.Count > 0) Edit(plan, group => group.StartBeside(home.Name, parts));
             if (parts.Count > 0 || difference.Present.HasStage) AwaitGroup(ServiceGroup.StageOf(plan.Name));
-            Restart(difference.Restarted, home);
+            restarted = difference.Restarted;
+            Restart(restarted, home);
             var hasStarted = difference.Restarted.Count > 0 || parts.Exists(part => part.Agent.Standard == AgentStandard.Systemd);
             if (difference.ChangesCheck || difference.ChangesParts)
             {
@@ -83,12 +85,12 @@ public sealed partial class ServiceProtection
         }
         catch (CommandFailure) when (!_context.Cancellation.IsCancellationRequested && isPinned && !difference.Present.HasStage)
         {
-            RollBack(plan, difference, home);
+            RollBack(plan, difference, home, restarted);
             throw;
         }
     }
 
-    private void RollBack(ProtectionPlan plan, ServiceDifference difference, ServiceHost home)
+    private void RollBack(ProtectionPlan plan, ServiceDifference difference, ServiceHost home, IEnumerable<string> restarted)
     {
         Edit(plan, group => group.Withdraw(difference.Present));
         if (difference is { ChangesAddress: true, Present.AddressMember.Id: { } address })
@@ -107,7 +109,14 @@ public sealed partial class ServiceProtection
 
         Edit(plan, group => group.EndChange(difference.Present.Members.Select(member => member.Id)));
         Settle();
-        session.Emit(IsActive(plan)
+
+        // These units have failed without the earlier address, or do not listen on it.
+        var restart = Peers.Try(home.Name, _ =>
+        {
+            Restart(restarted, home);
+            return true;
+        });
+        session.Emit(restart.Failure is null && IsActive(plan)
             ? Report.Info("protect-change-rolled-back", $"The change is rolled back, and {plan.Name:group} runs with its earlier parts.")
             : Report.Warning(
                 "protect-rolled-back-down",

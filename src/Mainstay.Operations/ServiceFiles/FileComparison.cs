@@ -39,6 +39,11 @@ internal sealed class FileComparison(FileReport model, FileReport other)
             "files-package-missing", $"it lacks {file.Path:path}: install the package {file.Package:package} there")),
         .. model.OwnFiles.Except(other.OwnFiles, StringComparer.Ordinal)
             .Select(path => Message.Of("ready-path-missing", $"{path:path} does not exist")),
+        .. other.Denied.Except(model.Denied).Where(IsNoDifference).DistinctBy(one => one.User, StringComparer.Ordinal).Select(Describe),
+        .. model.Bound.Where(bound => other.Bound.All(same => same.Path != bound.Path) && IsOnBoth(bound.Path)).Select(bound => Message.Of(
+            "files-address-of-node",
+            $"{bound.Path:path} lets it listen on {bound.Address:address}, which only the working node has: use the service's address, "
+            + $"or mark the file with --node-file")),
         .. other.DataProblems,
     ];
 
@@ -54,6 +59,17 @@ internal sealed class FileComparison(FileReport model, FileReport other)
     /// <summary>Whether one node has had a sync that the other has neither had nor superseded.</summary>
     private static bool IsAhead(FileReport one, FileReport second) =>
         one.Revision is { } own && own.Id != second.Revision?.Id && second.Revision?.Supersedes(own) != true;
+
+    private static Message Describe(DeniedAccess denied) => denied.Path is null
+        ? Message.Of("files-user-missing", $"the user {denied.User:user} does not exist")
+        : Message.Of(
+            "files-access-denied",
+            $"the user {denied.User:user} cannot read {denied.Path:path}: compare its groups and the folders above the file");
+
+    // A file that differs has a finding of its own.
+    private bool IsNoDifference(DeniedAccess denied) => denied.Path is null || IsOnBoth(denied.Path);
+
+    private bool IsOnBoth(string path) => !Changes.Exists(change => change.Path == path);
 
     private List<string> EditsOf(FileReport report) =>
         [.. RealChanges.Select(change => change.Path).Intersect(report.Edited ?? [], StringComparer.Ordinal)];

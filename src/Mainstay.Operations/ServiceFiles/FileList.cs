@@ -61,6 +61,12 @@ public sealed record FileList(IReadOnlyList<FileRoot> Roots, IReadOnlyList<DataP
     /// <summary>What the service uses of packages.</summary>
     public IReadOnlyList<PackagedFile> Packaged { get; set; } = [];
 
+    /// <summary>The users other than root as whom the service runs.</summary>
+    public IReadOnlyList<string> Users { get; set; } = [];
+
+    /// <summary>The files of the host itself that the service names, such as a key. Each node must have its own.</summary>
+    public IReadOnlyList<string> OfHost { get; set; } = [];
+
     /// <summary>The outermost places that hold data, or probably do.</summary>
     internal List<DataPlace> LocalData()
     {
@@ -87,6 +93,8 @@ public sealed record FileList(IReadOnlyList<FileRoot> Roots, IReadOnlyList<DataP
             [.. Excluded.Union(other.Excluded, StringComparer.Ordinal)])
         {
             Packaged = [.. Packaged.Union(other.Packaged)],
+            Users = Users,
+            OfHost = [.. OfHost.Union(other.OfHost, StringComparer.Ordinal)],
         };
     }
 }

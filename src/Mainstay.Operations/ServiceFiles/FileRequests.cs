@@ -15,6 +15,9 @@ public sealed record FileSubject(string Name, IReadOnlyList<string> Units)
 
     /// <summary>The folders on which the cluster mounts file systems.</summary>
     public IReadOnlyList<string> Mounts { get; set; } = [];
+
+    /// <summary>The addresses that the cluster moves.</summary>
+    public IReadOnlyList<string> Addresses { get; set; } = [];
 }
 
 /// <summary>A question about one service. Without a list, the node learns one.</summary>
@@ -24,7 +27,17 @@ public sealed record FileQuestion(FileSubject Subject, FileList? List);
 /// <param name="Name">Its name.</param>
 /// <param name="CanReload">Whether it can read its configuration again without a restart.</param>
 /// <param name="ReadAtStart">The files that only a start reads: its programs and its variables.</param>
-public sealed record RunningUnit(string Name, bool CanReload, IReadOnlyList<string> ReadAtStart);
+public sealed record RunningUnit(string Name, bool CanReload, IReadOnlyList<string> ReadAtStart)
+{
+    /// <summary>systemd's name for this run of the unit.</summary>
+    public string Invocation { get; set; } = "";
+
+    /// <summary>Whether one of its processes has a port.</summary>
+    public bool Listens { get; init; }
+}
+
+/// <summary>An address on which a file lets a server listen.</summary>
+public sealed record BoundAddress(string Path, string Address);
 
 /// <summary>What one node has of a service's files.</summary>
 /// <param name="Snapshot">The files.</param>
@@ -42,8 +55,17 @@ public sealed record FileReport(FileSnapshot Snapshot, FileRevision? Revision, I
     /// <summary>The files of packages that the list has, and this node lacks. There is one for each package.</summary>
     public IReadOnlyList<PackagedFile> Lacking { get; set; } = [];
 
+    /// <summary>The users that this node lacks, and the files that they cannot read.</summary>
+    public IReadOnlyList<Host.DeniedAccess> Denied { get; set; } = [];
+
+    /// <summary>The files that let the service listen on an address of this host.</summary>
+    public IReadOnlyList<BoundAddress> Bound { get; set; } = [];
+
     /// <summary>The units that run. Only the node that has learnt the list says that.</summary>
     public IReadOnlyList<RunningUnit> Running { get; set; } = [];
+
+    /// <summary>Whether a sync could let a server test the files. Only the node that has learnt the list says that.</summary>
+    public bool HasTest { get; init; }
 
     /// <summary>How many files the node had to read for this report.</summary>
     public int ReadCount { get; init; }

@@ -19,6 +19,9 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
     /// <summary>The folders on which the cluster mounts file systems.</summary>
     public IReadOnlyList<string> Mounts { get; init; } = [];
 
+    /// <summary>The addresses that the cluster moves.</summary>
+    public IReadOnlyList<string> Addresses { get; init; } = [];
+
     /// <summary>The ids of the primitives of its units. It is empty if the cluster does not have the service yet.</summary>
     public IReadOnlyList<string> Resources { get; init; } = [];
 
@@ -28,7 +31,8 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
     /// <summary>The id of its last sync, as the configuration has it.</summary>
     public string? RevisionId { get; init; }
 
-    public FileSubject Subject => new(Name, Units) { Added = Choices.Added, PerNode = Choices.PerNode, Mounts = Mounts };
+    public FileSubject Subject =>
+        new(Name, Units) { Added = Choices.Added, PerNode = Choices.PerNode, Mounts = Mounts, Addresses = Addresses };
 
     public static List<FileService> AllOf(ClusterFacts cluster)
     {
@@ -36,6 +40,7 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
         if (tops.Count == 0) return [];
         var members = cluster.State.Nodes.Where(node => node.Kind == NodeKind.Cluster).ToList();
         var mounts = MountsOf(cluster);
+        var addresses = Provided(cluster, ProvisionKind.Address);
         var elements = (cluster.Cib.Section("resources")?.Elements() ?? []).ToLookup(element => element.Id(), StringComparer.Ordinal);
         return
         [
@@ -53,6 +58,7 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
                {
                    Choices = FileChoices.Of(element),
                    Mounts = mounts,
+                   Addresses = addresses,
                    Resources = [.. units.Select(unit => unit.Id)],
                    IsManaged = units.TrueForAll(unit => unit.IsManaged),
                    RevisionId = EffectiveResource.Of(element).Meta(ProtectedUnits.SyncedMeta)?.Split('/')[^1],
@@ -74,12 +80,14 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
                 ReportCategory.NotFound);
     }
 
-    public static List<string> MountsOf(ClusterFacts cluster)
+    public static List<string> MountsOf(ClusterFacts cluster) =>
+        [.. Provided(cluster, ProvisionKind.Path).Select(path => path.TrimEnd('/')).Where(ServicePaths.IsNormal)];
+
+    private static List<string> Provided(ClusterFacts cluster, ProvisionKind kind)
     {
         var questions = new ReadinessQuestions(cluster, cluster);
         var provisions = cluster.Members.SelectMany(node => questions.For(node, includesHost: false).Provisions);
-        var paths = provisions.Where(provision => provision.Kind == ProvisionKind.Path).Select(provision => provision.Name.TrimEnd('/'));
-        return [.. paths.Where(ServicePaths.IsNormal).Distinct(StringComparer.Ordinal)];
+        return [.. provisions.Where(one => one.Kind == kind).Select(one => one.Name).Distinct(StringComparer.Ordinal)];
     }
 
     // A node that a ban keeps out for a while still needs the files.

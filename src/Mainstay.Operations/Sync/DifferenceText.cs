@@ -45,12 +45,14 @@ internal sealed class DifferenceText(HostSession session, NodeFiles files)
     private static string RightsOf(FileEntry entry) =>
         $"{entry.Rights.Owner}:{entry.Rights.Group} {Convert.ToString((int)entry.Rights.Mode, 8)}";
 
-    private static Message Describe(FileChange change, string node)
+    private Message Describe(FileChange change, string node)
     {
+        var isData = files.List.Data.Any(place => place.Path == change.Path);
         var path = Printable(change.Path);
         return change switch
         {
             { After: null } => Message.Of("sync-plan-remove", $"{node:node}: remove {path:path}"),
+            { Before: null } when isData => Message.Of("sync-plan-add-data", $"{node:node}: create {path:path}, without its data"),
             { Before: null } => Message.Of("sync-plan-add", $"{node:node}: add {path:path}"),
             { After.Kind: EntryKind.Link } => Message.Of(
                 "sync-plan-link", $"{node:node}: link {path:path} to {Printable(change.After.Content):target}"),

@@ -20,6 +20,7 @@ internal sealed class NodeFiles
             "sync-no-node", $"no node of {service.Name:resource} is online: start one, and run the command again");
         var learnt = Peers.One(Model, node => _calls.Look(node, service.Subject, list: null));
         Running = service.Home is null ? [] : learnt.Running;
+        HasTest = learnt.HasTest;
         Reports[Model] = learnt;
         Collect(learnt.Snapshot.List, _online.Where(node => node != Model));
     }
@@ -30,6 +31,8 @@ internal sealed class NodeFiles
     public string Model { get; }
 
     public IReadOnlyList<RunningUnit> Running { get; }
+
+    public bool HasTest { get; }
 
     public SortedDictionary<string, FileReport> Reports { get; } = new(StringComparer.Ordinal);
 

@@ -150,9 +150,13 @@ public sealed class ServiceSync
             Peers.All(plan.Wanted.Keys, node => _calls.Tell(node, new FileRequest.Prepare(_service.Name, plan.Wanted[node], plan.Holder)));
         });
         var first = CommitOf(plan, plan.First, revision) with { Tests = !_session.IsForced, Reloads = plan.Reloads };
-        var title = plan.Reloads.Count > 0
-            ? Message.Of("sync-step-reload", $"Testing the files and reloading the service on {plan.First:node}")
-            : Message.Of("sync-step-test", $"Testing the files on {plan.First:node}");
+        var title = (plan.Files.HasTest, plan.Reloads.Count > 0) switch
+        {
+            (true, true) => Message.Of("sync-step-reload", $"Testing the files and reloading the service on {plan.First:node}"),
+            (true, false) => Message.Of("sync-step-test", $"Testing the files on {plan.First:node}"),
+            (false, true) => Message.Of("sync-step-only-reload", $"Reloading the service on {plan.First:node}"),
+            _ => Message.Of("sync-step-first", $"Taking the files on {plan.First:node}"),
+        };
         unchanged.Take(title, () => Peers.One(plan.First, node => _calls.Tell(node, first)));
         var unfinished = new RepeatableSteps(_session, Message.Of(
             "sync-unfinished", $"each node has either all new files or none: run 'mainstay sync {_service.Name:resource}' again"));
@@ -197,13 +201,15 @@ public sealed class ServiceSync
             Wait = () => ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout),
         };
         var outcome = restart.Run();
-
-        // A server that dislikes its files can end a moment after its start.
-        new Waiter(_context.Clock, _context.Cancellation).Pause(TimeSpan.FromSeconds(2));
+        var proof = new StartProof(
+            plan.Files.Running,
+            look: () => Peers.One(plan.First, node => _calls.Look(node, _service.Subject, list: null)).Running,
+            pause: () => new Waiter(_context.Clock, _context.Cancellation).Pause(TimeSpan.FromSeconds(1)));
+        var hasStayed = outcome == RestartOutcome.Restarted && proof.Holds();
         var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
         var units = _service.Resources.SelectMany(id => Scheduler.ResourceStatus.Find(cluster.State, id));
         var runs = units.All(unit => unit is { IsFailed: false, ActiveNodes: [var node] } && node.Name == plan.First);
-        if (outcome == RestartOutcome.Restarted && runs) return;
+        if (hasStayed && runs) return;
         if (plan.First != plan.Source) TakeBack(plan);
         throw CommandFailure.Of(
             "sync-restart-failed",

@@ -56,6 +56,11 @@ internal sealed record SyncPlan(NodeFiles Files, IReadOnlyDictionary<string, Fil
         if (Reloads.Count > 0)
         {
             yield return Message.Of("sync-plan-reload", $"Reload {Message.Join(ListStyle.And, Reloads):units} on {First:node}.");
+            if (!Files.HasTest)
+            {
+                yield return Message.Of(
+                    "sync-plan-untested", "No test of this server's files is known. Only --restart proves that it can start with them.");
+            }
         }
 
         var absent = Service.Nodes.Except(Files.Reports.Keys, StringComparer.Ordinal).ToList();

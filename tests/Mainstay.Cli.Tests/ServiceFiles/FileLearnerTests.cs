@@ -60,6 +60,18 @@ public sealed class FileLearnerTests : IDisposable
         Assert.Equal(commands, string.Join(' ', paths.Select(Path.GetFileName).Distinct()));
     }
 
+    [Theory]
+    [InlineData("  ip-address: 192.0.2.1@53", true)]
+    [InlineData("bind 192.0.2.1:443 ssl", true)]
+    [InlineData("options { listen-on { 192.0.2.1; }; };", true)]
+    [InlineData("ListenAddress=192.0.2.1", true)]
+    [InlineData("server web1 192.0.2.1:80", false)]
+    [InlineData("allow 192.0.2.1;", false)]
+    [InlineData("192.0.2.1 node1.local node1", false)]
+    [InlineData("listen 127.0.0.1:80", false)]
+    public void An_address_counts_only_where_a_server_listens_on_it(string line, bool counts) =>
+        Assert.Equal(counts ? ["192.0.2.1"] : [], ConfigurationText.ListenAddresses([line]));
+
     [Fact]
     public void Includes_keys_and_the_links_to_them_are_followed()
     {

@@ -116,6 +116,23 @@ public sealed class FileReportTests : IDisposable
         FileInventory.RefuseSharedStorage(without, new FileScope(without), [_files["pages"], "/mnt/other"]);
     }
 
+    [Fact]
+    public void A_standby_is_unfit_if_a_user_is_missing_or_has_lost_the_group_of_a_key()
+    {
+        var key = new FileEntry("/etc/keys/cal.key", EntryKind.File, new FileRights("root", "root", HostFile.Open), "digest");
+        var folder = new FileEntry("/etc/keys", EntryKind.Folder, new FileRights("root", "ssl-cert", (UnixFileMode)0b111_001_000), "");
+        var snapshot = new FileSnapshot(FileList.Empty with { Users = ["no-such-user"] }, [key], [folder]);
+        var model = new FileReport(snapshot, Revision: null, Edited: [], Unnoted: []);
+
+        Assert.Empty(AccessCheck.ClosedTo("cal", ["ssl-cert"], snapshot));
+        Assert.Equal([key.Path], AccessCheck.ClosedTo("cal", ["cal"], snapshot));
+        Assert.Equal("files-user-missing", ProblemWith(AccessCheck.Run(snapshot)));
+        Assert.Equal("files-access-denied", ProblemWith([new DeniedAccess("cal", key.Path)]));
+
+        string ProblemWith(List<DeniedAccess> denied) =>
+            Assert.Single(new FileComparison(model, model with { Denied = denied }).Problems).Code;
+    }
+
     public void Dispose() => _files.Dispose();
 
     private sealed class LaterClock : TimeProvider

@@ -99,9 +99,14 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
     {
         Node = node,
         Resource = files.Service,
-        Subject = problem.ValueOf("path"),
-        Command = HealthRules.Command(
-            problem.Code is "ready-path-missing" or "files-package-missing" ? "namei -l" : "df -h", problem.ValueOf("path") ?? "/"),
+        Subject = problem.ValueOf("path") ?? problem.ValueOf("user"),
+        Command = problem.Code switch
+        {
+            "files-user-missing" or "files-access-denied" => HealthRules.Command("id", problem.ValueOf("user")!),
+            "files-address-of-node" => HealthRules.Command("grep -nF", problem.ValueOf("address")!, problem.ValueOf("path")!),
+            "ready-path-missing" or "files-package-missing" => HealthRules.Command("namei -l", problem.ValueOf("path")!),
+            _ => HealthRules.Command("df -h", problem.ValueOf("path") ?? "/"),
+        },
     };
 
     private static HealthFinding OfLocalData(SurveyedFiles files) => new(LocalData, Warning, HealthArea.Service, Message.Of(
@@ -117,6 +122,7 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
                 "health-local-data-advice",
                 "Put the data on a shared disk, with the option --filesystem of 'mainstay protect'. Run the command below only if the "
                 + "service can do without them."),
+            Message.Of("health-local-data-files", "If only you change such a folder, let 'mainstay sync' copy it, with the option --file."),
         ],
         Command = HealthRules.Command("mainstay resource meta", files.Service, $"{FileChoices.LocalDataAttribute}=true"),
     };

@@ -5,7 +5,11 @@ using Mainstay.Operations.ServiceFiles.Learning;
 namespace Mainstay.Operations.ServiceFiles.Host;
 
 /// <summary>What was read of a file, and the state of its inode at that time.</summary>
-public sealed record FileNote(string Stamp, FileEntry Entry, IReadOnlyList<NamedPath> Names, bool IsScript);
+public sealed record FileNote(string Stamp, FileEntry Entry, IReadOnlyList<NamedPath> Names, bool IsScript)
+{
+    /// <summary>The addresses on which the file lets a server listen.</summary>
+    public IReadOnlyList<string> Addresses { get; set; } = [];
+}
 
 /// <summary>The notes of one service's files, and the answers of the package manager.</summary>
 public sealed record FileCacheContent(
@@ -62,6 +66,9 @@ internal sealed class FileCache
         return note;
     }
 
+    /// <summary>The addresses on which a file that was just described lets a server listen.</summary>
+    public IReadOnlyList<string> AddressesIn(string path) => _used.GetValueOrDefault(path)?.Addresses ?? [];
+
     /// <summary>The stored answer of the package manager, or null. It holds until a package is installed or removed.</summary>
     public IReadOnlyList<string>? Recall(string question) => _content.Packages.GetValueOrDefault(question);
 
@@ -105,7 +112,10 @@ internal sealed class FileCache
         var readable = statements.Select(line => Encoding.UTF8.GetString(Encoding.Latin1.GetBytes(line)));
         var names = ConfigurationText.Names(hasKey ? readable.Where(line => line.AsSpan().ContainsAny(' ', '\t')) : readable);
         names.AddRange(ConfigurationText.CommandsOf(statements));
-        return new FileNote("", entry with { Meaning = meaning }, names, ConfigurationText.IsScript(entry.Path, text));
+        return new FileNote("", entry with { Meaning = meaning }, names, ConfigurationText.IsScript(entry.Path, text))
+        {
+            Addresses = ConfigurationText.ListenAddresses(statements),
+        };
     }
 
     private FileNote Read(string path, FileStatus status)

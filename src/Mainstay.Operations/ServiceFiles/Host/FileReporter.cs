@@ -21,10 +21,13 @@ internal sealed class FileReporter(FileStore store, FileCache cache)
         cache.Save();
         return new FileReport(snapshot, state.Synced?.Revision, state.Noted is null ? null : PathsOf(edited), PathsOf(changes))
         {
-            OwnFiles = [.. question.Subject.PerNode.Where(Path.Exists)],
+            OwnFiles = [.. question.Subject.PerNode.Concat(snapshot.List.OfHost).Where(Path.Exists)],
             DataProblems = [.. snapshot.List.LocalData().Select(place => ProblemOf(place.Path)).OfType<Message>()],
             Lacking = [.. snapshot.List.Packaged.Where(file => !Path.Exists(file.Path))
                 .DistinctBy(file => file.Package, StringComparer.Ordinal)],
+            Denied = AccessCheck.Run(snapshot),
+            Bound = FindBound(snapshot, question.Subject),
+            HasTest = ServerTests.Exist(units),
             Running = [.. units.Where(HasLastingProcess).Select(AsRunning)],
             ReadCount = cache.ReadCount,
         };
@@ -63,7 +66,11 @@ internal sealed class FileReporter(FileStore store, FileCache cache)
         && (unit["MainPID"] != "0" || ServiceProcesses.Of([unit]).Users.Count > 0);
 
     private static RunningUnit AsRunning(UnitReading unit) =>
-        new(unit.Name, unit["CanReload"] == "yes", [.. unit.Programs, .. unit.EnvironmentFiles]);
+        new(unit.Name, unit["CanReload"] == "yes", [.. unit.Programs, .. unit.EnvironmentFiles])
+        {
+            Invocation = unit["InvocationID"],
+            Listens = ServiceProcesses.Of([unit]).Listens(),
+        };
 
     private static Message? ProblemOf(string path) => FileSystemStatus.Find(path) switch
     {
@@ -83,6 +90,23 @@ internal sealed class FileReporter(FileStore store, FileCache cache)
                select new ProcessUser(user.Id, [.. directory.GroupsOf(user)]);
     }
 
+    // A file server also runs as the people who are logged in.
+    private static List<string> SystemUsersOf(IEnumerable<ProcessUser> users)
+    {
+        const int FirstPerson = 1000;
+        var directory = new SystemUserDirectory();
+        var ids = users.Select(user => user.Id).Where(id => id is > 0 and < FirstPerson).Distinct().Order();
+        return [.. ids.Select(id => directory.FindUser(id)?.Name).OfType<string>()];
+    }
+
+    private List<BoundAddress> FindBound(FileSnapshot snapshot, FileSubject subject)
+    {
+        var inUse = snapshot.Entries.Where(entry => !ServicePaths.IsLeftover(entry.Path));
+        var named = inUse.SelectMany(entry => cache.AddressesIn(entry.Path), (entry, address) => new BoundAddress(entry.Path, address));
+        var own = HostAddresses.Own().Select(address => $"{address}").Except(subject.Addresses, StringComparer.Ordinal).ToList();
+        return [.. named.Where(bound => own.Contains(bound.Address)).DistinctBy(bound => bound.Path, StringComparer.Ordinal)];
+    }
+
     private FileList Learn(FileSubject subject, List<UnitReading> units)
     {
         HashSet<string> excluded = [.. LinkResolver.SharedMounts(), .. subject.Mounts];
@@ -92,7 +116,12 @@ internal sealed class FileReporter(FileStore store, FileCache cache)
         var packages = new PackageIndex(cache);
         var clues = new FirstClues(units, processes, packages, cache);
         var added = subject.Added.Select(path => new PathClue(path, RootSource.Added, ClueKind.Setting));
-        List<ProcessUser> users = [.. processes.Users, .. ConfiguredUsers(units)];
-        return new FileLearner(excluded, users, clues.Family, packages, cache).Learn([.. added, .. clues.All()]);
+
+        // Many servers start as root, and keep no process with its rights.
+        var hasJobs = units.Exists(unit => unit.Programs.Any() && unit["TriggeredBy"].Length > 0);
+        var configured = ConfiguredUsers(units).Where(user => user.Id != 0 || hasJobs || processes.Users.Count == 0);
+        List<ProcessUser> users = [.. processes.Users, .. configured];
+        var list = new FileLearner(excluded, users, clues.Family, packages, cache).Learn([.. added, .. clues.All()]);
+        return list with { Users = units.Exists(unit => unit["DynamicUser"] == "yes") ? [] : SystemUsersOf(users) };
     }
 }

@@ -10,7 +10,8 @@ internal static class ServerTests
 
     // Many units run their server's test before a start or a reload.
     private static readonly string[] s_testWords =
-        ["-t", "-tt", "--test", "--test-config", "--check", "configtest", "checkconfig", "validate"];
+        ["-t", "-tt", "--test", "--test-config", "--check", "configtest", "checkconfig", "validate",
+            "-Cx", "--check-config", "--configtest", "checkconf"];
 
     // These units do not. Each test takes the main file as its last word, after the option if there is one.
     private static readonly Dictionary<string, (string[] Command, string? FileOption)> s_separateTests = new(StringComparer.Ordinal)
@@ -38,11 +39,22 @@ internal static class ServerTests
 
         foreach (var unit in units)
         {
-            var files = unit.Words("DropInPaths").Prepend(unit["FragmentPath"]);
-            var definition = new UnitDefinition(unit.Name, files.Select(ProbeTools.ReadText).OfType<string>());
+            var definition = DefinitionOf(unit);
             var variables = VariablesOf(definition);
             foreach (var test in TestsOf(unit, definition, variables)) Run(test, unit["User"], variables);
         }
+    }
+
+    public static bool Exist(IReadOnlyList<UnitReading> units) => units.Where(unit => unit.IsLoaded).Any(unit =>
+    {
+        var definition = DefinitionOf(unit);
+        return TestsOf(unit, definition, VariablesOf(definition)).Count > 0;
+    });
+
+    private static UnitDefinition DefinitionOf(UnitReading unit)
+    {
+        var files = unit.Words("DropInPaths").Prepend(unit["FragmentPath"]);
+        return new UnitDefinition(unit.Name, files.Select(ProbeTools.ReadText).OfType<string>());
     }
 
     private static Dictionary<string, string> VariablesOf(UnitDefinition unit)
@@ -82,10 +94,12 @@ internal static class ServerTests
         var commands = running.Concat(starts).Append([unit.Stem]).Where(words => words.Count > 0);
         foreach (var words in commands.DistinctBy(words => Path.GetFileName(words[0]), StringComparer.Ordinal))
         {
-            if (!s_separateTests.TryGetValue(Path.GetFileName(words[0]), out var test)) continue;
+            var server = Path.GetFileName(words[0]);
+            var isKnown = s_separateTests.TryGetValue(server, out var test);
+            if (!isKnown) test = ([$"{server}-checkconf"], null);
             if (HostProgram.Find(test.Command[0]) is null) continue;
-            var file = words.Skip(1).Select(word => word.Split('=')[^1])
-                .FirstOrDefault(word => word.EndsWith(".conf", StringComparison.Ordinal));
+            var named = words.Skip(1).Select(word => word.Split('=')[^1]).Append(isKnown ? "" : $"/etc/{server}/{server}.conf");
+            var file = named.FirstOrDefault(word => word.EndsWith(".conf", StringComparison.Ordinal));
             string?[] choice = file is ['/', ..] && File.Exists(file) ? [test.FileOption, file] : [];
             yield return new ServerTest([.. test.Command, .. choice.OfType<string>()], NeedsRoot: false);
         }

@@ -52,6 +52,23 @@ internal static partial class ConfigurationText
     [GeneratedRegex(@"\A[a-z][\w.+-]*\z", RegexOptions.NonBacktracking)]
     private static partial Regex CommandName { get; }
 
+    [GeneratedRegex(@"\b\d{1,3}(?:\.\d{1,3}){3}\b", RegexOptions.NonBacktracking)]
+    private static partial Regex Address { get; }
+
+    [GeneratedRegex(@"(?:^|[\s{;""_.-])(?:listen|bind|interface|ip.address|local)[\w-]*""?[\s=:{]", RegexOptions.NonBacktracking)]
+    private static partial Regex ListenKey { get; }
+
+    /// <summary>The IPv4 addresses on which some statements seem to let a server listen.</summary>
+    public static List<string> ListenAddresses(IEnumerable<string> statements)
+    {
+        var addresses = from line in statements
+                        let first = Address.Match(line)
+                        where first.Success && ListenKey.IsMatch(line[..first.Index].ToLowerInvariant())
+                        from match in Address.Matches(line)
+                        select match.Value;
+        return [.. addresses.Where(address => !address.StartsWith("127.", StringComparison.Ordinal)).Take(NamesMax)];
+    }
+
     /// <summary>Whether a file has settings or commands, in which a comment means nothing.</summary>
     public static bool IsConfiguration(string path, string text)
     {

@@ -58,6 +58,7 @@ internal sealed class FileLearner(
             [.. data.Select(place => new DataPlace(place.Key, place.Value)).OrderBy(place => place.Path, StringComparer.Ordinal)],
             [.. excluded.Order(StringComparer.Ordinal)])
         {
+            OfHost = [.. _seen.Select(clue => clue.Path).Where(IsKeyOfHost).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)],
             Packaged = [.. _packaged.Select(file => new PackagedFile(file.Key, file.Value))],
         };
     }
@@ -68,6 +69,9 @@ internal sealed class FileLearner(
         from found in FileInventory.Walk(folder, path => !ServicePaths.IsByproduct(path), _ => true).Take(FileList.CountMax)
         where found.Status.IsRegular
         select found.Status;
+
+    private static bool IsKeyOfHost(string path) =>
+        IsInEtc(path) && ServicePaths.IsOfHost(path) && ServicePaths.HasCredentialsName(path) && File.Exists(path);
 
     private static bool HoldsCode(string folder) => Directory.EnumerateFileSystemEntries(folder).Take(FileList.CountMax).Any(path =>
         s_codeFolders.Contains(Path.GetFileName(path), StringComparer.Ordinal)

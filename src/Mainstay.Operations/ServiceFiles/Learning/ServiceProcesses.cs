@@ -17,6 +17,9 @@ internal sealed class ServiceProcesses
     private const int ProcessesMax = 200;
     private const int DescriptorsMax = 20_000;
 
+    private static readonly string[] s_socketTables = ["tcp", "tcp6", "udp", "udp6"];
+
+    private readonly HashSet<string> _sockets = new(StringComparer.Ordinal);
     private int _descriptors;
 
     public List<ProcessUser> Users { get; } = [];
@@ -40,6 +43,17 @@ internal sealed class ServiceProcesses
         var own = processes.Where(folder => Try(() => File.ReadAllText($"{folder}/cgroup").Split('/', '\n').Any(names.Contains)));
         foreach (var folder in own.Take(ProcessesMax)) Try(() => found.Add(folder));
         return found;
+    }
+
+    /// <summary>Whether one of the processes has a socket without a peer, as the tables of proc_net(5) show it.</summary>
+    public bool Listens()
+    {
+        const int Peer = 2;
+        const int Inode = 9;
+        var tables = s_socketTables.Select(table => $"/proc/net/{table}").Where(File.Exists);
+        return _sockets.Count > 0 && tables.SelectMany(File.ReadLines)
+            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            .Any(fields => fields[Peer].EndsWith(":0000", StringComparison.Ordinal) && _sockets.Contains($"socket:[{fields[Inode]}]"));
     }
 
     // A process can end at any moment.
@@ -81,7 +95,9 @@ internal sealed class ServiceProcesses
 
         foreach (var link in Directory.EnumerateFileSystemEntries($"{folder}/fd").TakeWhile(_ => _descriptors++ < DescriptorsMax))
         {
-            if (new FileInfo(link).LinkTarget is not ['/', ..] path || FileStatus.FindLink(link) is not { } descriptor) continue;
+            var target = new FileInfo(link).LinkTarget ?? "";
+            if (target.StartsWith("socket:", StringComparison.Ordinal)) _sockets.Add(target);
+            if (target is not ['/', ..] path || FileStatus.FindLink(link) is not { } descriptor) continue;
             OpenFiles[path] = OpenFiles.GetValueOrDefault(path) || descriptor.Mode.HasFlag(UnixFileMode.UserWrite);
         }
 
