@@ -61,7 +61,7 @@ internal sealed class FileComparison(FileReport model, FileReport other)
         one.Revision is { } own && own.Id != second.Revision?.Id && second.Revision?.Supersedes(own) != true;
 
     private static Message Describe(DeniedAccess denied) => denied.Path is null
-        ? Message.Of("files-user-missing", $"the user {denied.User:user} does not exist")
+        ? Message.Of("files-service-user-missing", $"the user {denied.User:user} does not exist")
         : Message.Of(
             "files-access-denied",
             $"the user {denied.User:user} cannot read {denied.Path:path}: compare its groups and the folders above the file");

@@ -126,7 +126,7 @@ public sealed class FileReportTests : IDisposable
 
         Assert.Empty(AccessCheck.ClosedTo("cal", ["ssl-cert"], snapshot));
         Assert.Equal([key.Path], AccessCheck.ClosedTo("cal", ["cal"], snapshot));
-        Assert.Equal("files-user-missing", ProblemWith(AccessCheck.Run(snapshot)));
+        Assert.Equal("files-service-user-missing", ProblemWith(AccessCheck.Run(snapshot)));
         Assert.Equal("files-access-denied", ProblemWith([new DeniedAccess("cal", key.Path)]));
 
         string ProblemWith(List<DeniedAccess> denied) =>

@@ -102,7 +102,7 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
         Subject = problem.ValueOf("path") ?? problem.ValueOf("user"),
         Command = problem.Code switch
         {
-            "files-user-missing" or "files-access-denied" => HealthRules.Command("id", problem.ValueOf("user")!),
+            "files-service-user-missing" or "files-access-denied" => HealthRules.Command("id", problem.ValueOf("user")!),
             "files-address-of-node" => HealthRules.Command("grep -nF", problem.ValueOf("address")!, problem.ValueOf("path")!),
             "ready-path-missing" or "files-package-missing" => HealthRules.Command("namei -l", problem.ValueOf("path")!),
             _ => HealthRules.Command("df -h", problem.ValueOf("path") ?? "/"),
