@@ -232,7 +232,9 @@ internal sealed class FileLearner(
         var isSetting = ServicePaths.HasCredentialsName(path) || (ServicePaths.HasSettingsName(path) && Path.GetExtension(path) != ".json");
         var isOnlyRead = !MayWrite(status) && (isSetting || !RunsAsRoot || clue.Kind == ClueKind.Content);
         if (isCode || isOnlyRead || (isSetting && !ServicePaths.IsWithin(path, "/var"))) return AddRoot(path, clue.Source, status);
-        if (clue.Kind == ClueKind.Scratch) return false;
+
+        // A server in a chroot has a file on which systemd mounts /dev/log.
+        if (clue.Kind == ClueKind.Scratch || Path.GetFileName(path) == "log") return false;
         var folder = Path.GetDirectoryName(path)!;
         return AddData(ServicePaths.IsSharedFolder(folder) || IsCompared(folder) ? path : folder, DataEvidence.Likely);
     }
