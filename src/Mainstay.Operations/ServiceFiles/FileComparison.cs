@@ -44,6 +44,8 @@ internal sealed class FileComparison(FileReport model, FileReport other)
             "files-address-of-node",
             $"{bound.Path:path} lets it listen on {bound.Address:address}, which only the working node has: use the service's address, "
             + $"or mark the file with --node-file")),
+        .. model.Logins.Except(other.Logins, StringComparer.Ordinal).Where(_ => HasPamOnBoth).Take(1).Select(user => Message.Of(
+            "files-login-missing", $"{user:user} could not log in: create that account, with a shell that /etc/shells allows")),
         .. other.DataProblems,
     ];
 
@@ -55,6 +57,8 @@ internal sealed class FileComparison(FileReport model, FileReport other)
         (false, true) => NewerSide.Other,
         _ => NewerSide.Neither,
     };
+
+    private bool HasPamOnBoth => !Changes.Exists(change => ServicePaths.IsWithin(change.Path, "/etc/pam.d"));
 
     /// <summary>Whether one node has had a sync that the other has neither had nor superseded.</summary>
     private static bool IsAhead(FileReport one, FileReport second) =>

@@ -61,6 +61,9 @@ public sealed record FileReport(FileSnapshot Snapshot, FileRevision? Revision, I
     /// <summary>The files that let the service listen on an address of this host.</summary>
     public IReadOnlyList<BoundAddress> Bound { get; set; } = [];
 
+    /// <summary>The people who could log in to the service here.</summary>
+    public IReadOnlyList<string> Logins { get; set; } = [];
+
     /// <summary>The units that run. Only the node that has learnt the list says that.</summary>
     public IReadOnlyList<RunningUnit> Running { get; set; } = [];
 

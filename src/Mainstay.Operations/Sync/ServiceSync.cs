@@ -210,7 +210,9 @@ public sealed class ServiceSync
         var units = _service.Resources.SelectMany(id => Scheduler.ResourceStatus.Find(cluster.State, id));
         var runs = units.All(unit => unit is { IsFailed: false, ActiveNodes: [var node] } && node.Name == plan.First);
         if (hasStayed && runs) return;
-        if (plan.First != plan.Source) TakeBack(plan);
+
+        // The files that a rollback has replaced are more likely the cause than those that it has brought.
+        if (plan.Source is not null && plan.First != plan.Source) TakeBack(plan);
         throw CommandFailure.Of(
             "sync-restart-failed",
             $"the service has not come back on {plan.First:node} with the new files, so the other nodes keep theirs: "

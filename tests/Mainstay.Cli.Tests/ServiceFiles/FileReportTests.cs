@@ -133,6 +133,23 @@ public sealed class FileReportTests : IDisposable
             Assert.Single(new FileComparison(model, model with { Denied = denied }).Problems).Code;
     }
 
+    [Fact]
+    public void Only_people_with_an_allowed_shell_count_as_logins()
+    {
+        string[] accounts = ["root:x:0:0::/root:/bin/sh", "anna:x:1000:1000::/home/anna:/bin/sh", "ben:x:1001:1001::/:/bin/zsh", "+"];
+
+        Assert.Equal(["anna"], LoginAccounts.Usable(accounts, ["", "/bin/sh"]));
+    }
+
+    [Theory]
+    [InlineData("[ERR] Failed to reload server configuration: unknown field", true)]
+    [InlineData("Error: Invalid config option 'prot'", true)]
+    [InlineData("Reloading config.", false)]
+    [InlineData("reload done, 0 errors", false)]
+    [InlineData("error: a client has closed its connection", false)]
+    public void A_server_refuses_a_reload_by_an_error_about_its_configuration(string line, bool refuses) =>
+        Assert.Equal(refuses ? line : null, ReloadLog.FindComplaint($"Reloading shop.service...\n{line}\n"));
+
     public void Dispose() => _files.Dispose();
 
     private sealed class LaterClock : TimeProvider

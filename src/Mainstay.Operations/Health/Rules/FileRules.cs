@@ -103,6 +103,7 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
         Command = problem.Code switch
         {
             "files-service-user-missing" or "files-access-denied" => HealthRules.Command("id", problem.ValueOf("user")!),
+            "files-login-missing" => HealthRules.Command("getent passwd", problem.ValueOf("user")!),
             "files-address-of-node" => HealthRules.Command("grep -nF", problem.ValueOf("address")!, problem.ValueOf("path")!),
             "ready-path-missing" or "files-package-missing" => HealthRules.Command("namei -l", problem.ValueOf("path")!),
             _ => HealthRules.Command("df -h", problem.ValueOf("path") ?? "/"),

@@ -52,9 +52,12 @@ internal sealed class FileReceiver(string service, FileStore store, FileCache ca
         {
             Transaction.Commit(changes, request.Wanted, request.Revision, undo, () =>
             {
-                if (request.Tests) ServerTests.Run(UnitReading.ReadAll(request.Subject.Units));
+                var units = request.Tests ? UnitReading.ReadAll(request.Subject.Units) : [];
+                ServerTests.Run(units);
                 hasReloaded = true;
+                var began = clock.GetUtcNow();
                 Reload(request.Reloads);
+                if (request is { Tests: true, Reloads.Count: > 0 } && !ServerTests.Exist(units)) RefuseComplaint(request.Reloads, began);
             });
         }
         catch (HostException) when (hasReloaded && changes.Count > 0)
@@ -65,6 +68,13 @@ internal sealed class FileReceiver(string service, FileStore store, FileCache ca
         }
 
         if (request.DropsEarlierFiles) store.Write(store.Read() with { Undo = null });
+    }
+
+    private static void RefuseComplaint(IReadOnlyList<string> units, DateTimeOffset since)
+    {
+        if (ReloadLog.FindComplaint(units, since) is not { } line) return;
+        throw new HostException(Message.Of(
+            "files-reload-refused", $"the server has logged this at the reload, which --force would ignore: {line:reason}"));
     }
 
     private static void ReloadSystemd(IReadOnlyList<FileChange> changes)

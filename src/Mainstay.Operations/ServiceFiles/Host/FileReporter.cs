@@ -25,6 +25,7 @@ internal sealed class FileReporter(FileStore store, FileCache cache)
             DataProblems = [.. snapshot.List.LocalData().Select(place => ProblemOf(place.Path)).OfType<Message>()],
             Lacking = [.. snapshot.List.Packaged.Where(file => !Path.Exists(file.Path))
                 .DistinctBy(file => file.Package, StringComparer.Ordinal)],
+            Logins = LoginAccounts.Of(snapshot),
             Denied = AccessCheck.Run(snapshot),
             Bound = FindBound(snapshot, question.Subject),
             HasTest = ServerTests.Exist(units),
@@ -93,9 +94,8 @@ internal sealed class FileReporter(FileStore store, FileCache cache)
     // A file server also runs as the people who are logged in.
     private static List<string> SystemUsersOf(IEnumerable<ProcessUser> users)
     {
-        const int FirstPerson = 1000;
         var directory = new SystemUserDirectory();
-        var ids = users.Select(user => user.Id).Where(id => id is > 0 and < FirstPerson).Distinct().Order();
+        var ids = users.Select(user => user.Id).Where(id => id is > 0 and < LoginAccounts.FirstId).Distinct().Order();
         return [.. ids.Select(id => directory.FindUser(id)?.Name).OfType<string>()];
     }
 
@@ -122,6 +122,10 @@ internal sealed class FileReporter(FileStore store, FileCache cache)
         var configured = ConfiguredUsers(units).Where(user => user.Id != 0 || hasJobs || processes.Users.Count == 0);
         List<ProcessUser> users = [.. processes.Users, .. configured];
         var list = new FileLearner(excluded, users, clues.Family, packages, cache).Learn([.. added, .. clues.All()]);
+
+        // systemd makes such a folder at the start.
+        var logs = units.SelectMany(unit => unit.Words("LogsDirectory")).Select(folder => $"/var/log/{folder}").ToList();
+        list.OfHost = [.. list.OfHost.Where(path => !ServicePaths.IsWithinAny(path, logs))];
         return list with { Users = units.Exists(unit => unit["DynamicUser"] == "yes") ? [] : SystemUsersOf(users) };
     }
 }

@@ -32,6 +32,7 @@ internal sealed class FileLearner(
     private readonly HashSet<string> _words = new(StringComparer.Ordinal);
     private readonly HashSet<string> _configured = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string> _packaged = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _ofHost = new(StringComparer.Ordinal);
     private List<PathClue> _next = [];
 
     private bool RunsAsRoot => users.Count == 0 || users.Any(user => user.Id == 0);
@@ -41,6 +42,7 @@ internal sealed class FileLearner(
         _next = [.. clues];
         for (var depth = 0; depth < DepthMax && _next.Count > 0; depth++)
         {
+            _ofHost.UnionWith(_next.Select(NeededOfHost).OfType<string>());
             var wave = Resolve(_next);
             _next = [];
             _configured.UnionWith(wave.Where(entry => entry.Clue.Source != RootSource.Opened).Select(entry => entry.Found.Path));
@@ -58,7 +60,7 @@ internal sealed class FileLearner(
             [.. data.Select(place => new DataPlace(place.Key, place.Value)).OrderBy(place => place.Path, StringComparer.Ordinal)],
             [.. excluded.Order(StringComparer.Ordinal)])
         {
-            OfHost = [.. _seen.Select(clue => clue.Path).Where(IsKeyOfHost).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)],
+            OfHost = [.. _ofHost],
             Packaged = [.. _packaged.Select(file => new PackagedFile(file.Key, file.Value))],
         };
     }
@@ -70,8 +72,15 @@ internal sealed class FileLearner(
         where found.Status.IsRegular
         select found.Status;
 
-    private static bool IsKeyOfHost(string path) =>
-        IsInEtc(path) && ServicePaths.IsOfHost(path) && ServicePaths.HasCredentialsName(path) && File.Exists(path);
+    /// <summary>The key of the host that a clue names, or the folder of its log. Few servers make that folder themselves.</summary>
+    private static string? NeededOfHost(PathClue clue)
+    {
+        var path = clue.Path;
+        if (!ServicePaths.IsNormal(path) || !ServicePaths.IsOfHost(path)) return null;
+        if (IsInEtc(path)) return ServicePaths.HasCredentialsName(path) && File.Exists(path) ? path : null;
+        if (clue.Source != RootSource.Named || path.Split('/') is not ["", "var", "log", var name, ..]) return null;
+        return Directory.Exists($"/var/log/{name}") ? $"/var/log/{name}" : null;
+    }
 
     private static bool HoldsCode(string folder) => Directory.EnumerateFileSystemEntries(folder).Take(FileList.CountMax).Any(path =>
         s_codeFolders.Contains(Path.GetFileName(path), StringComparer.Ordinal)

@@ -12,7 +12,7 @@ internal sealed class UnitReading(ILookup<string, string> properties)
     [
         "Id", "LoadState", "ActiveState", "CanReload", "MainPID", "User", "FragmentPath", "SourcePath", "DropInPaths", "Triggers",
         "ConsistsOf", "BoundBy", "Wants", "Requires", "Accept", "Environment", "EnvironmentFiles", "WorkingDirectory", "StateDirectory",
-        "ConfigurationDirectory", "TriggeredBy", "InvocationID", "DynamicUser",
+        "ConfigurationDirectory", "TriggeredBy", "InvocationID", "DynamicUser", "LogsDirectory",
     ];
 
     public string Name => this["Id"];
