@@ -117,6 +117,12 @@ internal sealed class CheckAgent : IBuiltInAgent
             EndsWithHost = true,
         });
         await using var killing = cancellationToken.Register(() => check.Signal(NativeMethods.SIGKILL, isAgentOnly: false));
+        if (await EndsBeforeAsync(call, check.Exited, cancellationToken))
+        {
+            check.Signal(NativeMethods.SIGKILL, isAgentOnly: false);
+            return Skip(call, "its unit has failed, and the cluster recovers it");
+        }
+
         var exit = await check.Exited.WaitAsync(cancellationToken);
         return exit.ExitStatus switch
         {
@@ -124,6 +130,19 @@ internal sealed class CheckAgent : IBuiltInAgent
             OcfExitCode.NotRunning => RunOutcome.Done(OcfExitCode.Generic, $"the server fails: {exit.StandardOutput.Trim()}"),
             _ => Skip(call, exit.SpawnError == 0 ? exit.StandardError.Trim() : SpawnFailure.Describe(exit.SpawnError)),
         };
+    }
+
+    /// <summary>Whether the server's unit fails first. Its recovery would otherwise wait behind this action.</summary>
+    private static async Task<bool> EndsBeforeAsync(BuiltInCall call, Task check, CancellationToken cancellationToken)
+    {
+        if (call.Get("CRM_meta_container", "") is not { Length: > 0 } server) return false;
+        while (await Task.WhenAny(check, Task.Delay(TimeSpan.FromSeconds(1), call.Runtime.Time, cancellationToken)) != check)
+        {
+            cancellationToken.ThrowIfCancellationRequested();
+            if (call.Runtime.Systemd.LifeOf(server).HasEnded) return true;
+        }
+
+        return false;
     }
 
     /// <summary>A check that cannot run says nothing about the server, so it must not restart it.</summary>

@@ -2,7 +2,7 @@ namespace Mainstay.Agents.Systemd;
 
 /// <summary>
 /// Recognises a unit that ends soon after each start. To systemd each such start is a success, so the cluster would restart the unit
-/// on the same node for ever. Only the actions of one resource use an instance, and those never overlap.
+/// on the same node for ever. Only the actions of one resource change an instance, and those never overlap.
 /// </summary>
 internal sealed class UnitLife
 {
@@ -11,6 +11,10 @@ internal sealed class UnitLife
 
     private TimeSpan? _startedAt;
     private int _earlyEnds;
+    private volatile bool _hasEnded;
+
+    /// <summary>Whether a monitor has reported the unit's end, and the cluster has not acted on that yet. Any thread may ask.</summary>
+    public bool HasEnded => _hasEnded;
 
     /// <summary>Whether the unit ran when it was last judged.</summary>
     public bool IsRunning { get; private set; }
@@ -24,16 +28,21 @@ internal sealed class UnitLife
     public void NoteStart(TimeSpan now)
     {
         _startedAt = now;
-        IsRunning = true;
+        NoteRunning();
     }
 
-    public void NoteRunning() => IsRunning = true;
+    public void NoteRunning()
+    {
+        IsRunning = true;
+        _hasEnded = false;
+    }
 
     /// <summary>The cluster stops the unit. If it has run until now, its earlier ends no longer count.</summary>
     public void NoteStop()
     {
         if (IsRunning) ResetEarlyExits();
         IsRunning = false;
+        _hasEnded = false;
         _startedAt = null;
     }
 
@@ -53,6 +62,7 @@ internal sealed class UnitLife
         }
 
         IsRunning = false;
+        _hasEnded = true;
         _startedAt = null;
     }
 
