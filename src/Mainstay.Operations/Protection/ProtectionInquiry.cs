@@ -53,6 +53,7 @@ internal sealed class ProtectionInquiry(HostSession session, ClusterFacts cluste
         {
             Choices = FileChoices.Of(CibTree.FindResource(cib, wish.Name!)).With(wish.Files),
             Mounts = wish.MountsIn(cluster),
+            Addresses = [.. new[] { wish.Ip, present?.Ip }.OfType<string>()],
         };
         if (present is not null && FindPlace(present) is { } place && place != source)
         {
@@ -63,7 +64,7 @@ internal sealed class ProtectionInquiry(HostSession session, ClusterFacts cluste
         if (!IsOnline(source)) throw new CommandFailure(UnknownObject.Node(source, nodes).Reports);
 
         // What speaks against the service on its own node must end the command before a file changes.
-        if (present is null)
+        if (CibTree.FindResource(cib, wish.Name!) is null)
         {
             var found = Plan(given with { Nodes = [source], From = source }).Units;
             service = service with { Units = [.. found.Members.Union(found.Jobs, StringComparer.Ordinal)] };

@@ -55,7 +55,8 @@ internal sealed class NodeFiles
     }
 
     /// <summary>Spares the data that a node keeps within a compared folder, if the source has never had that place.</summary>
-    public void SpareDataOfOthers(string source)
+    /// <returns>Those places.</returns>
+    public List<string> SpareDataOfOthers(string source)
     {
         var scope = new FileScope(List);
         var known = Reports[source].Snapshot.Entries.Select(entry => entry.Path).ToHashSet(StringComparer.Ordinal);
@@ -63,8 +64,10 @@ internal sealed class NodeFiles
         var places = Peers.All(losers, node => _calls.Look(node, Service.Subject, list: null).Snapshot.List.LocalData())
             .SelectMany(found => found)
             .Where(place => scope.RoleOf(place.Path) == PathRole.Compared && !known.Contains(place.Path))
+            .Select(place => place.Path)
             .ToList();
-        if (places.Count > 0) Use(List.Without(places.Select(place => place.Path)));
+        if (places.Count > 0) Use(List.Without(places));
+        return places;
     }
 
     /// <summary>Asks all nodes again, by another list.</summary>

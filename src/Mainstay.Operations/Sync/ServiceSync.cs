@@ -35,6 +35,8 @@ public sealed class ServiceSync
     /// <summary>The name of the sync, once it is done.</summary>
     internal FileRevision? Revision { get; private set; }
 
+    private static Message NothingChanged => Message.Of("sync-nothing-changed", "no node has got new files");
+
     /// <summary>Prepares the sync of a service that the cluster has.</summary>
     /// <exception cref="CommandFailure">There is no such service, or the wish names a wrong path.</exception>
     public static ServiceSync Of(HostSession session, string name, SyncWish wish, ISetupDialogue dialogue)
@@ -76,7 +78,8 @@ public sealed class ServiceSync
             ? Message.Of("sync-verdict-restart", "the service is interrupted once")
             : Message.Of("sync-verdict-harmless", "the service keeps running");
         if (!_dialogue.Approve([.. list, .. plan.Describe(new DifferenceText(_session, files))], verdict)) return false;
-        Apply(plan);
+        if (plan.HasNews || changesList) Apply(plan);
+        else TakeRestart(plan);
         return true;
     }
 
@@ -104,7 +107,12 @@ public sealed class ServiceSync
     {
         var source = new SourceChoice(_session, files, _dialogue).Choose(_wish.From);
         files.LearnFrom(source);
-        files.SpareDataOfOthers(source);
+        foreach (var path in files.SpareDataOfOthers(source).Select(DifferenceText.Printable))
+        {
+            _session.Emit(Report.Warning(
+                "sync-data-spared", $"{path:path} stays on a standby, because it may hold data: remove it, or mark it with --node-file"));
+        }
+
         var wanted = files.Reports.ToDictionary(pair => pair.Key, _ => files.Reports[source].Snapshot, StringComparer.Ordinal);
         return new SyncPlan(files, wanted, source, _wish.Reload) { Holder = source };
     }
@@ -120,6 +128,13 @@ public sealed class ServiceSync
         if (nodes.Where(undos.ContainsKey).OrderBy(node => node != _service.Home).FirstOrDefault() is not { } holder)
         {
             throw CommandFailure.Of("sync-nothing-to-undo", $"no node that is online has taken part in a sync of {name:resource}");
+        }
+
+        // What a standby had before a sync may never have served a client.
+        if (_service.Home is { } home && holder != home && nodes.Contains(home))
+        {
+            throw CommandFailure.Of(
+                "sync-no-earlier-files", $"{home:node} runs the service, and has no earlier files: correct them there, and run a sync");
         }
 
         var synced = Peers.One(holder, node => _calls.Ask<SyncedFiles>(node, new FileRequest.ReadSynced(name))!);
@@ -139,7 +154,7 @@ public sealed class ServiceSync
     {
         var revision = FileRevision.After(plan.Files.Reports.Values.Select(report => report.Revision), _context.Now);
         _session.Peers.Claim(plan.Wanted.Keys);
-        var unchanged = new RepeatableSteps(_session, Message.Of("sync-nothing-changed", "no node has got new files"));
+        var unchanged = new RepeatableSteps(_session, NothingChanged);
         unchanged.Take(Message.Of("sync-step-prepare", "Preparing the nodes"), () =>
         {
             if (plan.Holder is { } holder)
@@ -160,11 +175,7 @@ public sealed class ServiceSync
         unchanged.Take(title, () => Peers.One(plan.First, node => _calls.Tell(node, first)));
         var unfinished = new RepeatableSteps(_session, Message.Of(
             "sync-unfinished", $"each node has either all new files or none: run 'mainstay sync {_service.Name:resource}' again"));
-        if (plan.Restarts)
-        {
-            unfinished.Take(Message.Of("sync-step-restart", $"Restarting the service on {plan.First:node}"), () => Restart(plan));
-        }
-
+        if (plan.Restarts) unfinished.Take(RestartTitle(plan), () => Restart(plan));
         unfinished.Take(Message.Of("sync-step-copy", "Changing the files of the other nodes"), () =>
         {
             if (_service.Resources.Count > 0) Publish(plan, revision);
@@ -194,6 +205,11 @@ public sealed class ServiceSync
         return draft.Cib;
     });
 
+    private static Message RestartTitle(SyncPlan plan) => Message.Of("sync-step-restart", $"Restarting the service on {plan.First:node}");
+
+    private void TakeRestart(SyncPlan plan) =>
+        new RepeatableSteps(_session, NothingChanged).Take(RestartTitle(plan), () => Restart(plan));
+
     private void Restart(SyncPlan plan)
     {
         var restart = new ResourceRestart(_context, [_service.Resources[0]])
@@ -212,7 +228,7 @@ public sealed class ServiceSync
         if (hasStayed && runs) return;
 
         // The files that a rollback has replaced are more likely the cause than those that it has brought.
-        if (plan.Source is not null && plan.First != plan.Source) TakeBack(plan);
+        if (plan is { Source: not null, HasNews: true } && plan.First != plan.Source) TakeBack(plan);
         throw CommandFailure.Of(
             "sync-restart-failed",
             $"the service has not come back on {plan.First:node} with the new files, so the other nodes keep theirs: "

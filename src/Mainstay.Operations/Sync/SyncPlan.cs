@@ -17,8 +17,12 @@ internal sealed record SyncPlan(NodeFiles Files, IReadOnlyDictionary<string, Fil
     public string First => Service.Home is { } home && Wanted.ContainsKey(home) ? home : Source ?? Wanted.Keys.First();
 
     /// <summary>Whether nothing would change, not even for a node that is away.</summary>
-    public bool IsEmpty => Wanted.Keys.All(node => ChangesOn(node).Count == 0) && !Restarts && Reloads.Count == 0
-        && (Files.IsComplete || Source is null || Files.Reports[Source] is { Revision: not null, Unnoted: [] });
+    public bool IsEmpty => !HasNews && !Restarts;
+
+    /// <summary>Whether a node or the running service gets other files. Only that may replace what a rollback would bring back.</summary>
+    public bool HasNews => Wanted.Keys.Any(node => ChangesOn(node).Count > 0)
+        || (NewToService.Count > 0 && (Restarts || Reloads.Count > 0))
+        || (!Files.IsComplete && Source is not null && Files.Reports[Source] is not { Revision: not null, Unnoted: [] });
 
     /// <summary>Whether the running service has to be restarted.</summary>
     public bool NeedsRestart => Choice switch

@@ -67,6 +67,10 @@ public sealed class FileLearnerTests : IDisposable
     [InlineData("ListenAddress=192.0.2.1", true)]
     [InlineData("server web1 192.0.2.1:80", false)]
     [InlineData("allow 192.0.2.1;", false)]
+    [InlineData("local 192.0.2.1", true)]
+    [InlineData("local-data: \"nas.lan A 192.0.2.1\"", false)]
+    [InlineData("hosts allow = localhost 192.0.2.1", false)]
+    [InlineData("server web1.local 192.0.2.1:80", false)]
     [InlineData("192.0.2.1 node1.local node1", false)]
     [InlineData("listen 127.0.0.1:80", false)]
     public void An_address_counts_only_where_a_server_listens_on_it(string line, bool counts) =>

@@ -100,9 +100,9 @@ public sealed class FileReportTests : IDisposable
     [Fact]
     public void A_private_file_shows_only_the_names_of_its_settings()
     {
-        _files.Write("main.conf", "user alice on >hunter2\ncreateUser bob SHA pw1\nhunter3\nappendonly yes", HostFile.Private);
+        _files.Write("main.conf", "user alice on >hunter2\nPING=https://ping/5bf6\nPW=/xK3\nhunter3\nappendonly yes", HostFile.Private);
 
-        Assert.Equal("user ******\ncreateUser ******\n******\nappendonly yes", ShownText.Of(_files.Look().Entries[1]));
+        Assert.Equal("user ******\nPING=******\nPW=******\n******\nappendonly yes", ShownText.Of(_files.Look().Entries[1]));
     }
 
     [Fact]

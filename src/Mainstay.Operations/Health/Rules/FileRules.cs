@@ -182,10 +182,14 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
             "fact-local-data-chosen", $"{files.Service:resource} is meant to keep its own data in {paths:paths} on each node."));
     }
 
+    private HealthFinding? OpenProblem(SurveyedFiles files, StandbyFiles standby) => standby.Problems
+        .Select(problem => OfProblem(files, standby.Node, problem))
+        .FirstOrDefault(finding => cluster.Acceptances.Find(finding) is null);
+
     private VerdictFact OfStandby(SurveyedFiles files, StandbyFiles standby) => standby switch
     {
         { Failure: { } reason } => Fact(FactKind.Files, Missing, files.Service, DescribeFailure(files, standby.Node, reason)),
-        { Problems: [var problem, ..] } => Fact(FactKind.Files, Missing, files.Service, OfProblem(files, standby.Node, problem).Summary),
+        _ when OpenProblem(files, standby) is { } problem => Fact(FactKind.Files, Missing, files.Service, problem.Summary),
         { Count: > 0 } => Unless(OfDifference(files, standby), FactKind.Files, Missing),
         _ when files.FileCount == 0 => Unless(OfNoFiles(files), FactKind.Files, Missing),
         _ => Fact(FactKind.Files, Holds, files.Service, Message.Of(

@@ -23,6 +23,9 @@ internal static partial class ShownText
     [GeneratedRegex("""\A(?<name>\s*"?[A-Za-z][\w.-]*"?[\s=:]+)(?<value>[^\s=:].*)""", RegexOptions.NonBacktracking)]
     private static partial Regex Setting { get; }
 
+    [GeneratedRegex(@"\A(?:/(?:etc|opt|run|srv|usr|var)/[\w./-]+|yes|no|on|off|true|false);?\s*\z", RegexOptions.NonBacktracking)]
+    private static partial Regex PlainValue { get; }
+
     /// <summary>Returns null for a key, a binary or large file, and a private file that is not known to hold settings.</summary>
     public static string? Of(FileEntry file)
     {
@@ -52,7 +55,7 @@ internal static partial class ShownText
     {
         if (line.Trim() is "" or "{" or "}") return line;
         if (Setting.Match(line) is not { Success: true } setting) return SecretMask.Mask;
-        return HarmlessValue.IsMatch(setting.Groups["value"].Value) ? line : setting.Groups["name"].Value + SecretMask.Mask;
+        return PlainValue.IsMatch(setting.Groups["value"].Value) ? line : setting.Groups["name"].Value + SecretMask.Mask;
     }
 
     private static string HideInLine(string line)

@@ -55,7 +55,8 @@ internal static partial class ConfigurationText
     [GeneratedRegex(@"\b\d{1,3}(?:\.\d{1,3}){3}\b", RegexOptions.NonBacktracking)]
     private static partial Regex Address { get; }
 
-    [GeneratedRegex(@"(?:^|[\s{;""_.-])(?:listen|bind|interface|ip.address|local)[\w-]*""?[\s=:{]", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(
+        @"(?:^|[\s{;""_.-])(?:listen|bind|interface|ip.address|local.addr)[\w-]*""?[\s=:{]|^local ", RegexOptions.NonBacktracking)]
     private static partial Regex ListenKey { get; }
 
     /// <summary>The IPv4 addresses on which some statements seem to let a server listen.</summary>
