@@ -64,7 +64,7 @@ public sealed record FileList(IReadOnlyList<FileRoot> Roots, IReadOnlyList<DataP
     /// <summary>The users other than root as whom the service runs.</summary>
     public IReadOnlyList<string> Users { get; set; } = [];
 
-    /// <summary>The files of the host itself that the service names, such as a key or the folder of a log. Each node must have its own.</summary>
+    /// <summary>What the service names of the host itself, such as a key or the folder of a log. Each node needs its own.</summary>
     public IReadOnlyList<string> OfHost { get; set; } = [];
 
     /// <summary>The outermost places that hold data, or probably do.</summary>

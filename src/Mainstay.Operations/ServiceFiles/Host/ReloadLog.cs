@@ -15,7 +15,7 @@ internal static partial class ReloadLog
     public static string? FindComplaint(IEnumerable<string> units, DateTimeOffset since)
     {
         var start = FormattableString.Invariant($"--since=@{since.ToUnixTimeMilliseconds() / 1000.0:0.000}");
-        string[] arguments = ["--output=cat", "--lines=200", start, .. units.Select(unit => $"--unit={unit}")];
+        string[] arguments = ["-o", "cat", "--lines=200", start, .. units.Select(unit => $"--unit={unit}")];
         return FindComplaint(HostProgram.Run("journalctl", arguments).Output);
     }
 
