@@ -139,6 +139,7 @@ public sealed class FileReportTests : IDisposable
         string[] accounts = ["root:x:0:0::/root:/bin/sh", "anna:x:1000:1000::/home/anna:/bin/sh", "ben:x:1001:1001::/:/bin/zsh", "+"];
 
         Assert.Equal(["anna"], LoginAccounts.Usable(accounts, ["", "/bin/sh"]));
+        Assert.Equal(["joe"], LoginAccounts.Locked(["anna:$y$hash:20000::::::", "joe:!:20000::::::", ""]));
     }
 
     [Theory]

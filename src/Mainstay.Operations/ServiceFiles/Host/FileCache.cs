@@ -26,6 +26,7 @@ internal sealed class FileCache
 
     // File systems round their times, so a second change within this time might leave the stamp as it was.
     private static readonly TimeSpan s_settlingTime = TimeSpan.FromSeconds(2);
+    private static readonly string[] s_accountFiles = ["/etc/passwd", "/etc/group"];
     private static readonly string[] s_packageDatabases =
         ["/var/lib/dpkg/status", "/var/lib/rpm/Packages", "/var/lib/rpm/Packages.db", "/var/lib/rpm/rpmdb.sqlite"];
 
@@ -34,6 +35,9 @@ internal sealed class FileCache
     private readonly FileCacheContent _content;
     private readonly Dictionary<string, FileNote> _used = new(StringComparer.Ordinal);
     private readonly RightsCodec _rights = new();
+
+    // A note has the names of a file's owner and group, which can change without the file.
+    private readonly string _accounts = string.Join(' ', s_accountFiles.Select(FileStatus.Find).OfType<FileStatus>().Select(StampOf));
     private bool _hasChanged;
 
     public FileCache(HostPaths paths, string service, TimeProvider clock)
@@ -53,7 +57,7 @@ internal sealed class FileCache
     /// <summary>Describes a file, a folder or a link.</summary>
     public FileNote Describe(string path, FileStatus status)
     {
-        var stamp = StampOf(status);
+        var stamp = $"{StampOf(status)} {_accounts}";
         if (_used.TryGetValue(path, out var note) && note.Stamp == stamp) return note;
         if (!_content.Files.TryGetValue(path, out note) || note.Stamp != stamp)
         {
@@ -103,7 +107,15 @@ internal sealed class FileCache
     private static FileNote OfText(FileEntry entry, byte[] content)
     {
         var text = Encoding.Latin1.GetString(content);
-        if (!ConfigurationText.IsConfiguration(entry.Path, text)) return new FileNote("", entry, [], IsScript: false);
+        if (!ConfigurationText.IsConfiguration(entry.Path, text))
+        {
+            // A package's tools generate lists in /var/lib, which the configuration then includes.
+            var mayName = ServicePaths.IsWithin(entry.Path, "/var/lib") && !ServicePaths.HasCredentialsName(entry.Path);
+            var lines = mayName ? ConfigurationText.Statements(text) : [];
+            var packaged = ConfigurationText.Names(lines).FindAll(name => ServicePaths.IsOfDistribution(name.Path));
+            return new FileNote("", entry, packaged, IsScript: false);
+        }
+
         var statements = ConfigurationText.Statements(text);
         var meaning = Convert.ToHexStringLower(SHA256.HashData(Encoding.Latin1.GetBytes(string.Join('\n', statements))));
 

@@ -13,8 +13,13 @@ internal static class LoginAccounts
     {
         if (!snapshot.Entries.Any(entry => ServicePaths.IsWithin(entry.Path, "/etc/pam.d"))) return [];
         var shells = (HostFile.ReadText("/etc/shells") ?? "").Split('\n', StringSplitOptions.TrimEntries);
-        return Usable(File.ReadLines("/etc/passwd"), shells);
+        var locked = Locked((HostFile.ReadText("/etc/shadow") ?? "").Split('\n'));
+        return [.. Usable(File.ReadLines("/etc/passwd"), shells).Except(locked, StringComparer.Ordinal)];
     }
+
+    /// <summary>The names in some lines of shadow(5) that no password opens.</summary>
+    public static IEnumerable<string> Locked(IEnumerable<string> lines) =>
+        lines.Select(line => line.Split(':')).Where(fields => fields is [_, ['!' or '*', ..], ..]).Select(fields => fields[0]);
 
     /// <summary>The names in some lines of passwd(5) that belong to people with an allowed shell.</summary>
     public static List<string> Usable(IEnumerable<string> lines, IReadOnlyCollection<string> shells) =>
