@@ -14,6 +14,8 @@ internal static partial class ReloadLog
     /// <summary>The first complaint of some units about their configuration since a moment, or null. It shows no secret.</summary>
     public static string? FindComplaint(IEnumerable<string> units, DateTimeOffset since)
     {
+        // On a busy host, the journal is seconds behind.
+        HostProgram.Run("journalctl", ["--sync"]);
         var start = FormattableString.Invariant($"--since=@{since.ToUnixTimeMilliseconds() / 1000.0:0.000}");
         string[] arguments = ["-o", "cat", "--lines=200", start, .. units.Select(unit => $"--unit={unit}")];
         return FindComplaint(HostProgram.Run("journalctl", arguments).Output);
