@@ -41,7 +41,8 @@ prepare_web() {
 prepare_unit() {
     local name=$1 port=$2
     ln -sf /usr/sbin/nginx "/usr/local/sbin/$name"
-    print_nginx_conf "$name" "$port" 'return 200' >"/etc/nginx/$name.conf"
+    # Mainstay compares the files of a unit between the nodes, so nginx itself must fill in the host's name.
+    print_nginx_conf "$name" "$port" 'return 200' | sed "s/X-Host .*/X-Host \$hostname;/" >"/etc/nginx/$name.conf"
     cat >"/etc/systemd/system/$name.service" <<END
 [Unit]
 Description=The web server $name

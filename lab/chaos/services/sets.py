@@ -20,6 +20,8 @@ DATABASES = ("postgresql", "postgresql-18", "mariadb", "mysql")
 _APP_PORT = 8001
 _SHOP_PORT = 8002
 _BOX_PORT = 8003
+# Each process of a host that can fall sick uses a file of the lab, which Mainstay takes for the service's data.
+_LOCAL_DATA = "mainstay-local-data=true"
 _NOT_ON_REMOTE_NODES = "rule score=-INFINITY '#kind' eq remote"
 
 
@@ -71,7 +73,7 @@ def _app(site: Site) -> Definition:
                configuration="/etc/nginx/app.conf", request=fetch_page(ip, _APP_PORT)))
     return Definition(services, _as_one_change(
         f"resource create app-ip {IPADDR2} ip={ip} cidr_netmask={site.prefix_length} op monitor interval=10s",
-        "resource create app systemd:app op monitor interval=5s",
+        f"resource create app systemd:app meta {_LOCAL_DATA} op monitor interval=5s",
         "constraint colocation add app with app-ip",
         "constraint order app-ip then app",
         "constraint location app-ip rule score=50 '#kind' eq remote"))
@@ -84,7 +86,10 @@ def _protected(site: Site) -> Definition:
         Address(name="app-address", parent="app", ip=ip, agent=BUILT_IN_ADDRESS),
         Daemon(name="app-service", parent="app", needs=("app-address",), process="app", unit="app",
                configuration="/etc/nginx/app.conf", request=fetch_page(ip, _APP_PORT)))
-    return Definition(services, f"systemctl start app\n{PROTECT} app --address {ip} --yes")
+    return Definition(services, "\n".join([
+        "systemctl start app",
+        f"{PROTECT} app --address {ip} --yes",
+        f"pcs resource meta app {_LOCAL_DATA}"]))
 
 
 def _templates(site: Site) -> Definition:
@@ -105,7 +110,7 @@ def _templates(site: Site) -> Definition:
         "primitive shop-server @shop-unit",
         f"primitive shop-ip1 @shop-address params ip={first}",
         f"primitive shop-ip2 @shop-address params ip={second}",
-        "group shop shop-server shop-ip1 shop-ip2",
+        f"group shop shop-server shop-ip1 shop-ip2 meta {_LOCAL_DATA}",
         "location shop-on-remote shop rule 50: #kind eq remote",
         "commit",
         "END"]))
