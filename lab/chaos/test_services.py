@@ -183,7 +183,7 @@ class ServiceTests(unittest.TestCase):
         site = Site(SITE.address, 24, runs_mainstay=False)
         for service_set in SETS.values():
             script = service_set.define(site).script
-            self.assertEqual(service_set.needs_mainstay, "mainstay" in script)
+            self.assertEqual(service_set.needs_mainstay, "mainstay" in script.replace("mainstay-local-data", ""))
 
     def test_a_resource_in_a_bundle_is_shown_on_the_host_of_its_container(self) -> None:
         status = Status("n1", """<result><nodes><node name="box-0" id_as_resource="box-podman-0"/></nodes><resources>
