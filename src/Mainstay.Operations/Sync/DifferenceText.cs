@@ -13,6 +13,9 @@ internal sealed class DifferenceText(HostSession session, NodeFiles files)
 
     private readonly ServiceFileCalls _calls = new(session);
 
+    // Standbys are usually alike, and their lines are shown once.
+    private readonly HashSet<(string Path, string Before, string After)> _compared = [];
+
     /// <summary>A path without the characters that a terminal would obey.</summary>
     public static string Printable(string path) => string.Concat(path.Select(letter => char.IsControl(letter) ? '?' : letter));
 
@@ -24,7 +27,8 @@ internal sealed class DifferenceText(HostSession session, NodeFiles files)
     {
         // A removal can do the most harm, so a long list must not hide one.
         var shown = changes.OrderBy(change => !change.IsReal).ThenBy(change => change.After is not null).Take(FilesMax).ToList();
-        var edited = shown.Where(change => source is not null && IsRewrite(change)).Take(ComparedFilesMax).ToList();
+        var rewrites = shown.Where(change => source is not null && IsRewrite(change)).Take(ComparedFilesMax);
+        var edited = rewrites.Where(change => _compared.Add((change.Path, change.Before!.Content, change.After!.Content))).ToList();
         var before = TextsOf(node, edited.ConvertAll(change => change.Before!));
         var after = TextsOf(source, edited.ConvertAll(change => change.After!));
         var lines = new List<Message>();
