@@ -21,6 +21,8 @@ public enum NewerSide
 /// <summary>How the files of one node differ from those of a model. It goes by the nodes' own notes, and never by their clocks.</summary>
 internal sealed class FileComparison(FileReport model, FileReport other)
 {
+    private const int LoginsMax = 5;
+
     /// <summary>What would make the other node equal to the model.</summary>
     public List<FileChange> Changes { get; } = FileTransaction.ChangesOf(other.Snapshot, model.Snapshot);
 
@@ -44,8 +46,9 @@ internal sealed class FileComparison(FileReport model, FileReport other)
             "files-address-of-node",
             $"{bound.Path:path} lets it listen on {bound.Address:address}, which only the working node has: use the service's address, "
             + $"or mark the file with --node-file")),
-        .. model.Logins.Except(other.Logins, StringComparer.Ordinal).Where(_ => HasPamOnBoth).Take(1).Select(user => Message.Of(
-            "files-login-missing", $"{user:user} could not log in: create that account, with a shell that /etc/shells allows")),
+        .. LoginAccounts.Compare(model.Logins, other.Logins).Where(_ => HasPamOnBoth).Take(LoginsMax),
+        .. other.UnlikeNames.Except(model.UnlikeNames).Select(one => Message.Of(
+            "files-name-differs", $"{one.Name:name} does not lead to {one.Address:address} there: add that line to /etc/hosts")),
         .. other.DataProblems,
     ];
 
@@ -64,11 +67,15 @@ internal sealed class FileComparison(FileReport model, FileReport other)
     private static bool IsAhead(FileReport one, FileReport second) =>
         one.Revision is { } own && own.Id != second.Revision?.Id && second.Revision?.Supersedes(own) != true;
 
-    private static Message Describe(DeniedAccess denied) => denied.Path is null
-        ? Message.Of("files-service-user-missing", $"the user {denied.User:user} does not exist")
-        : Message.Of(
+    private static Message Describe(DeniedAccess denied) => denied switch
+    {
+        { Path: null } => Message.Of("files-service-user-missing", $"the user {denied.User:user} does not exist"),
+        { IsWrite: true } => Message.Of(
+            "files-write-denied", $"the user {denied.User:user} cannot write to {denied.Path:path}: compare its owner and its mode"),
+        _ => Message.Of(
             "files-access-denied",
-            $"the user {denied.User:user} cannot read {denied.Path:path}: compare its groups and the folders above the file");
+            $"the user {denied.User:user} cannot read {denied.Path:path}: compare its groups and the folders above the file"),
+    };
 
     // A file that differs has a finding of its own.
     private bool IsNoDifference(DeniedAccess denied) => denied.Path is null || IsOnBoth(denied.Path);

@@ -67,6 +67,9 @@ public sealed record FileList(IReadOnlyList<FileRoot> Roots, IReadOnlyList<DataP
     /// <summary>What the service names of the host itself, such as a key or the folder of a log. Each node needs its own.</summary>
     public IReadOnlyList<string> OfHost { get; set; } = [];
 
+    /// <summary>The names of other hosts that its files use, and that /etc/hosts resolves.</summary>
+    public IReadOnlyList<Host.ResolvedName> Names { get; set; } = [];
+
     /// <summary>The outermost places that hold data, or probably do.</summary>
     internal List<DataPlace> LocalData()
     {
@@ -94,6 +97,7 @@ public sealed record FileList(IReadOnlyList<FileRoot> Roots, IReadOnlyList<DataP
         {
             Packaged = [.. Packaged.Union(other.Packaged)],
             Users = Users,
+            Names = Names,
             OfHost = [.. OfHost.Union(other.OfHost, StringComparer.Ordinal)],
         };
     }

@@ -62,7 +62,16 @@ public sealed record FileReport(FileSnapshot Snapshot, FileRevision? Revision, I
     public IReadOnlyList<BoundAddress> Bound { get; set; } = [];
 
     /// <summary>The people who could log in to the service here.</summary>
-    public IReadOnlyList<string> Logins { get; set; } = [];
+    public IReadOnlyList<Host.LoginAccount> Logins { get; set; } = [];
+
+    /// <summary>The names of the list that lead elsewhere on this node, or nowhere.</summary>
+    public IReadOnlyList<Host.ResolvedName> UnlikeNames { get; set; } = [];
+
+    /// <summary>The files that have changed since the running service has started, and that no test has proven.</summary>
+    public IReadOnlyList<string> Unproven { get; set; } = [];
+
+    /// <summary>Why the server's test refuses those files, or null. It can quote a secret.</summary>
+    public Message? Refusal { get; init; }
 
     /// <summary>The units that run. Only the node that has learnt the list says that.</summary>
     public IReadOnlyList<RunningUnit> Running { get; set; } = [];

@@ -36,6 +36,12 @@ public sealed record SurveyedFiles(
 
     /// <summary>Whether that is only because the node runs another release.</summary>
     public bool IsOfOtherRelease { get; init; }
+
+    /// <summary>The first few files that have changed since the service has started, and that no test has proven.</summary>
+    public IReadOnlyList<string> Unproven { get; set; } = [];
+
+    /// <summary>Whether the server's test refuses them.</summary>
+    public bool IsRefused { get; init; }
 }
 
 /// <summary>Compares the files of all running services, in two calls to each node. It copies nothing.</summary>
@@ -164,6 +170,10 @@ internal sealed class FileSurvey(OperationContext context)
             service.Home!,
             model.Snapshot.Entries.Count(entry => entry.Kind != EntryKind.Folder),
             list.LocalData(),
-            [.. standbys.Select(node => Compare(model, ReportOf(node, service)))]);
+            [.. standbys.Select(node => Compare(model, ReportOf(node, service)))])
+        {
+            Unproven = [.. model.Unproven.Take(PathsMax)],
+            IsRefused = model.Refusal is not null,
+        };
     }
 }

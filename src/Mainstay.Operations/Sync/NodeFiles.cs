@@ -21,6 +21,7 @@ internal sealed class NodeFiles
         var learnt = Peers.One(Model, node => _calls.Look(node, service.Subject, list: null));
         Running = service.Home is null ? [] : learnt.Running;
         HasTest = learnt.HasTest;
+        Refusal = learnt.Refusal;
         Reports[Model] = learnt;
         Collect(learnt.Snapshot.List, _online.Where(node => node != Model));
     }
@@ -33,6 +34,9 @@ internal sealed class NodeFiles
     public IReadOnlyList<RunningUnit> Running { get; }
 
     public bool HasTest { get; }
+
+    /// <summary>Why the running server's test refuses the files that its node has now, or null.</summary>
+    public Message? Refusal { get; }
 
     public SortedDictionary<string, FileReport> Reports { get; } = new(StringComparer.Ordinal);
 

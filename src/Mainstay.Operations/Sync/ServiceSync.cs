@@ -94,6 +94,11 @@ public sealed class ServiceSync
 
     private void WarnOfProblems(NodeFiles files, string model)
     {
+        if (files.Refusal is { } refusal)
+        {
+            _session.Emit(Report.Warning("sync-files-refused", $"on {files.Model:node}, {refusal:reason}"));
+        }
+
         var problems = files.Reports.Keys.SelectMany(node => files.Compare(model, node).Problems, (node, problem) => (node, problem));
         foreach (var (node, problem) in problems)
         {
@@ -207,8 +212,15 @@ public sealed class ServiceSync
 
     private static Message RestartTitle(SyncPlan plan) => Message.Of("sync-step-restart", $"Restarting the service on {plan.First:node}");
 
-    private void TakeRestart(SyncPlan plan) =>
+    private void TakeRestart(SyncPlan plan)
+    {
+        if (plan.Files.Refusal is not null && !_session.IsForced)
+        {
+            throw CommandFailure.Of("sync-restart-refused", "the service would not start again: correct its files, or add --force");
+        }
+
         new RepeatableSteps(_session, NothingChanged).Take(RestartTitle(plan), () => Restart(plan));
+    }
 
     private void Restart(SyncPlan plan)
     {

@@ -121,7 +121,7 @@ public sealed partial class Offers
         { Code: "service-down" or "service-unpromoted" or "ticket-elsewhere" or "runs-twice" or "possible-copy" } =>
             Explain("resources", finding.Resource),
         { Code: "move-constraint" } => Command(T("Clear moves"), "resource clear", finding.Resource),
-        { Code: "files-differ" } => SyncFiles(finding.Resource),
+        { Code: "files-differ" or "files-unproven" or "files-refused" } => SyncFiles(finding.Resource),
         { Code: "files-unknown", Node: null } =>
             Form(T("Name its files"), finding.Resource, ApiScopes.Hosts, Files.Sync(finding.Resource, asksForPaths: true)),
         { Code: "files-unknown" } => SyncFiles(finding.Resource),

@@ -52,7 +52,7 @@ public sealed class FileReportTests : IDisposable
         Note(path);
         Assert.Empty(_files.Report().Edited!);
 
-        void Note(params string[] agreed) => new FileReporter(_files.Store, _files.NewCache())
+        void Note(params string[] agreed) => new FileReporter(_files.Store, _files.NewCache(), TimeProvider.System)
             .Note(new FileAgreement("shop", _files.List, _files.Look().Fingerprint(), agreed));
     }
 
@@ -131,15 +131,6 @@ public sealed class FileReportTests : IDisposable
 
         string ProblemWith(List<DeniedAccess> denied) =>
             Assert.Single(new FileComparison(model, model with { Denied = denied }).Problems).Code;
-    }
-
-    [Fact]
-    public void Only_people_with_an_allowed_shell_count_as_logins()
-    {
-        string[] accounts = ["root:x:0:0::/root:/bin/sh", "anna:x:1000:1000::/home/anna:/bin/sh", "ben:x:1001:1001::/:/bin/zsh", "+"];
-
-        Assert.Equal(["anna"], LoginAccounts.Usable(accounts, ["", "/bin/sh"]));
-        Assert.Equal(["joe"], LoginAccounts.Locked(["anna:$y$hash:20000::::::", "joe:!:20000::::::", ""]));
     }
 
     [Theory]

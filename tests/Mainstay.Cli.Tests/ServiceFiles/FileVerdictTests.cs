@@ -14,6 +14,9 @@ public sealed class FileVerdictTests
 {
     private static readonly StandbyFiles s_equal = new("n2", [], 0, "", NewerSide.Neither);
 
+    private static readonly HashSet<string> s_codes =
+        [FileRules.Differ, FileRules.LocalData, FileRules.NotKnown, FileRules.Unproven, FileRules.Refused];
+
     private readonly SampleCluster _cluster = new(size: 2);
 
     public FileVerdictTests()
@@ -33,7 +36,7 @@ public sealed class FileVerdictTests
     private VerdictAnswer Survives => _cluster.Check().Services[0].Survives.Answer;
 
     private List<HealthFinding> Findings =>
-        [.. _cluster.Check().Findings.Where(finding => finding.Code is FileRules.Differ or FileRules.LocalData or FileRules.NotKnown)];
+        [.. _cluster.Check().Findings.Where(finding => s_codes.Contains(finding.Code))];
 
     [Fact]
     public void Equal_files_and_no_local_data_give_a_yes()
@@ -135,6 +138,17 @@ public sealed class FileVerdictTests
 
         Assert.Equal(Yes, Survives);
         Assert.Empty(Findings);
+    }
+
+    [Theory]
+    [InlineData(false, FileRules.Unproven, HealthSeverity.Notice, "mainstay sync web --restart")]
+    [InlineData(true, FileRules.Refused, HealthSeverity.Warning, "mainstay sync web --preview")]
+    public void Equal_files_give_no_yes_before_a_test_or_a_start(bool isRefused, string code, HealthSeverity severity, string command)
+    {
+        _cluster.Files[0] = _cluster.Files[0] with { Unproven = ["/etc/shop.conf"], IsRefused = isRefused };
+
+        var finding = Assert.Single(Findings);
+        Assert.Equal((code, severity, command, Unknown), (finding.Code, finding.Severity, finding.Command, Survives));
     }
 
     private void Differ(string path, NewerSide newer) =>

@@ -62,7 +62,8 @@ internal sealed class SampleFiles : IDisposable
         transaction.Commit(transaction.Plan(Look(), wanted), wanted, revision, undo: null, check ?? (() => { }));
     }
 
-    public FileReport Report() => new FileReporter(Store, NewCache()).Look(new FileQuestion(new FileSubject("shop", []), List));
+    public FileReport Report() =>
+        new FileReporter(Store, NewCache(), TimeProvider.System).Look(new FileQuestion(new FileSubject("shop", []), List));
 
     public void Dispose() => Directory.Delete(_top, recursive: true);
 }

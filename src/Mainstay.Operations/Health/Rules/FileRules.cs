@@ -11,6 +11,8 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
     public const string Differ = "files-differ";
     public const string LocalData = "local-data";
     public const string NotKnown = "files-unknown";
+    public const string Unproven = "files-unproven";
+    public const string Refused = "files-refused";
 
     private Dictionary<string, FileService> Services => field ??=
         FileService.AllOf(cluster).Where(service => service.Nodes.Count > 1).ToDictionary(service => service.Name, StringComparer.Ordinal);
@@ -42,7 +44,9 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
 
         if (files.Failure is not null) return [Fact(FactKind.Files, Missing, service, DescribeFailure(files, files.Home, files.Failure))];
         var standbys = files.Standbys.Where(standby => successors.Contains(standby.Node, StringComparer.Ordinal));
-        return [OfData(files, known), .. standbys.Select(standby => OfStandby(files, standby) with { Node = standby.Node })];
+        List<VerdictFact> facts = [OfData(files, known), .. standbys.Select(one => OfStandby(files, one) with { Node = one.Node })];
+        if (OfUnproven(files) is { } unproven) facts.Add(Unless(unproven, FactKind.Files, Missing));
+        return facts;
     }
 
     private static Message DescribeFailure(SurveyedFiles files, string node, Message reason) => Message.Of(
@@ -91,6 +95,29 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
         };
     }
 
+    // While a standby has other files, it still has the earlier ones, and their difference is the finding.
+    private static HealthFinding? OfUnproven(SurveyedFiles files) => files switch
+    {
+        { IsRefused: true } => new HealthFinding(Refused, Warning, HealthArea.Service, Message.Of(
+            "health-files-refused",
+            $"The server's own test refuses the files of {files.Service:resource} on {files.Home:node}, so its next start would fail."))
+        {
+            Node = files.Home,
+            Resource = files.Service,
+            Command = HealthRules.Command("mainstay sync", files.Service, "--preview"),
+        },
+        { Unproven.Count: > 0 } when files.Standbys.Any(standby => standby.Count == 0) =>
+            new HealthFinding(Unproven, Notice, HealthArea.Service, Message.Of(
+                "health-files-unproven",
+                $"{files.Service:resource} has not started since {Paths(files.Unproven):paths} changed, and its server has no test. "
+                + $"Only a restart proves that it can start with those files."))
+            {
+                Resource = files.Service,
+                Command = HealthRules.Command("mainstay sync", files.Service, "--restart"),
+            },
+        _ => null,
+    };
+
     private static HealthFinding OfProblem(SurveyedFiles files, string node, Message problem) => new(
         ReadinessRules.NotReady,
         Warning,
@@ -99,13 +126,16 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
     {
         Node = node,
         Resource = files.Service,
-        Subject = problem.ValueOf("path") ?? problem.ValueOf("user"),
+        Subject = problem.ValueOf("path") ?? problem.ValueOf("user") ?? problem.ValueOf("name"),
         Command = problem.Code switch
         {
             "files-service-user-missing" or "files-access-denied" => HealthRules.Command("id", problem.ValueOf("user")!),
-            "files-login-missing" => HealthRules.Command("getent passwd", problem.ValueOf("user")!),
+            "files-login-missing" or "files-login-home" => HealthRules.Command("getent passwd", problem.ValueOf("user")!),
+            "files-login-password" => HealthRules.Command("passwd --status", problem.ValueOf("user")!),
+            "files-name-differs" => HealthRules.Command("getent hosts", problem.ValueOf("name")!),
             "files-address-of-node" => HealthRules.Command("grep -nF", problem.ValueOf("address")!, problem.ValueOf("path")!),
-            "ready-path-missing" or "files-package-missing" => HealthRules.Command("namei -l", problem.ValueOf("path")!),
+            "ready-path-missing" or "files-package-missing" or "files-write-denied" =>
+                HealthRules.Command("namei -l", problem.ValueOf("path")!),
             _ => HealthRules.Command("df -h", problem.ValueOf("path") ?? "/"),
         },
     };
@@ -137,6 +167,7 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
         }
 
         if (files.FileCount == 0) yield return OfNoFiles(files);
+        if (OfUnproven(files) is { } unproven) yield return unproven;
         if (files.LocalData.Count > 0 && !Services[files.Service].Choices.AcceptsLocalData) yield return OfLocalData(files);
         foreach (var standby in files.Standbys.Where(standby => cluster.Members.Exists(node => node.Name == standby.Node)))
         {

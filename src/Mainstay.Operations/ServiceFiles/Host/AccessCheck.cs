@@ -1,9 +1,15 @@
+using Mainstay.Operations.ServiceFiles.Learning;
+
 namespace Mainstay.Operations.ServiceFiles.Host;
 
 /// <summary>A user of a service who is missing on a node, or who cannot read one of the service's files there.</summary>
 /// <param name="User">The user's name.</param>
 /// <param name="Path">The file, or null if the user is missing.</param>
-public sealed record DeniedAccess(string User, string? Path);
+public sealed record DeniedAccess(string User, string? Path)
+{
+    /// <summary>Whether the path is the folder of a log, to which the user cannot write.</summary>
+    public bool IsWrite { get; init; }
+}
 
 /// <summary>
 /// Finds the files that a service's users cannot read. Many are closed to them on purpose, so only a difference between nodes counts.
@@ -24,6 +30,9 @@ internal static class AccessCheck
 
             var groups = directory.GroupsOf(user).Select(directory.FindGroupName).OfType<string>();
             denied.AddRange(ClosedTo(name, [.. groups], snapshot).Select(path => new DeniedAccess(name, path)));
+            var writer = new ProcessUser(user.Id, [.. directory.GroupsOf(user)]);
+            var logs = snapshot.List.OfHost.Where(path => FileStatus.Find(path) is { IsFolder: true } folder && !writer.MayWrite(folder));
+            denied.AddRange(logs.Select(path => new DeniedAccess(name, path) { IsWrite = true }));
         }
 
         return denied;

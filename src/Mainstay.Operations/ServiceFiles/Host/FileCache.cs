@@ -9,11 +9,18 @@ public sealed record FileNote(string Stamp, FileEntry Entry, IReadOnlyList<Named
 {
     /// <summary>The addresses on which the file lets a server listen.</summary>
     public IReadOnlyList<string> Addresses { get; set; } = [];
+
+    /// <summary>The names from /etc/hosts that the file uses.</summary>
+    public IReadOnlyList<ResolvedName> Hosts { get; set; } = [];
 }
 
 /// <summary>The notes of one service's files, and the answers of the package manager.</summary>
 public sealed record FileCacheContent(
-    Dictionary<string, FileNote> Files, string PackageStamp, Dictionary<string, IReadOnlyList<string>> Packages);
+    Dictionary<string, FileNote> Files, string PackageStamp, Dictionary<string, IReadOnlyList<string>> Packages)
+{
+    /// <summary>The files that the present run of the service has proven.</summary>
+    public RunRecord? Run { get; set; }
+}
 
 /// <summary>
 /// Reads each file of a service only once for each change. Any change of a file's content or rights sets its change time, which no
@@ -26,7 +33,7 @@ internal sealed class FileCache
 
     // File systems round their times, so a second change within this time might leave the stamp as it was.
     private static readonly TimeSpan s_settlingTime = TimeSpan.FromSeconds(2);
-    private static readonly string[] s_accountFiles = ["/etc/passwd", "/etc/group"];
+    private static readonly string[] s_nameFiles = ["/etc/passwd", "/etc/group", HostNames.File];
     private static readonly string[] s_packageDatabases =
         ["/var/lib/dpkg/status", "/var/lib/rpm/Packages", "/var/lib/rpm/Packages.db", "/var/lib/rpm/rpmdb.sqlite"];
 
@@ -36,8 +43,8 @@ internal sealed class FileCache
     private readonly Dictionary<string, FileNote> _used = new(StringComparer.Ordinal);
     private readonly RightsCodec _rights = new();
 
-    // A note has the names of a file's owner and group, which can change without the file.
-    private readonly string _accounts = string.Join(' ', s_accountFiles.Select(FileStatus.Find).OfType<FileStatus>().Select(StampOf));
+    // A note has the names of a file's owner, group and hosts, which can change without the file.
+    private readonly string _names = string.Join(' ', s_nameFiles.Select(FileStatus.Find).OfType<FileStatus>().Select(StampOf));
     private bool _hasChanged;
 
     public FileCache(HostPaths paths, string service, TimeProvider clock)
@@ -48,16 +55,30 @@ internal sealed class FileCache
         var stored = FileJson.TryRead<FileCacheContent>(HostFile.ReadText(_file));
         _content = stored?.PackageStamp == stamp
             ? stored
-            : new FileCacheContent(stored?.Files ?? new(StringComparer.Ordinal), stamp, new(StringComparer.Ordinal));
+            : new FileCacheContent(stored?.Files ?? new(StringComparer.Ordinal), stamp, new(StringComparer.Ordinal)) { Run = stored?.Run };
     }
 
     /// <summary>How many files were opened.</summary>
     public int ReadCount { get; private set; }
 
+    public RunRecord? Run
+    {
+        get => _content.Run;
+        set
+        {
+            _hasChanged |= !ReferenceEquals(value, _content.Run);
+            _content.Run = value;
+        }
+    }
+
+    private HostNames KnownHosts => field ??= HostNames.OfThisHost();
+
+    private Func<string, bool> IsOwnAddress => field ??= HostNames.OwnAddressTest();
+
     /// <summary>Describes a file, a folder or a link.</summary>
     public FileNote Describe(string path, FileStatus status)
     {
-        var stamp = $"{StampOf(status)} {_accounts}";
+        var stamp = $"{StampOf(status)} {_names}";
         if (_used.TryGetValue(path, out var note) && note.Stamp == stamp) return note;
         if (!_content.Files.TryGetValue(path, out note) || note.Stamp != stamp)
         {
@@ -72,6 +93,9 @@ internal sealed class FileCache
 
     /// <summary>The addresses on which a file that was just described lets a server listen.</summary>
     public IReadOnlyList<string> AddressesIn(string path) => _used.GetValueOrDefault(path)?.Addresses ?? [];
+
+    /// <summary>The names from /etc/hosts in a file that was just described.</summary>
+    public IReadOnlyList<ResolvedName> HostsIn(string path) => _used.GetValueOrDefault(path)?.Hosts ?? [];
 
     /// <summary>The stored answer of the package manager, or null. It holds until a package is installed or removed.</summary>
     public IReadOnlyList<string>? Recall(string question) => _content.Packages.GetValueOrDefault(question);
@@ -104,7 +128,7 @@ internal sealed class FileCache
     private static string StampOf(FileStatus status) =>
         $"{status.Identity.Device}.{status.Identity.Inode}.{status.Size}.{status.Changed.UtcTicks}";
 
-    private static FileNote OfText(FileEntry entry, byte[] content)
+    private FileNote OfText(FileEntry entry, byte[] content)
     {
         var text = Encoding.Latin1.GetString(content);
         if (!ConfigurationText.IsConfiguration(entry.Path, text))
@@ -127,6 +151,7 @@ internal sealed class FileCache
         return new FileNote("", entry with { Meaning = meaning }, names, ConfigurationText.IsScript(entry.Path, text))
         {
             Addresses = ConfigurationText.ListenAddresses(statements),
+            Hosts = KnownHosts.UsedBy(statements, IsOwnAddress),
         };
     }
 

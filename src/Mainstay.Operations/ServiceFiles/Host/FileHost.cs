@@ -64,7 +64,7 @@ public sealed class FileHost(HostSession session)
 
     private FileCache CacheOf(string service) => new(session.Paths, service, session.Context.Clock);
 
-    private FileReporter ReporterOf(string service) => new(StoreOf(service), CacheOf(service));
+    private FileReporter ReporterOf(string service) => new(StoreOf(service), CacheOf(service), session.Context.Clock);
 
     private void Keep(FileRequest.Keep request)
     {

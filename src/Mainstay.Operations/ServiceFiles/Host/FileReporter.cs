@@ -3,7 +3,7 @@ using Mainstay.Operations.ServiceFiles.Learning;
 namespace Mainstay.Operations.ServiceFiles.Host;
 
 /// <summary>Says what this node has of a service's files, and which of them were edited here.</summary>
-internal sealed class FileReporter(FileStore store, FileCache cache)
+internal sealed class FileReporter(FileStore store, FileCache cache, TimeProvider clock)
 {
     private const long FreeBytesMin = 1 << 20;
 
@@ -14,6 +14,9 @@ internal sealed class FileReporter(FileStore store, FileCache cache)
     {
         var units = question.List is null ? UnitReading.ReadAll(question.Subject.Units) : [];
         var snapshot = FileInventory.Take(question.List ?? Learn(question.Subject, units), cache);
+        if (question.List is null) snapshot.List.Names = FindNames(snapshot, question.Subject);
+        var lasting = units.FindAll(HasLastingProcess);
+        var (unproven, refusal) = Prove(snapshot, units, lasting);
         var state = store.Read();
         var changes = FileChange.Between(Within(snapshot.List, state.Noted), snapshot.Entries);
         var noted = new FileScope(state.Noted?.List ?? FileList.Empty);
@@ -29,7 +32,10 @@ internal sealed class FileReporter(FileStore store, FileCache cache)
             Denied = AccessCheck.Run(snapshot),
             Bound = FindBound(snapshot, question.Subject),
             HasTest = ServerTests.Exist(units),
-            Running = [.. units.Where(HasLastingProcess).Select(AsRunning)],
+            Running = lasting.ConvertAll(AsRunning),
+            UnlikeNames = question.List is null ? [] : FindUnlike(question.List.Names),
+            Unproven = unproven,
+            Refusal = refusal,
             ReadCount = cache.ReadCount,
         };
     }
@@ -97,6 +103,42 @@ internal sealed class FileReporter(FileStore store, FileCache cache)
         var directory = new SystemUserDirectory();
         var ids = users.Select(user => user.Id).Where(id => id is > 0 and < LoginAccounts.FirstId).Distinct().Order();
         return [.. ids.Select(id => directory.FindUser(id)?.Name).OfType<string>()];
+    }
+
+    private static List<ResolvedName> FindUnlike(IReadOnlyList<ResolvedName> names) => names.Count == 0
+        ? []
+        : HostNames.OfThisHost().Unlike(names, HostNames.OwnAddressTest(), name => HostAddresses.Resolve(name).Select(one => $"{one}"));
+
+    private List<ResolvedName> FindNames(FileSnapshot snapshot, FileSubject subject)
+    {
+        var inUse = snapshot.Entries.Where(entry => !ServicePaths.IsLeftover(entry.Path));
+        var names = inUse.SelectMany(entry => cache.HostsIn(entry.Path)).Distinct();
+        return [.. names.Where(name => !subject.Addresses.Contains(name.Address, StringComparer.Ordinal))];
+    }
+
+    /// <summary>Finds the files that have changed since the service has started, and lets the server test them.</summary>
+    private (List<string> Unproven, Message? Refusal) Prove(FileSnapshot snapshot, List<UnitReading> units, List<UnitReading> lasting)
+    {
+        if (lasting.Count == 0) return ([], null);
+        var files = RunRecord.ReadAtStart(snapshot, lasting.ConvertAll(AsRunning));
+        var run = string.Join(' ', lasting.Select(unit => unit["InvocationID"]));
+        var started = clock.GetUtcNow() - lasting.Max(unit => unit.ActiveFor(clock));
+        var record = cache.Run?.Run == run ? cache.Run : new RunRecord(run, new Dictionary<string, string>(StringComparer.Ordinal));
+        record = record.With(files, started, path => FileStatus.FindLink(path)?.Changed);
+        cache.Run = record;
+        var unproven = record.Unproven(files, Path.Exists);
+        if (unproven.Count == 0 || !ServerTests.Exist(units)) return (unproven, null);
+        try
+        {
+            ServerTests.Run(units);
+        }
+        catch (HostException refusal)
+        {
+            return (unproven, refusal.Detail);
+        }
+
+        cache.Run = record.Proving(files);
+        return ([], null);
     }
 
     private List<BoundAddress> FindBound(FileSnapshot snapshot, FileSubject subject)

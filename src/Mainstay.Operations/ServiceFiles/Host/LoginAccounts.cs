@@ -1,6 +1,14 @@
+using System.Globalization;
+
 namespace Mainstay.Operations.ServiceFiles.Host;
 
-/// <summary>Finds the people whom a server with PAM could let in. Passwords cannot be compared, because each host salts its own.</summary>
+/// <summary>A person whom a server with PAM could let in.</summary>
+/// <param name="Name">The name of the account.</param>
+/// <param name="HasHome">Whether its home folder exists.</param>
+/// <param name="PasswordDay">The day on which its password was set, counted from 1970. It is 0 if that is not known.</param>
+public sealed record LoginAccount(string Name, bool HasHome, int PasswordDay);
+
+/// <summary>Finds the accounts of people. Passwords cannot be compared, because each host salts its own, but their dates can.</summary>
 internal static class LoginAccounts
 {
     /// <summary>The first id that distributions give to people.</summary>
@@ -9,24 +17,45 @@ internal static class LoginAccounts
     private const uint LastId = 59_999;
 
     /// <summary>The accounts of this host, or none if the service has no file of PAM.</summary>
-    public static List<string> Of(FileSnapshot snapshot)
+    public static List<LoginAccount> Of(FileSnapshot snapshot)
     {
         if (!snapshot.Entries.Any(entry => ServicePaths.IsWithin(entry.Path, "/etc/pam.d"))) return [];
-        var shells = (HostFile.ReadText("/etc/shells") ?? "").Split('\n', StringSplitOptions.TrimEntries);
-        var locked = Locked((HostFile.ReadText("/etc/shadow") ?? "").Split('\n'));
-        return [.. Usable(File.ReadLines("/etc/passwd"), shells).Except(locked, StringComparer.Ordinal)];
+        return Usable(LinesOf("/etc/passwd"), LinesOf("/etc/shadow"), LinesOf("/etc/shells"), Directory.Exists);
+
+        static string[] LinesOf(string file) => (HostFile.ReadText(file) ?? "").Split('\n', StringSplitOptions.TrimEntries);
     }
 
-    /// <summary>The names in some lines of shadow(5) that no password opens.</summary>
-    public static IEnumerable<string> Locked(IEnumerable<string> lines) =>
-        lines.Select(line => line.Split(':')).Where(fields => fields is [_, ['!' or '*', ..], ..]).Select(fields => fields[0]);
+    /// <summary>The people who have an allowed shell and a password that is not locked, by passwd(5), shadow(5) and shells(5).</summary>
+    public static List<LoginAccount> Usable(string[] passwd, string[] shadow, string[] shells, Func<string, bool> exists)
+    {
+        var secrets = shadow.Select(line => line.Split(':')).ToLookup(fields => fields[0], StringComparer.Ordinal);
+        return
+        [
+            .. from fields in passwd.Select(line => line.Split(':'))
+               where fields is [_, _, _, _, _, _, [_, ..]] && uint.TryParse(fields[2], out var id) && id is >= FirstId and <= LastId
+               let secret = secrets[fields[0]].FirstOrDefault([])
+               where shells.Contains(fields[6], StringComparer.Ordinal) && secret is not [_, ['!' or '*', ..], ..]
+               select new LoginAccount(fields[0], exists(fields[5]), DayOf(secret)),
+        ];
+    }
 
-    /// <summary>The names in some lines of passwd(5) that belong to people with an allowed shell.</summary>
-    public static List<string> Usable(IEnumerable<string> lines, IReadOnlyCollection<string> shells) =>
-    [
-        .. from fields in lines.Select(line => line.Split(':'))
-           where fields is [_, _, _, _, _, _, [_, ..]] && uint.TryParse(fields[2], out var id) && id is >= FirstId and <= LastId
-           where shells.Contains(fields[6], StringComparer.Ordinal)
-           select fields[0],
-    ];
+    /// <summary>Why some people of the service's node could not work on a standby.</summary>
+    public static IEnumerable<Message> Compare(IEnumerable<LoginAccount> model, IEnumerable<LoginAccount> standby)
+    {
+        var others = standby.ToLookup(account => account.Name, StringComparer.Ordinal);
+        return model.Select(account => Compare(account, others[account.Name].FirstOrDefault())).OfType<Message>();
+    }
+
+    private static Message? Compare(LoginAccount model, LoginAccount? other) => other switch
+    {
+        null => Message.Of(
+            "files-login-missing", $"{model.Name:user} could not log in: create that account, with a shell that /etc/shells allows"),
+        { HasHome: false } when model.HasHome => Message.Of("files-login-home", $"{model.Name:user} has no home folder there"),
+        { PasswordDay: > 0 } when other.PasswordDay < model.PasswordDay => Message.Of(
+            "files-login-password", $"the password of {model.Name:user} is older there: set it again with 'passwd'"),
+        _ => null,
+    };
+
+    private static int DayOf(string[] secret) =>
+        int.TryParse(secret.ElementAtOrDefault(2), CultureInfo.InvariantCulture, out var day) ? day : 0;
 }

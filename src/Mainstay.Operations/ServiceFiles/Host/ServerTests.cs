@@ -9,9 +9,11 @@ internal static class ServerTests
     private static readonly TimeSpan s_limit = TimeSpan.FromMinutes(1);
 
     // Many units run their server's test before a start or a reload.
-    private static readonly string[] s_testWords =
-        ["-t", "-tt", "--test", "--test-config", "--check", "configtest", "checkconfig", "validate",
-            "-Cx", "--check-config", "--configtest", "checkconf"];
+    private static readonly string[] s_testWords = ["-t", "-tt", "--test", "--check", "validate", "-Cx"];
+
+    // These words also mark a test if another program than the server runs it.
+    private static readonly string[] s_plainTestWords =
+        ["--test-config", "configtest", "checkconfig", "--check-config", "--configtest", "checkconf", "conf-check"];
 
     // These units do not. Each test takes the main file as its last word, after the option if there is one.
     private static readonly Dictionary<string, (string[] Command, string? FileOption)> s_separateTests = new(StringComparer.Ordinal)
@@ -51,6 +53,11 @@ internal static class ServerTests
         return TestsOf(unit, definition, VariablesOf(definition)).Count > 0;
     });
 
+    /// <summary>Whether a command of a unit tests the configuration of one of the unit's programs.</summary>
+    public static bool IsTest(List<string> words, List<string> programs) => words is [['/', ..] program, _, ..]
+        && (words.Intersect(s_plainTestWords, StringComparer.Ordinal).Any()
+            || (programs.Contains(program) && words.Intersect(s_testWords, StringComparer.Ordinal).Any()));
+
     private static UnitDefinition DefinitionOf(UnitReading unit)
     {
         var files = unit.Words("DropInPaths").Prepend(unit["FragmentPath"]);
@@ -80,8 +87,7 @@ internal static class ServerTests
         tests.AddRange(
             from line in definition.All("ExecStartPre").Concat(definition.All("ExecReload"))
             let words = Words(line)
-            where !line.StartsWith('-') && words.Count > 1 && programs.Contains(words[0])
-                && words.Intersect(s_testWords, StringComparer.Ordinal).Any()
+            where !line.StartsWith('-') && IsTest(words, programs)
             select new ServerTest(words, line.StartsWith('+') || definition.IsOn("PermissionsStartOnly")));
         return tests.Count > 0 ? tests : [.. SeparateTests(unit, starts)];
 

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Mainstay.Operations.Health.Readiness.Probes;
 
 namespace Mainstay.Operations.ServiceFiles.Learning;
@@ -12,7 +13,7 @@ internal sealed class UnitReading(ILookup<string, string> properties)
     [
         "Id", "LoadState", "ActiveState", "CanReload", "MainPID", "User", "FragmentPath", "SourcePath", "DropInPaths", "Triggers",
         "ConsistsOf", "BoundBy", "Wants", "Requires", "Accept", "Environment", "EnvironmentFiles", "WorkingDirectory", "StateDirectory",
-        "ConfigurationDirectory", "TriggeredBy", "InvocationID", "DynamicUser", "LogsDirectory",
+        "ConfigurationDirectory", "TriggeredBy", "InvocationID", "DynamicUser", "LogsDirectory", "ActiveEnterTimestampMonotonic",
     ];
 
     public string Name => this["Id"];
@@ -66,6 +67,13 @@ internal sealed class UnitReading(ILookup<string, string> properties)
            let pairs = block.Split('\n').Select(line => line.Split('=', 2)).Where(parts => parts is [_, [_, ..]])
            select new UnitReading(pairs.ToLookup(parts => parts[0], parts => parts[1], StringComparer.Ordinal)),
     ];
+
+    /// <summary>How long the unit has been active. systemd counts microseconds on the clock that gives .NET its timestamps.</summary>
+    public TimeSpan ActiveFor(TimeProvider clock)
+    {
+        var since = long.TryParse(this["ActiveEnterTimestampMonotonic"], CultureInfo.InvariantCulture, out var value) ? value : 0;
+        return clock.GetElapsedTime(0) - TimeSpan.FromMicroseconds(since);
+    }
 
     public IEnumerable<string> Words(string property) =>
         UnitDefinition.Split(this[property]).Select(word => word.Replace(@"\\", @"\", StringComparison.Ordinal));
