@@ -61,6 +61,9 @@ public sealed record KeeperReport(KeeperPhase Phase)
     /// <summary>How often the server has ended unexpectedly, with less than ten minutes between the ends.</summary>
     public int Crashes { get; init; }
 
+    /// <summary>The last survey of the server; null if there is no recent one. Keepers of 0.4.0 make none.</summary>
+    public ServerSurvey? Survey { get; init; }
+
     /// <summary>Whether the server could take part in an election.</summary>
     public bool CanVote() => Phase is KeeperPhase.Waiting or KeeperPhase.Following or KeeperPhase.Promoting;
 

@@ -22,6 +22,7 @@ internal sealed class KeeperLoop : IDisposable
     private readonly PeerDirectory _peers = new();
     private readonly DatabaseServer _server;
     private readonly CopyOffer _offer;
+    private readonly SurveyLoop _surveys;
     private readonly Keeper _keeper;
     private readonly ManualResetEventSlim _wake = new(initialState: false, spinCount: 0);
     private readonly ConcurrentQueue<Action> _results = new();
@@ -42,6 +43,7 @@ internal sealed class KeeperLoop : IDisposable
         _questions = new AgentQuestions(files, _wake.Set);
         _server = DatabaseServer.Of(database, _peers);
         _offer = new CopyOffer(database, _server);
+        _surveys = new SurveyLoop(ServerSurveyor.Of(database, _peers), _wake.Set);
         database.Process.Ended = _wake.Set;
     }
 
@@ -72,6 +74,7 @@ internal sealed class KeeperLoop : IDisposable
     {
         _database.Process.Ended = null;
         _offer.Dispose();
+        _surveys.Dispose();
         _server.Dispose();
         _rebuild?.Dispose();
         _wake.Dispose();
@@ -87,7 +90,12 @@ internal sealed class KeeperLoop : IDisposable
             _wake.Reset();
             var view = Look();
             var decision = _keeper.Decide(view);
-            var report = decision.Report with { Percent = _rebuild?.Percent, Bytes = _offer.Update(view, decision.Report, _wake.Set) };
+            var report = decision.Report with
+            {
+                Percent = _rebuild?.Percent,
+                Bytes = _offer.Update(view, decision.Report, _wake.Set),
+                Survey = _surveys.Update(view, decision.Report),
+            };
             if (decision.Step is KeeperStep.Fail failure)
             {
                 Fail(failure.Reason);

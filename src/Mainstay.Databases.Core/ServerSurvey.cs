@@ -1,0 +1,56 @@
+namespace Mainstay.Databases.Core;
+
+/// <summary>What a <see cref="ServerConcern"/> costs. Reports carry the names, so they must never change.</summary>
+public enum ConcernKind
+{
+    /// <summary>The server could not be surveyed, so nothing is known about the other kinds.</summary>
+    Unwatched,
+
+    /// <summary>A failover or a switchover can lose acknowledged commits.</summary>
+    LosesCommits,
+
+    /// <summary>Some tables are not replicated, or do not survive a crash. An administrator can accept that.</summary>
+    UnsafeTables,
+
+    /// <summary>A standby would serve differently than the primary, because of a setting, a library or a collation.</summary>
+    ServesDifferently,
+
+    /// <summary>The archive of the log fails, or would get a hole.</summary>
+    Archive,
+
+    /// <summary>A replication slot would not survive a failover.</summary>
+    Slot,
+}
+
+/// <summary>Something that an administrator should know about one server.</summary>
+/// <param name="Kind">What it costs.</param>
+/// <param name="Text">The cause and its remedy. It continues a sentence about the node, and has no secret.</param>
+public sealed record ServerConcern(ConcernKind Kind, Message Text);
+
+/// <summary>How many bytes of the primary's log a standby has not applied.</summary>
+public sealed record StandbyBacklog(string Node, long Bytes);
+
+/// <summary>
+/// What a keeper has found in its regular look at all that an administrator can change (docs/internals/databases.md). It travels in the
+/// keeper's report, so it must be small, and equal as long as nothing has changed.
+/// </summary>
+public sealed record ServerSurvey(IReadOnlyList<ServerConcern> Concerns)
+{
+    /// <summary>The settings that only a restart puts into force; null if there are none.</summary>
+    public IReadOnlyList<string>? PendingSettings { get; init; }
+
+    /// <summary>Whether a package has replaced the program that the server runs.</summary>
+    public bool RunsOldProgram { get; init; }
+
+    /// <summary>PostgreSQL's timeline.</summary>
+    public uint? Timeline { get; init; }
+
+    /// <summary>The backlogs that this node knows: those of its standbys, or its own.</summary>
+    public IReadOnlyList<StandbyBacklog>? Backlogs { get; init; }
+
+    /// <summary>The survey of a server that could not be asked.</summary>
+    public static ServerSurvey Failed(Message reason) => new([new ServerConcern(ConcernKind.Unwatched, reason)]);
+
+    /// <summary>Whether the server has to be restarted.</summary>
+    public bool NeedsRestart() => RunsOldProgram || PendingSettings is [_, ..];
+}

@@ -1,0 +1,54 @@
+using Mainstay.Databases.Servers.MySql;
+using Mainstay.Databases.Servers.PostgreSql;
+
+namespace Mainstay.Databases.Servers;
+
+/// <summary>The situation in which a server is surveyed.</summary>
+/// <param name="Policy">The settings of the resource.</param>
+internal sealed record SurveyOrder(DatabasePolicy Policy)
+{
+    /// <summary>The serving primary, if this node is a standby that follows it.</summary>
+    public string? Source { get; init; }
+
+    /// <summary>Whether the surveyor may put things right. It may not in a maintenance, or when a command only asks.</summary>
+    public bool MayRepair { get; init; }
+}
+
+/// <summary>
+/// Looks at all that an administrator can change after the adoption. It runs beside the keeper's thread with sessions of its own, so a
+/// slow query delays no failover. A command runs it too, in another process.
+/// </summary>
+internal abstract class ServerSurveyor(LocalDatabase database) : IDisposable
+{
+    protected LocalDatabase Database => database;
+
+    public static ServerSurveyor Of(LocalDatabase database, PeerDirectory peers) => database.Server.Engine == DatabaseEngine.PostgreSQL
+        ? new PostgreSqlSurveyor(database, peers)
+        : new MySqlSurveyor(database, peers);
+
+    /// <summary>Surveys a running server. A failure becomes a concern.</summary>
+    public ServerSurvey Take(SurveyOrder order)
+    {
+        try
+        {
+            return Query(order) with { RunsOldProgram = RunsOldProgram() };
+        }
+        catch (Exception error) when (DatabaseException.IsExpected(error))
+        {
+            return ServerSurvey.Failed(DatabaseException.ReasonOf(error, database.Password));
+        }
+    }
+
+    /// <summary>Lets the server read its settings and access rules again, as far as it can without a restart.</summary>
+    /// <exception cref="DatabaseException">The server refuses its files.</exception>
+    public abstract void Reload();
+
+    public abstract void Dispose();
+
+    protected abstract ServerSurvey Query(SurveyOrder order);
+
+    private bool RunsOldProgram() => database.Process.Main is { } main
+        && FileStatus.Find($"/proc/{main.Pid}/exe") is { } running
+        && FileStatus.Find(database.Server.Program) is { } installed
+        && running.Identity != installed.Identity;
+}
