@@ -64,6 +64,9 @@ public sealed record KeeperReport(KeeperPhase Phase)
     /// <summary>The last survey of the server; null if there is no recent one. Keepers of 0.4.0 make none.</summary>
     public ServerSurvey? Survey { get; init; }
 
+    /// <summary>The addresses from which the node reaches the others, beside that of its first link; null from keepers of 0.4.0.</summary>
+    public IReadOnlyList<string>? Origins { get; init; }
+
     /// <summary>Whether the server could take part in an election.</summary>
     public bool CanVote() => Phase is KeeperPhase.Waiting or KeeperPhase.Following or KeeperPhase.Promoting;
 

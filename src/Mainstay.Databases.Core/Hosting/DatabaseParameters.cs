@@ -46,6 +46,7 @@ public sealed class DatabaseParameters(Func<string, string?> valueOf)
             ("log_size", server.LogMegabytes),
             ("spare", server.SpareFolder),
             ("copy_port", server.CopyPort),
+            ("tls_ca", server.TlsAuthority),
             ("replication", WordOf(policy.Mode)),
             ("max_lag", policy.MaxLagSeconds == DatabasePolicy.Default.MaxLagSeconds ? null : policy.MaxLagSeconds),
             ("auto_rebuild", policy.RebuildsAutomatically ? null : "false"),
@@ -69,6 +70,7 @@ public sealed class DatabaseParameters(Func<string, string?> valueOf)
             LogMegabytes = Number("log_size", int.MaxValue),
             SpareFolder = Path("spare"),
             CopyPort = Number("copy_port", ushort.MaxValue),
+            TlsAuthority = Path("tls_ca"),
         };
     }
 

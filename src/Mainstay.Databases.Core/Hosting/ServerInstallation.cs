@@ -49,6 +49,9 @@ public sealed record ServerInstallation(DatabaseEngine Engine, string Program, s
     /// <summary>The TCP port for copies, if it is not the usual one.</summary>
     public int? CopyPort { get; init; }
 
+    /// <summary>The file with the authorities of the servers' certificates; null if the nodes do not verify each other.</summary>
+    public string? TlsAuthority { get; init; }
+
     /// <summary>The folder for new copies and replaced data. It belongs to one database alone, because files are deleted there.</summary>
     public string SparePath(string database) => SpareFolder is null ? $"{DataFolder}.mainstay" : $"{SpareFolder}/mainstay-{database}";
 }

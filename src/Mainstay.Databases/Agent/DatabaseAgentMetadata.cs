@@ -46,6 +46,7 @@ internal static class DatabaseAgentMetadata
         yield return Parameter("log_size", "The megabytes of log that each server keeps for absent standbys");
         yield return Parameter(
             "spare", "The folder for new copies and replaced data; the default is the data folder's name with .mainstay");
+        yield return Parameter("tls_ca", "The file with the authorities against which the nodes verify each other's servers");
         yield return Parameter("replication", "When a commit succeeds", Reloadable, usual.Mode);
         yield return Parameter("max_lag", "The seconds of lag up to which a standby has caught up", Reloadable, usual.MaxLagSeconds);
         yield return Parameter("auto_rebuild", "Whether a standby may rewind or replace its data by itself", Reloadable, usual: true);

@@ -92,6 +92,7 @@ internal sealed class KeeperLoop : IDisposable
             var decision = _keeper.Decide(view);
             var report = decision.Report with
             {
+                Origins = _peers.Origins.Own,
                 Percent = _rebuild?.Percent,
                 Bytes = _offer.Update(view, decision.Report, _wake.Set),
                 Survey = _surveys.Update(view, decision.Report),

@@ -14,6 +14,9 @@ internal sealed class PeerDirectory
 
     public IReadOnlyList<string> Others { get; private set; } = [];
 
+    /// <summary>The addresses from which the nodes connect.</summary>
+    public NodeOrigins Origins => field ??= new NodeOrigins(AddressOf);
+
     public string AddressOf(string node) =>
         _ring.FirstOrDefault(entry => entry.Name == node)?.Addresses is [{ Length: > 0 } first, ..] ? first : node;
 
@@ -27,10 +30,14 @@ internal sealed class PeerDirectory
     {
         var isSame = peers.Select(peer => peer.Node).SequenceEqual(Others, StringComparer.Ordinal);
         Own = own;
-        if (isSame && now - _refreshed < RefreshMs) return;
-        Others = [.. peers.Select(peer => peer.Node)];
-        _refreshed = now;
-        ReadRingAsync().GetAwaiter().GetResult();
+        if (!isSame || !(now - _refreshed < RefreshMs))
+        {
+            _refreshed = now;
+            ReadRingAsync().GetAwaiter().GetResult();
+            Others = [.. peers.Select(peer => peer.Node)];
+        }
+
+        Origins.Update(own, peers, now);
     }
 
     private async Task ReadRingAsync()
