@@ -91,6 +91,14 @@ public sealed record DatabaseView(
     [Description("The nodes for which the cluster waits before it promotes one.")]
     public IReadOnlyList<string> WaitsFor { get; set; } = [];
 
+    /// <summary>Whether a failover would keep each acknowledged commit.</summary>
+    [Description("Whether a failover would keep each acknowledged commit. It is absent if that is unknown, or no failover is possible.")]
+    public bool? LosesNoCommit { get; init; }
+
+    /// <summary>The timeline of PostgreSQL's primary.</summary>
+    [Description("The timeline of PostgreSQL's primary.")]
+    public long? Timeline { get; init; }
+
     /// <summary>Whether a standby could take over now.</summary>
     [Description("Whether a standby could take over now.")]
     public bool CanFailOver => Condition == DatabaseCondition.Protected;
@@ -105,6 +113,23 @@ public sealed record DatabaseCopyView(
     /// <summary>The age of the oldest change that the standby has not applied.</summary>
     [Description("The age of the oldest change that the standby has not applied, rounded down to 0, 3, 10, 30, 60 seconds and so on.")]
     public int? LagSeconds { get; init; }
+
+    /// <summary>How many bytes of log the standby has not applied.</summary>
+    [Description("How many bytes of log the standby had not applied at the last check, which is about ten seconds old at most.")]
+    public long? LagBytes { get; init; }
+
+    /// <summary>What the last check of the server has found.</summary>
+    [Description("What the last check of the server has found, such as an unsafe table or a failing archiver.")]
+    public IReadOnlyList<Message> Concerns { get; set; } = [];
+
+    /// <summary>Why the server has to be restarted.</summary>
+    [Description("Why the server has to be restarted. It is absent if no restart is pending.")]
+    public Message? PendingRestart { get; init; }
+
+    /// <summary>Whether the node has data with which a forced promotion could succeed.</summary>
+    [Description("Whether the node has a running copy, so that 'database promote --accept-data-loss' could help.")]
+    public bool CanBeForced => Activity
+        is not (CopyActivity.Offline or CopyActivity.Stopped or CopyActivity.Failing or CopyActivity.Copying or CopyActivity.Rewinding);
 
     /// <summary>How much of a new copy has arrived.</summary>
     [Description("How much of a new copy has arrived.")]

@@ -44,6 +44,9 @@ public sealed record DatabaseRecord(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsBeingAdopted { get; init; }
 
+    /// <summary>The last order for a survey. It decides nothing about the copies.</summary>
+    public Inquiry? Inquiry { get; init; }
+
     /// <summary>The record of a database that has one copy so far.</summary>
     public static DatabaseRecord First(string primary) =>
         new(CurrentFormat, Generation: 1, primary, [], LogPosition.Empty, [], []) { IsBeingAdopted = true };

@@ -30,6 +30,11 @@ public sealed record ServerConcern(ConcernKind Kind, Message Text);
 /// <summary>How many bytes of the primary's log a standby has not applied.</summary>
 public sealed record StandbyBacklog(string Node, long Bytes);
 
+/// <summary>A command's order that all keepers survey their servers now.</summary>
+/// <param name="Round">A number that no earlier order has had.</param>
+/// <param name="Reloading">The nodes whose servers read their files first.</param>
+public sealed record Inquiry(long Round, IReadOnlyList<string> Reloading);
+
 /// <summary>
 /// What a keeper has found in its regular look at all that an administrator can change (docs/internals/databases.md). It travels in the
 /// keeper's report, so it must be small, and equal as long as nothing has changed.
@@ -47,6 +52,12 @@ public sealed record ServerSurvey(IReadOnlyList<ServerConcern> Concerns)
 
     /// <summary>The backlogs that this node knows: those of its standbys, or its own.</summary>
     public IReadOnlyList<StandbyBacklog>? Backlogs { get; init; }
+
+    /// <summary>The last <see cref="Inquiry"/> that the keeper has carried out.</summary>
+    public long? Round { get; init; }
+
+    /// <summary>Why the server has not read its files for that inquiry.</summary>
+    public Message? ReloadFailure { get; init; }
 
     /// <summary>The survey of a server that could not be asked.</summary>
     public static ServerSurvey Failed(Message reason) => new([new ServerConcern(ConcernKind.Unwatched, reason)]);

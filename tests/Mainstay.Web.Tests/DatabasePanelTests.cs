@@ -25,6 +25,25 @@ public sealed class DatabasePanelTests : RenderingTests
         Assert.Contains(FileCluster.Markup, panel.Find("tbody").TextContent);
     }
 
+    [Theory]
+    [InlineData(true, "protected")]
+    [InlineData(false, "can lose commits")]
+    [InlineData(null, "unknown")]
+    public async Task A_database_is_protected_only_while_its_promise_holds(bool? losesNoCommit, string badge)
+    {
+        var copy = new DatabaseCopyView("n2", CopyActivity.Replicating, true) { Concerns = [Message.Verbatim(FileCluster.Markup)] };
+        var database = new DatabaseView("shop", "MySQL", "synchronous", DatabaseCondition.Protected, Message.Verbatim(""), [copy])
+        {
+            LosesNoCommit = losesNoCommit,
+        };
+        await BeginAsync(state => state with { Health = state.Health! with { Databases = [database] } });
+
+        var panel = Render<DatabasePanel>(parameters => parameters.Add(part => part.Among, new HashSet<string?> { "shop" }));
+
+        Assert.EndsWith(badge, panel.Find("[data-copies]").TextContent.Trim(), StringComparison.Ordinal);
+        Assert.Contains(FileCluster.Markup, panel.Find("tbody").TextContent);
+    }
+
     [Fact]
     public async Task The_preview_of_an_adoption_shows_its_plan()
     {

@@ -80,9 +80,11 @@ public sealed class OverviewTests : RenderingTests
         var sound = new DatabaseView("a", "MySQL", "synchronous", DatabaseCondition.Protected, verdict, [primary, .. standbys])
         {
             Primary = "n2",
+            LosesNoCommit = true,
         };
         var alone = sound with
         {
+            LosesNoCommit = null,
             Condition = DatabaseCondition.Degraded,
             Verdict = Message.Verbatim("No failover is possible now."),
             Copies = [primary, .. standbys.Select(copy => copy with { Activity = CopyActivity.Stopped, IsCandidate = false })],

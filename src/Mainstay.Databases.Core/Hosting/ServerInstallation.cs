@@ -52,6 +52,20 @@ public sealed record ServerInstallation(DatabaseEngine Engine, string Program, s
     /// <summary>The file with the authorities of the servers' certificates; null if the nodes do not verify each other.</summary>
     public string? TlsAuthority { get; init; }
 
+    /// <summary>The configuration files that the server reads if no other file names them. Some need not exist.</summary>
+    public List<string> FirstSettingsFiles()
+    {
+        const string Extra = "--defaults-extra-file=";
+        if (Engine == DatabaseEngine.PostgreSQL)
+        {
+            var folder = Configuration?[..Math.Max(0, Configuration.LastIndexOf('/'))];
+            return Configuration is [_, ..] ? [Configuration, $"{folder}/pg_hba.conf", $"{folder}/pg_ident.conf"] : [];
+        }
+
+        var extras = (Options ?? []).Where(word => word.StartsWith(Extra, StringComparison.Ordinal)).Select(word => word[Extra.Length..]);
+        return Configuration is null ? ["/etc/my.cnf", "/etc/mysql/my.cnf", .. extras] : [Configuration];
+    }
+
     /// <summary>The folder for new copies and replaced data. It belongs to one database alone, because files are deleted there.</summary>
     public string SparePath(string database) => SpareFolder is null ? $"{DataFolder}.mainstay" : $"{SpareFolder}/mainstay-{database}";
 }

@@ -14,6 +14,8 @@ internal sealed class SurveyLoop(ServerSurveyor surveyor, Action ended) : IDispo
     private Task<ServerSurvey>? _running;
     private (SurveyOrder Order, ServerState State, long Time)? _begun;
     private (ServerSurvey Survey, long Time)? _last;
+    private long? _seenRound;
+    private (long? Round, Message? ReloadFailure) _answer;
 
     /// <summary>Begins a survey if one is due. Returns null while the server does not answer, and before its first survey.</summary>
     public ServerSurvey? Update(KeeperView view, KeeperReport report)
@@ -28,6 +30,8 @@ internal sealed class SurveyLoop(ServerSurveyor surveyor, Action ended) : IDispo
 
         if (state is ServerState.Stopped or ServerState.Starting)
         {
+            // A start reads the files anyway.
+            _seenRound = null;
             _last = null;
             _begun = null;
         }
@@ -37,10 +41,13 @@ internal sealed class SurveyLoop(ServerSurveyor surveyor, Action ended) : IDispo
             Source = report.Phase == KeeperPhase.Following && view.ServingPrimary is not null ? view.Record!.Primary : null,
             MayRepair = !view.IsUnmanaged && report.Phase is KeeperPhase.Primary or KeeperPhase.Following,
         };
-        if (state is ServerState.ReadOnly or ServerState.Writable && report.Phase != KeeperPhase.Promoting && IsDue(view.Now, order, state))
+        var inquiry = NewInquiry(view.Record);
+        var answers = state is ServerState.ReadOnly or ServerState.Writable && report.Phase != KeeperPhase.Promoting;
+        if (answers && _running is null && (inquiry is not null || IsDue(view.Now, order, state)))
         {
             _begun = (order, state, view.Now);
-            _running = OwnThread.Run(() => surveyor.Take(order));
+            _seenRound = inquiry?.Round ?? _seenRound;
+            _running = OwnThread.Run(() => Survey(order, inquiry, view.Node));
             _ = _running.ContinueWith(_ => ended(), TaskScheduler.Default);
         }
 
@@ -52,9 +59,27 @@ internal sealed class SurveyLoop(ServerSurveyor surveyor, Action ended) : IDispo
         if (_running is null or { IsCompleted: true }) surveyor.Dispose();
     }
 
+    /// <summary>An inquiry from before this keeper's time is over. Its reload would put later edits into force unasked.</summary>
+    private Inquiry? NewInquiry(DatabaseRecord? record)
+    {
+        if (record is null) return null;
+        _seenRound ??= record.Inquiry?.Round ?? 0;
+        return record.Inquiry?.Round == _seenRound ? null : record.Inquiry;
+    }
+
+    private ServerSurvey Survey(SurveyOrder order, Inquiry? inquiry, string node)
+    {
+        if (inquiry is not null)
+        {
+            var reloads = inquiry.Reloading.Contains(node, StringComparer.Ordinal);
+            _answer = (inquiry.Round, reloads ? surveyor.TryReload() : null);
+        }
+
+        return surveyor.Take(order) with { Round = _answer.Round, ReloadFailure = _answer.ReloadFailure };
+    }
+
     private bool IsDue(long now, SurveyOrder order, ServerState state)
     {
-        if (_running is not null) return false;
         var hasFailed = _last?.Survey.Concerns is [{ Kind: ConcernKind.Unwatched }];
         return _begun is not { } begun || begun.Order != order || begun.State != state
             || now - begun.Time >= (hasFailed ? RetryPauseMs : PauseMs);

@@ -10,13 +10,13 @@ internal sealed record SurveyOrder(DatabasePolicy Policy)
     /// <summary>The serving primary, if this node is a standby that follows it.</summary>
     public string? Source { get; init; }
 
-    /// <summary>Whether the surveyor may put things right. It may not in a maintenance, or when a command only asks.</summary>
+    /// <summary>Whether the surveyor may put things right. It may not in a maintenance.</summary>
     public bool MayRepair { get; init; }
 }
 
 /// <summary>
 /// Looks at all that an administrator can change after the adoption. It runs beside the keeper's thread with sessions of its own, so a
-/// slow query delays no failover. A command runs it too, in another process.
+/// slow query delays no failover.
 /// </summary>
 internal abstract class ServerSurveyor(LocalDatabase database) : IDisposable
 {
@@ -36,6 +36,20 @@ internal abstract class ServerSurveyor(LocalDatabase database) : IDisposable
         catch (Exception error) when (DatabaseException.IsExpected(error))
         {
             return ServerSurvey.Failed(DatabaseException.ReasonOf(error, database.Password));
+        }
+    }
+
+    /// <summary>Reloads the server. Returns the reason of a failure, or null.</summary>
+    public Message? TryReload()
+    {
+        try
+        {
+            Reload();
+            return null;
+        }
+        catch (Exception error) when (DatabaseException.IsExpected(error))
+        {
+            return DatabaseException.ReasonOf(error, database.Password);
         }
     }
 

@@ -70,9 +70,12 @@ public sealed class DatabaseCreation(HostSession session, DatabaseRequest reques
     }
 
     /// <summary>Waits until all standbys have caught up, and the addresses run.</summary>
-    public DatabaseView Finish(DatabaseWait wait)
+    /// <param name="wait">Follows the keepers.</param>
+    /// <param name="hasAdopted">Whether this run of the command has added the resources.</param>
+    public DatabaseView Finish(DatabaseWait wait, bool hasAdopted)
     {
         var facts = DatabaseFacts.Read(_context, request.Name);
+        if (hasAdopted || facts.Record is { IsBeingAdopted: true }) new FirstPromotion(session, request.Name).AwaitOrGiveBack(wait);
         var nodes = facts.Nodes.Select(node => node.Name).ToList();
         wait.Until(nodes, (_, view) => view.Primary is not null && view.Copies.All(DatabaseWait.IsReady));
         if (request.Policy.Mode != facts.Database.Policy.Mode && request.Policy.Mode == ReplicationMode.Strict)
@@ -90,7 +93,7 @@ public sealed class DatabaseCreation(HostSession session, DatabaseRequest reques
                 "database-address-down", $"the database runs, but {down.Id:resource} does not: 'mainstay explain {down.Id:_}' says why");
         }
 
-        return DatabaseFacts.Read(_context, request.Name).View();
+        return new DatabaseInquiry(_context, request.Name).Run(reloading: []).View();
     }
 
     /// <summary>Strict replication begins only when the standbys are built, because all commits would wait until then.</summary>

@@ -60,7 +60,10 @@ public sealed record DatabaseFacts(ConfiguredDatabase Database, IReadOnlyList<Da
             where node.Kind == NodeKind.Cluster && !excluded.Contains(node.Name)
             let isOnline = node is { Online: true, Unclean: false }
             let text = isOnline ? reports.FirstOrDefault(value => value.Node == node.Name)?.Value : null
-            select new DatabaseNode(node.Name, isOnline, DatabaseJson.TryRead(text, DatabaseJson.Default.KeeperReport));
+            select new DatabaseNode(node.Name, isOnline, DatabaseJson.TryRead(text, DatabaseJson.Default.KeeperReport))
+            {
+                HasFailed = instances.Take(1).Any(instance => state.FailCount(instance, node) > 0),
+            };
         var copies = nodes.ToList();
         var primary = copies.Find(node => node.Report?.Phase == KeeperPhase.Primary)?.Name;
         return new DatabaseFacts(database, copies, stored)
@@ -105,4 +108,8 @@ public sealed record DatabaseFacts(ConfiguredDatabase Database, IReadOnlyList<Da
 }
 
 /// <summary>A node that may run a database. It has a report only while it is online.</summary>
-public sealed record DatabaseNode(string Name, bool IsOnline, KeeperReport? Report);
+public sealed record DatabaseNode(string Name, bool IsOnline, KeeperReport? Report)
+{
+    /// <summary>Whether an action of the resource has failed there lately.</summary>
+    public bool HasFailed { get; init; }
+}

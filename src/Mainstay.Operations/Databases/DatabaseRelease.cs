@@ -15,9 +15,8 @@ public sealed class DatabaseRelease(HostSession session, string name)
     /// <summary>Returns the node of the plain server. This also works if somebody has deleted the resources.</summary>
     public string Run(Action<Message> confirm)
     {
-        var store = new DatabaseRecordStore(_context, name);
-        var hosts = new DatabaseHosts(session, name);
-        var primary = DatabaseJson.ReadRecord(store.ReadCurrent().Value)?.Primary ?? throw ConfiguredDatabase.NotFound(name);
+        var stored = new DatabaseRecordStore(_context, name).ReadCurrent();
+        var primary = DatabaseJson.ReadRecord(stored.Value)?.Primary ?? throw ConfiguredDatabase.NotFound(name);
         var facts = DatabaseFacts.ReadAll(_context).Find(found => found.Database.Name == name);
         if (facts is { IsUnmanaged: true })
         {
@@ -35,6 +34,15 @@ public sealed class DatabaseRelease(HostSession session, string name)
         confirm(Message.Of(
             "database-confirm-release",
             $"This stops the standbys of {name:resource}, removes its addresses, and starts a plain server on {primary:node}"));
+        GiveBack(primary, others, facts);
+        return primary;
+    }
+
+    /// <summary>Stops the resource, and starts the plain server on the recorded primary.</summary>
+    internal void GiveBack(string primary, List<string> others, DatabaseFacts? facts)
+    {
+        var store = new DatabaseRecordStore(_context, name);
+        var hosts = new DatabaseHosts(session, name);
         session.Peers.Claim([primary, .. others]);
         store.Change(record => record?.Primary == primary
             ? record with { IsReleased = true }
@@ -47,6 +55,5 @@ public sealed class DatabaseRelease(HostSession session, string name)
         if (facts is not null) source.Rewrite(cib => new DatabaseResources(_context, cib, name).Remove());
         hosts.SetPassword(null);
         store.Change(_ => null);
-        return primary;
     }
 }

@@ -12,6 +12,9 @@ public sealed class DatabaseSwitchover(OperationContext context, string name)
 {
     private static readonly TimeSpan s_lagPatience = TimeSpan.FromSeconds(10);
 
+    /// <summary>Whether the primary moves although that can lose commits.</summary>
+    public bool IsForced { get; init; }
+
     /// <summary>Returns the present state and the next primary. It changes nothing.</summary>
     /// <exception cref="CommandFailure">The target is not fit.</exception>
     public (DatabaseView View, string Target) Plan(string? node)
@@ -30,6 +33,7 @@ public sealed class DatabaseSwitchover(OperationContext context, string name)
         context.Waiter.Until(s_lagPatience, () => !IsAlmostFit(node));
         var (view, target) = Plan(node);
         if (target == view.Primary) return view;
+        RequirePromise();
         var store = new DatabaseRecordStore(context, name);
         store.Change(record => record is { Candidate: null, Successor: null } && record.Primary == view.Primary
             ? record with { Successor = target }
@@ -45,9 +49,37 @@ public sealed class DatabaseSwitchover(OperationContext context, string name)
         // The verdict should not name the moment in which the standbys reconnect.
         ClusterSettling.TryWait(context, TimeSpan.FromSeconds(30));
         var ready = view.Copies.Count(DatabaseWait.IsReady);
-        context.Waiter.Until(
-            TimeSpan.FromSeconds(10), () => (after = DatabaseFacts.Read(context, name).View()).Copies.Count(DatabaseWait.IsReady) >= ready);
+        context.Waiter.Until(TimeSpan.FromSeconds(10), () => IsAsBefore(after = DatabaseFacts.Read(context, name).View()));
         return after;
+
+        bool IsAsBefore(DatabaseView now) =>
+            now.Copies.Count(DatabaseWait.IsReady) >= ready && (now.LosesNoCommit is not null || view.LosesNoCommit is null);
+    }
+
+    /// <summary>Has all servers checked again, because the last survey may be older than a change.</summary>
+    /// <exception cref="CommandFailure">A move of the primary can lose commits, and is not forced.</exception>
+    internal void RequirePromise()
+    {
+        var promise = new DatabasePromise(new DatabaseInquiry(context, name).Run(reloading: []));
+        if (promise.Breaches.Concat(promise.FailedSurveys).ToList() is not [_, ..] reasons) return;
+        var report = Report.Error(
+            "database-switch-unsafe", $"{Message.Join(ListStyle.Sentences, reasons):reason} So a move of the primary can lose commits");
+        if (!IsForced) throw new CommandFailure(report.AsForceable());
+        context.Emit(report.AsWarning());
+    }
+
+    /// <summary>The standby to which the primary could move, or null.</summary>
+    internal string? FindTarget()
+    {
+        context.Waiter.Until(s_lagPatience, () => !IsAlmostFit(node: null));
+        try
+        {
+            return Plan(node: null).Target;
+        }
+        catch (CommandFailure) when (!context.Cancellation.IsCancellationRequested)
+        {
+            return null;
+        }
     }
 
     private bool IsAlmostFit(string? node)

@@ -10,6 +10,7 @@ internal sealed class DatabaseVerdict
     private readonly DatabaseFacts _facts;
     private readonly DatabaseRecord? _record;
     private readonly DatabaseNode? _primary;
+    private readonly DatabasePromise _promise;
     private readonly string _name;
 
     public DatabaseVerdict(DatabaseFacts facts)
@@ -17,6 +18,7 @@ internal sealed class DatabaseVerdict
         _facts = facts;
         _record = facts.Record;
         _name = facts.Database.Name;
+        _promise = new DatabasePromise(facts);
         _primary = facts.Nodes.FirstOrDefault(node => node.Report?.Phase == KeeperPhase.Primary);
     }
 
@@ -50,10 +52,20 @@ internal sealed class DatabaseVerdict
         {
             Primary = _primary?.Name,
             WaitsFor = condition == DatabaseCondition.Waiting ? Awaited() : [],
+            LosesNoCommit = condition == DatabaseCondition.Protected ? _promise.Holds : null,
+            Timeline = _primary?.Report?.Survey?.Timeline,
         };
     }
 
     private static Message And(IEnumerable<string> nodes) => Message.Join(ListStyle.And, nodes);
+
+    private static Message? RestartReason(ServerSurvey? survey) => survey switch
+    {
+        { PendingSettings: [_, ..] settings } =>
+            Message.Of("database-pending-settings", $"only a restart applies the change of {And(settings):names}"),
+        { RunsOldProgram: true } => Message.Of("database-pending-program", "it still runs the program of an earlier package"),
+        _ => null,
+    };
 
     private List<string> SilentMembers() => [.. (_record?.Members ?? []).Where(node => _facts.ReportOf(node)?.CanVote() != true)];
 
@@ -99,6 +111,14 @@ internal sealed class DatabaseVerdict
         }
 
         if (_record is null) return Message.Of("database-record-missing", "The cluster has no record of the copies, as after a restore.");
+        var awaited = _facts.Nodes.Where(node => node.Name == _record.Primary || _record.IsMember(node.Name));
+        if (awaited.FirstOrDefault(node => node.Report is { Phase: KeeperPhase.Failing, Problem: not null }) is { } broken)
+        {
+            return Message.Of(
+                "database-awaits-repair",
+                $"The cluster waits for the server on {broken.Name:node}, which needs a repair: {broken.Report!.Problem!:reason}.");
+        }
+
         return SilentMembers() is [_, ..] silent
             ? Message.Of(
                 "database-awaits-either", $"The cluster waits for the last primary {_record.Primary:node}, or for {And(silent):nodes}.")
@@ -142,13 +162,7 @@ internal sealed class DatabaseVerdict
                 $"{_name:resource} runs on {primary.Name:node}. No failover is possible now, because {obstacle:reason}."));
         }
 
-        var loss = _record.IsAsynchronous
-            ? Message.Of("database-loses-lag", $"can lose the commits of about the last {policy.MaxLagSeconds:seconds} s")
-            : Message.Of("database-loses-nothing", "loses no commit");
-        return (DatabaseCondition.Protected, Message.Of(
-            "database-protected",
-            $"{_name:resource} runs on {primary.Name:node}. A failover to {Message.Join(ListStyle.Or, candidates):nodes} is possible, "
-            + $"and {loss:loss}."));
+        return (DatabaseCondition.Protected, _promise.Verdict(primary.Name, Message.Join(ListStyle.Or, candidates)));
     }
 
     private bool IsCandidate(DatabaseNode node) => _record?.IsMember(node.Name) == true && node.Report?.Score is not null;
@@ -171,9 +185,15 @@ internal sealed class DatabaseVerdict
             KeeperPhase.Failing => CopyActivity.Failing,
             _ => CopyActivity.Stopped,
         };
+        var survey = node.Report?.Survey;
+        var replicates = activity is CopyActivity.Replicating or CopyActivity.CatchingUp;
+        var backlogs = (_primary?.Report?.Survey?.Backlogs ?? []).Concat(survey?.Backlogs ?? []);
         return new DatabaseCopyView(node.Name, activity, IsCandidate(node))
         {
-            LagSeconds = activity is CopyActivity.Replicating or CopyActivity.CatchingUp ? lag?.Seconds : null,
+            LagSeconds = replicates ? lag?.Seconds : null,
+            LagBytes = replicates ? backlogs.FirstOrDefault(backlog => backlog.Node == node.Name)?.Bytes : null,
+            Concerns = [.. (survey?.Concerns ?? []).Select(concern => concern.Text)],
+            PendingRestart = RestartReason(survey),
             Percent = node.Report?.Percent,
             Problem = node.Report?.Problem,
             Crashes = node.Report?.Crashes ?? 0,

@@ -8,6 +8,9 @@ namespace Mainstay.Operations.Databases;
 /// <param name="show">Gets each state.</param>
 public sealed class DatabaseWait(OperationContext context, string name, Action<DatabaseView> show)
 {
+    /// <summary>The code of the last report if the keepers do not get on.</summary>
+    internal const string StuckCode = "database-stuck";
+
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan s_faultLimit = TimeSpan.FromSeconds(7);
     private static readonly TimeSpan s_stallLimit = TimeSpan.FromMinutes(3);

@@ -21,10 +21,11 @@ public sealed record Surprise(string? Key, Message Reason)
 
     // The work itself can take the mail server away, and an upgraded node finds blind monitors that were there all along.
     // It also finds local data for the first time, and a new package brings other files to one node after the other.
+    // Likewise, a new keeper finds what was there all along, and a new server has other libraries than the old ones.
     private static readonly string[] s_unrelated =
     [
         UnfinishedWorkRules.RoutineStopped, "notification-fails", VerdictRules.Unwatched,
-        FileRules.Differ, FileRules.LocalData, FileRules.NotKnown,
+        FileRules.Differ, FileRules.LocalData, FileRules.NotKnown, DatabaseRules.ServesDifferently, DatabaseRules.Slot,
     ];
 
     // An upgrade causes these on its way, and a restart cures them.

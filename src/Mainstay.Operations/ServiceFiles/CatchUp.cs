@@ -1,3 +1,4 @@
+using Mainstay.Operations.Databases;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
@@ -33,7 +34,7 @@ public sealed class CatchUp(HostSession session)
         var others = online.FindAll(node => node != own);
         var answers = wanted.Select(service => Peers.Try(service.Name, _ =>
         {
-            var hasCaughtUp = Run(service, [.. service.Nodes.Intersect(others, StringComparer.Ordinal)]);
+            var hasCaughtUp = Run(service, own!, [.. service.Nodes.Intersect(others, StringComparer.Ordinal)]);
             ClearMark(service, own!);
             return hasCaughtUp;
         }));
@@ -47,7 +48,7 @@ public sealed class CatchUp(HostSession session)
         return draft.Cib;
     });
 
-    private bool Run(FileService service, List<string> others)
+    private bool Run(FileService service, string node, List<string> others)
     {
         Recover(service.Name);
         var own = _host.StoreOf(service.Name).Read().Synced?.Revision;
@@ -79,6 +80,7 @@ public sealed class CatchUp(HostSession session)
             receiver.Prepare(synced.Snapshot, source);
             receiver.Commit(commit);
         });
+        if (service.IsDatabase && changes.Count > 0) new DatabaseReload(session.Context, service.Name).On([node]);
         session.Emit(Report.Info("files-caught-up", $"{service.Name:resource} has got the files of its last sync from {source:node}."));
         if (running.Any(unit => !unit.CanReload))
         {

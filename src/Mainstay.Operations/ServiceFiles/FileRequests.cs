@@ -18,6 +18,9 @@ public sealed record FileSubject(string Name, IReadOnlyList<string> Units)
 
     /// <summary>The addresses that the cluster moves.</summary>
     public IReadOnlyList<string> Addresses { get; set; } = [];
+
+    /// <summary>The first files that the server of a replicated database reads. It is null for other services.</summary>
+    public IReadOnlyList<string>? DatabaseFiles { get; init; }
 }
 
 /// <summary>A question about one service. Without a list, the node learns one.</summary>

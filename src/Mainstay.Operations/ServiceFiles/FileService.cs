@@ -1,3 +1,6 @@
+using System.Xml.Linq;
+using Mainstay.Databases.Core;
+using Mainstay.Operations.Databases;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Health.Readiness.Probes;
@@ -7,7 +10,7 @@ using ProtectedUnits = Mainstay.Cib.ProtectedUnits;
 
 namespace Mainstay.Operations.ServiceFiles;
 
-/// <summary>A service of systemd units that runs on one member at a time, and so needs the same files on all of them.</summary>
+/// <summary>A service that needs the same files on its nodes: systemd units that run on one at a time, or a database.</summary>
 /// <param name="Name">The id of its group, or of its only primitive.</param>
 /// <param name="Units">Its units.</param>
 /// <param name="Nodes">The members that may run it.</param>
@@ -31,10 +34,47 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
     /// <summary>The id of its last sync, as the configuration has it.</summary>
     public string? RevisionId { get; init; }
 
-    public FileSubject Subject =>
-        new(Name, Units) { Added = Choices.Added, PerNode = Choices.PerNode, Mounts = Mounts, Addresses = Addresses };
+    /// <summary>The first files that the servers of a replicated database read. It is null for other services.</summary>
+    public IReadOnlyList<string>? DatabaseFiles { get; init; }
 
-    public static List<FileService> AllOf(ClusterFacts cluster)
+    public bool IsDatabase => DatabaseFiles is not null;
+
+    public FileSubject Subject => new(Name, Units)
+    {
+        Added = Choices.Added,
+        PerNode = Choices.PerNode,
+        Mounts = Mounts,
+        Addresses = Addresses,
+        DatabaseFiles = DatabaseFiles,
+    };
+
+    public static List<FileService> AllOf(ClusterFacts cluster) =>
+        [.. OfUnits(cluster), .. cluster.Databases.Select(database => OfDatabase(cluster, database)).OfType<FileService>()];
+
+    /// <summary>A database's home is its primary. A copy replaces the data folder, in which the files may lie.</summary>
+    private static FileService? OfDatabase(ClusterFacts cluster, DatabaseFacts database)
+    {
+        var name = database.Database.Name;
+        var primitives = cluster.Cib.Section("resources")?.Descendants("primitive") ?? [];
+        if (primitives.FirstOrDefault(primitive => primitive.Id() == name) is not { } element) return null;
+        var nodes = database.Nodes.Where(node => !LacksData(node.Report));
+        var primary = database.Nodes.FirstOrDefault(node => node.Report?.Phase == KeeperPhase.Primary);
+        return new FileService(name, Units: [], [.. nodes.Select(node => node.Name)], primary?.Name)
+        {
+            Choices = FileChoices.Of(element),
+            Resources = [name],
+            IsManaged = !database.IsUnmanaged,
+            RevisionId = RevisionOf(element),
+            DatabaseFiles = database.Database.Server.FirstSettingsFiles(),
+        };
+
+        static bool LacksData(KeeperReport? report) =>
+            report is { Phase: KeeperPhase.Copying or KeeperPhase.Rewinding or KeeperPhase.AwaitingRebuild };
+    }
+
+    private static string? RevisionOf(XElement element) => EffectiveResource.Of(element).Meta(ProtectedUnits.SyncedMeta)?.Split('/')[^1];
+
+    private static List<FileService> OfUnits(ClusterFacts cluster)
     {
         var tops = cluster.State.Resources.Where(top => UnitsOf(top).Count > 0).ToList();
         if (tops.Count == 0) return [];
@@ -61,7 +101,7 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
                    Addresses = addresses,
                    Resources = [.. units.Select(unit => unit.Id)],
                    IsManaged = units.TrueForAll(unit => unit.IsManaged),
-                   RevisionId = EffectiveResource.Of(element).Meta(ProtectedUnits.SyncedMeta)?.Split('/')[^1],
+                   RevisionId = RevisionOf(element),
                },
         ];
     }
@@ -76,7 +116,7 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
                 || service.Units.Contains(UnitDefinition.NameOf(name), StringComparer.Ordinal))
             ?? throw CommandFailure.Of(
                 "files-service-unknown",
-                $"'{name:id}' is no service of systemd units that runs on one node: 'mainstay health' lists the services",
+                $"'{name:id}' is neither a database nor a service of systemd units on one node: 'mainstay health' lists the services",
                 ReportCategory.NotFound);
     }
 

@@ -15,7 +15,10 @@ public static class NewNodeFiles
         var cluster = ClusterFacts.ReadLive(session.Context, isBrief: true);
         var calls = new ServiceFileCalls(session);
         var online = cluster.Members.ConvertAll(member => member.Name);
-        var services = FileService.AllOf(cluster).Where(one => Mainstay.Cib.ProtectedUnits.IsProbed(cluster.Cib.Xml, one.Name, node));
+
+        // A database's files come with its first copy, when the host is known to have the server.
+        var services = FileService.AllOf(cluster)
+            .Where(one => !one.IsDatabase && Mainstay.Cib.ProtectedUnits.IsProbed(cluster.Cib.Xml, one.Name, node));
         foreach (var service in services)
         {
             var source = service.Home ?? service.Nodes.FirstOrDefault(other => other != node && online.Contains(other));

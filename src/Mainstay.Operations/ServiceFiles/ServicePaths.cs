@@ -28,7 +28,7 @@ internal static class ServicePaths
         "/etc/rsyslog.d /etc/runit /etc/sv /etc/sysconfig /etc/sysctl.d /etc/systemd /etc/systemd/system /etc/tmpfiles.d",
         "/etc/udev /etc/ufw /etc/xinetd.d /etc/containers /etc/containers/systemd /etc/networkd-dispatcher");
 
-    private static readonly HashSet<string> s_byproducts = Set(".pyc .pid .lock .log .sock .swp");
+    private static readonly HashSet<string> s_byproducts = Set(".pyc .pid .lock .log .sock .swp .before-mainstay");
     private static readonly HashSet<string> s_leftovers = Set(
         ".bak .old .orig .save .dpkg-dist .dpkg-new .dpkg-old .dpkg-bak .ucf-dist .ucf-new .ucf-old .rpmnew .rpmsave .rpmorig");
 

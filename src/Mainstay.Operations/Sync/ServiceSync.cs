@@ -1,3 +1,4 @@
+using Mainstay.Operations.Databases;
 using Mainstay.Operations.Guided;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Hosts;
@@ -44,6 +45,12 @@ public sealed class ServiceSync
         wish.Choices.Check();
         var cluster = ClusterFacts.ReadLive(session.Context, isBrief: true);
         var stored = FileService.Find(cluster, name);
+        if (stored.IsDatabase && wish.Reload == ReloadChoice.Restart)
+        {
+            throw CommandFailure.Of(
+                "sync-database-restart", $"leave --restart out, and run 'mainstay database restart {stored.Name:resource}' afterwards");
+        }
+
         var service = stored with { Choices = stored.Choices.With(wish.Choices) };
         return new ServiceSync(session, service, cluster.Members.ConvertAll(node => node.Name), wish, dialogue);
     }
@@ -170,14 +177,18 @@ public sealed class ServiceSync
             Peers.All(plan.Wanted.Keys, node => _calls.Tell(node, new FileRequest.Prepare(_service.Name, plan.Wanted[node], plan.Holder)));
         });
         var first = CommitOf(plan, plan.First, revision) with { Tests = !_session.IsForced, Reloads = plan.Reloads };
-        var title = (plan.Files.HasTest, plan.Reloads.Count > 0) switch
+        var title = (plan.Files.HasTest || plan.ReloadsDatabase, plan.Reloads.Count > 0 || plan.ReloadsDatabase) switch
         {
             (true, true) => Message.Of("sync-step-reload", $"Testing the files and reloading the service on {plan.First:node}"),
             (true, false) => Message.Of("sync-step-test", $"Testing the files on {plan.First:node}"),
             (false, true) => Message.Of("sync-step-only-reload", $"Reloading the service on {plan.First:node}"),
             _ => Message.Of("sync-step-first", $"Taking the files on {plan.First:node}"),
         };
-        unchanged.Take(title, () => Peers.One(plan.First, node => _calls.Tell(node, first)));
+        unchanged.Take(title, () =>
+        {
+            Peers.One(plan.First, node => _calls.Tell(node, first));
+            if (plan.ReloadsDatabase) ReloadPrimary(plan);
+        });
         var unfinished = new RepeatableSteps(_session, Message.Of(
             "sync-unfinished", $"each node has either all new files or none: run 'mainstay sync {_service.Name:resource}' again"));
         if (plan.Restarts) unfinished.Take(RestartTitle(plan), () => Restart(plan));
@@ -187,6 +198,7 @@ public sealed class ServiceSync
             Peers.All(plan.Wanted.Keys.Where(node => node != plan.First), node => _calls.Tell(node, CommitOf(plan, node, revision)));
         });
         Revision = revision;
+        if (plan.ReloadsDatabase) new DatabaseReload(_context, _service.Name).On(plan.Wanted.Keys.Where(node => node != plan.First));
         ReportEnd(plan);
     }
 
@@ -201,7 +213,9 @@ public sealed class ServiceSync
         var draft = new ResourceDraft(_context, cib);
         if (CibTree.FindResource(draft.Cib, _service.Name) is not { } resource) return draft.Cib;
         _wish.Choices.AddTo(draft, resource, revision);
-        foreach (var node in _service.Nodes)
+
+        // A negative score would keep a standby from running at all.
+        foreach (var node in _service.IsDatabase ? [] : _service.Nodes)
         {
             if (plan.Wanted.ContainsKey(node)) BehindMarks.Clear(draft, _service.Name, node);
             else BehindMarks.Set(draft, _service.Name, node);
@@ -209,6 +223,23 @@ public sealed class ServiceSync
 
         return draft.Cib;
     });
+
+    private void ReloadPrimary(SyncPlan plan)
+    {
+        try
+        {
+            new DatabaseReload(_context, _service.Name).On([plan.First]);
+        }
+        catch (CommandFailure refusal) when (_session.IsForced)
+        {
+            foreach (var report in refusal.Reports) _session.Emit(report.AsWarning());
+        }
+        catch (CommandFailure) when (plan.First != plan.Source)
+        {
+            TakeBack(plan);
+            throw;
+        }
+    }
 
     private static Message RestartTitle(SyncPlan plan) => Message.Of("sync-step-restart", $"Restarting the service on {plan.First:node}");
 

@@ -38,6 +38,9 @@ internal sealed record SyncPlan(NodeFiles Files, IReadOnlyDictionary<string, Fil
         ? []
         : [.. Files.Running.Where(unit => unit.CanReload).Select(unit => unit.Name)];
 
+    /// <summary>Whether the servers of a database read the files. Its standbys run too.</summary>
+    public bool ReloadsDatabase => Service.IsDatabase && Choice != ReloadChoice.Never;
+
     private FileService Service => Files.Service;
 
     /// <summary>The paths that the running service has not read yet. A standby that only catches up must not disturb it.</summary>
@@ -67,6 +70,7 @@ internal sealed record SyncPlan(NodeFiles Files, IReadOnlyDictionary<string, Fil
             }
         }
 
+        if (ReloadsDatabase) yield return Message.Of("sync-plan-database", "Reload the servers, beginning with the primary.");
         var absent = Service.Nodes.Except(Files.Reports.Keys, StringComparer.Ordinal).ToList();
         if (absent.Count == 0) yield break;
         yield return Message.Of(

@@ -40,6 +40,16 @@ public sealed class DatabaseForms(Words words, ClusterView state) : FormKit(word
             Outline = _ => new(T("The primary of {0} will move to {1}. No commit will be lost.", database.Name, node)),
         };
 
+    public ChangeForm Reload(DatabaseView database) =>
+        ChangeForm.Of(T("Reload the servers"), ChangeStep.Of("database reload", database.Name));
+
+    public ChangeForm Restart(DatabaseView database) =>
+        ChangeForm.Of(T("Restart the servers"), ChangeStep.Of("database restart", database.Name).With("yes")) with
+        {
+            Warning = T("All clients will have to connect again."),
+            Outline = _ => new(T("The standbys of {0} will restart one after the other, and the primary will then move.", database.Name)),
+        };
+
     public ChangeForm Rebuild(DatabaseView database, string node) =>
         ChangeForm.Dangerous(T("Rebuild"), ChangeStep.Of("database rebuild", database.Name, node).With("yes")) with
         {

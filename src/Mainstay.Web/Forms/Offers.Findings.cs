@@ -145,6 +145,8 @@ public sealed partial class Offers
         {
             ({ Code: "database-copy-held", Node: { } node }, { } database) =>
                 Form(T("Rebuild"), node, ApiScopes.Hosts, new DatabaseForms(visitor.Words, State).Rebuild(database, node)),
+            ({ Code: "database-restart-pending" }, { } database) =>
+                Form(T("Restart the servers"), name, ApiScopes.Operate, new DatabaseForms(visitor.Words, State).Restart(database)),
             ({ Code: "database-crashed" }, _) => ShowLogs(),
             _ => For(ChangeStep.Of("database status", name), name),
         };

@@ -56,7 +56,7 @@ public sealed record ServiceRow(ResourceView Resource, ServiceVerdict? Verdict, 
     private string ToneOfServer => Verdict?.Runs.Answer == VerdictAnswer.Yes ? "good" : "info";
 
     // No fact of the service's answer is about its standbys, unless a database reports on them.
-    private string ToneOfStandby => Database is { Condition: DatabaseCondition.Protected } ? "good" : "info";
+    private string ToneOfStandby => Database is { LosesNoCommit: true } ? "good" : "info";
 
     private int Urgency => Verdict switch
     {

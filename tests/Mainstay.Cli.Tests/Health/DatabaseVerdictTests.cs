@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Api;
+using Mainstay.Cli.Text.Status;
 using Mainstay.Client;
 using Mainstay.Databases.Core;
 using Mainstay.Databases.Core.Hosting;
@@ -10,8 +11,10 @@ namespace Mainstay.Cli.Tests.Health;
 public sealed class DatabaseVerdictTests
 {
     private static readonly DatabaseRecord s_record = DatabaseRecord.First("n1") with { Members = ["n2", "n3"] };
-    private static readonly KeeperReport s_primary = new(KeeperPhase.Primary) { Standbys = [new("n2", 0, true), new("n3", 0, true)] };
-    private static readonly KeeperReport s_standby = new(KeeperPhase.Following) { Score = KeeperScores.CaughtUp };
+    private static readonly KeeperReport s_standby = new(KeeperPhase.Following) { Score = KeeperScores.CaughtUp, Survey = new([]) };
+    private static readonly KeeperReport s_primary =
+        new(KeeperPhase.Primary) { Standbys = [new("n2", 0, true), new("n3", 0, true)], Survey = new([]) };
+
     private static readonly KeeperReport s_unfit = new(KeeperPhase.Following);
 
     private static DatabaseFacts Whole => Facts(s_record, s_primary, s_standby, s_standby);
@@ -25,6 +28,75 @@ public sealed class DatabaseVerdictTests
         Facts(s_record with { IsAsynchronous = true }, s_primary, s_standby, s_unfit),
         DatabaseCondition.Protected,
         "A failover to n2 is possible, and can lose the commits of about the last 10 s.");
+
+    [Theory]
+    [InlineData(ConcernKind.LosesCommits, "but can lose commits. On n3, it has a cause.", FactState.Fails)]
+    [InlineData(ConcernKind.UnsafeTables, "but can lose commits. On n3, it has a cause.", FactState.Fails)]
+    [InlineData(ConcernKind.Unwatched, "is unknown. The server on n3 could not be checked: it has a cause.", FactState.Missing)]
+    [InlineData(ConcernKind.ServesDifferently, "loses no commit. On n3, it has a cause.", FactState.Missing)]
+    [InlineData(ConcernKind.Slot, "loses no commit. On n3, it has a cause.", FactState.Missing)]
+    [InlineData(ConcernKind.Archive, "loses no commit.", FactState.Holds)]
+    public void The_promise_rests_on_the_survey_of_each_member(ConcernKind kind, string ending, FactState state)
+    {
+        var survey = new ServerSurvey([new ServerConcern(kind, Message.Verbatim("it has a cause"))]);
+        var facts = Facts(s_record, s_primary, s_standby, s_standby with { Survey = survey });
+
+        Assert.EndsWith(ending, facts.View().Verdict.Text, StringComparison.Ordinal);
+        Assert.Equal(state, Operations.Health.Verdicts.DataFacts.Of(facts, facts.View()).State);
+        Assert.Contains("      Note: it has a cause", DatabaseText.Lines(facts.View()));
+    }
+
+    [Fact]
+    public void A_keeper_without_a_recent_survey_promises_nothing()
+    {
+        var view = Facts(s_record, s_primary with { Survey = null }, s_standby, s_standby).View();
+
+        Assert.Equal((true, null), (view.CanFailOver, view.LosesNoCommit));
+        Assert.EndsWith("what it would lose is unknown. The keeper on n1 has no recent check.", view.Verdict.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_status_has_the_timeline_the_backlog_and_pending_restarts()
+    {
+        var primary = s_primary with { Survey = new([]) { Timeline = 4, Backlogs = [new("n2", 1200)], PendingSettings = ["port"] } };
+        var facts = Facts(s_record, primary, s_standby, s_standby with { Survey = new([]) { RunsOldProgram = true } });
+
+        Assert.Equal(
+            [
+                "  MariaDB, synchronous replication",
+                "  n1  primary  serving",
+                "      Restart pending: only a restart applies the change of port",
+                "  n2  standby  replicating, lag below 3 s",
+                "  n3  standby  replicating, lag below 3 s",
+                "      Restart pending: it still runs the program of an earlier package",
+                "  Log: timeline 4, n2 lags by 1200 bytes",
+                "  To restart: mainstay database restart shop",
+            ],
+            DatabaseText.Lines(facts.View()).Skip(1));
+    }
+
+    [Fact]
+    public void The_loss_of_commits_is_not_offered_for_servers_that_do_not_start()
+    {
+        var failing = new KeeperReport(KeeperPhase.Failing) { Problem = Message.Verbatim("a setting is wrong") };
+        var facts = Facts(s_record, null, failing, failing);
+
+        Expect(facts, DatabaseCondition.Waiting, "waits for the server on n2, which needs a repair: a setting is wrong.");
+        Assert.DoesNotContain(DatabaseText.Lines(facts.View()), line => line.Contains("--accept-data-loss", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData(KeeperPhase.Starting, false, false)]
+    [InlineData(KeeperPhase.Promoting, false, false)]
+    [InlineData(KeeperPhase.Failing, false, true)]
+    [InlineData(KeeperPhase.Starting, true, true)]
+    [InlineData(KeeperPhase.Primary, true, false)]
+    public void An_adopted_server_is_given_back_only_after_a_failure(KeeperPhase phase, bool hasFailed, bool isGivenBack)
+    {
+        var source = new DatabaseNode("n1", IsOnline: true, new KeeperReport(phase) { Problem = Message.Verbatim("why") });
+
+        Assert.Equal(isGivenBack, FirstPromotion.FailureOf(source with { HasFailed = hasFailed }) is not null);
+    }
 
     [Fact]
     public void No_failover_is_promised_while_a_member_could_not_vote() =>

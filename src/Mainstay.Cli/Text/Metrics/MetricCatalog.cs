@@ -143,6 +143,14 @@ internal static class MetricCatalog
     public static Metric DatabaseFailoverPossible { get; } = Metric.Gauge(
         "mainstay_database_failover_possible", "1 if a standby could take over now.", "database");
 
+    /// <summary>The metric <c>mainstay_database_loses_no_commit</c>.</summary>
+    public static Metric DatabaseLosesNoCommit { get; } = Metric.Gauge(
+        "mainstay_database_loses_no_commit", "1 if a failover is possible, and is known to keep each commit.", "database");
+
+    /// <summary>The metric <c>mainstay_database_lag_bytes</c>.</summary>
+    public static Metric DatabaseLagBytes { get; } = Metric.Gauge(
+        "mainstay_database_lag_bytes", "The bytes of log that a standby had not applied at the last check.", "database", "node");
+
     /// <summary>The metric <c>mainstay_database_copy</c>.</summary>
     public static Metric DatabaseCopy { get; } = Metric.Gauge(
         "mainstay_database_copy", "What a node does with its copy of the database; always 1.", "activity", "database", "node");

@@ -17,13 +17,18 @@ internal static class DatabaseText
         {
             var role = copy.Node == view.Primary ? "primary" : "standby";
             yield return $"  {copy.Node.PadRight(width)}  {(view.Primary is null ? "" : $"{role}  ")}{Describe(copy)}";
+            var indent = $"  {"".PadRight(width)}  ";
+            foreach (var concern in copy.Concerns) yield return $"{indent}Note: {concern}";
+            if (copy.PendingRestart is { } reason) yield return $"{indent}Restart pending: {reason}";
             if (copy.Activity == CopyActivity.Held && view.Primary is not null)
             {
-                yield return $"  {"".PadRight(width)}  To replace its data: mainstay database rebuild {view.Name} {copy.Node}";
+                yield return $"{indent}To replace its data: mainstay database rebuild {view.Name} {copy.Node}";
             }
         }
 
-        if (view.Condition != DatabaseCondition.Waiting) yield break;
+        if (DescribeLog(view) is [_, ..] log) yield return $"  Log: {string.Join(", ", log)}";
+        if (view.Copies.Any(copy => copy.PendingRestart is not null)) yield return $"  To restart: mainstay database restart {view.Name}";
+        if (view.Condition != DatabaseCondition.Waiting || !view.Copies.Any(copy => copy.CanBeForced)) yield break;
         yield return $"  Only if no complete copy will return: mainstay database promote {view.Name} NODE --accept-data-loss";
     }
 
@@ -38,6 +43,12 @@ internal static class DatabaseText
             _ => "",
         };
         return Word(copy.Activity).Replace('-', ' ') + detail;
+    }
+
+    private static List<string> DescribeLog(DatabaseView view)
+    {
+        var backlogs = view.Copies.Where(copy => copy.LagBytes is not null).Select(copy => $"{copy.Node} lags by {copy.LagBytes} bytes");
+        return view.Timeline is { } timeline ? [$"timeline {timeline}", .. backlogs] : [.. backlogs];
     }
 
     private static string Bar(int percent)

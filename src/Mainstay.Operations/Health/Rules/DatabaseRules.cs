@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Databases.Core;
 using Mainstay.Operations.Databases;
 using static Mainstay.Api.HealthSeverity;
 
@@ -10,8 +11,11 @@ internal static class DatabaseRules
     public const string Waits = "database-waits";
     public const string Blocked = "database-blocked";
     public const string Electing = "database-electing";
+    public const string ServesDifferently = "database-serves-differently";
+    public const string Slot = "database-slot";
 
-    public static IEnumerable<HealthFinding> Find(ClusterFacts cluster) => cluster.Databases.SelectMany(facts => Find(cluster, facts));
+    public static IEnumerable<HealthFinding> Find(ClusterFacts cluster) =>
+        cluster.Databases.SelectMany(facts => Find(cluster, facts).Concat(OfSurveys(facts)));
 
     /// <summary>A node whose copy could not take over is not ready, whatever the check of its files has found.</summary>
     public static ReadinessView Correct(ReadinessView entry, IReadOnlyList<DatabaseView> databases)
@@ -24,6 +28,29 @@ internal static class DatabaseRules
     private static bool IsTroubled(DatabaseCopyView copy) =>
         copy.Problem is not null || !(DatabaseWait.IsReady(copy) || copy.Activity is CopyActivity.Offline or CopyActivity.Stopped);
 
+    /// <summary>A survey that has failed makes the verdict unknown, which has a finding of its own.</summary>
+    private static IEnumerable<HealthFinding> OfSurveys(DatabaseFacts facts) =>
+        from node in facts.Nodes
+        from concern in node.Report?.Survey?.Concerns ?? []
+        where concern.Kind != ConcernKind.Unwatched
+        let name = facts.Database.Name
+        let summary = Message.Of("database-copy-state", $"{name:resource} on {node.Name:node}: {concern.Text:reason}.")
+        select new HealthFinding(CodeOf(concern.Kind), Warning, HealthArea.Service, summary)
+        {
+            Resource = name,
+            Node = node.Name,
+            Subject = concern.Text.Code,
+            Command = HealthRules.Command("mainstay database status", name),
+        };
+
+    private static string CodeOf(ConcernKind kind) => kind switch
+    {
+        ConcernKind.ServesDifferently => ServesDifferently,
+        ConcernKind.Archive => "database-archive",
+        ConcernKind.Slot => Slot,
+        _ => "database-may-lose-commits",
+    };
+
     private static IEnumerable<HealthFinding> Find(ClusterFacts cluster, DatabaseFacts facts)
     {
         var view = facts.View();
@@ -35,6 +62,7 @@ internal static class DatabaseRules
             DatabaseCondition.Electing => (Electing, Warning),
             DatabaseCondition.Waiting => (Waits, cluster.IsBusy ? Warning : Critical),
             DatabaseCondition.Protected when facts.Record!.IsAsynchronous => ("database-asynchronous", Notice),
+            DatabaseCondition.Protected when view.LosesNoCommit is null => ("database-unknown", Unknown),
             _ => (null, Ok),
         };
         var status = HealthRules.Command("mainstay database status", view.Name);
@@ -65,6 +93,14 @@ internal static class DatabaseRules
             var summary = Message.Of(
                 "health-database-crashed", $"The server of {view.Name:resource} on {copy.Node:node} has crashed in the last ten minutes.");
             yield return Finding("database-crashed", Warning, summary, journal) with { Node = copy.Node };
+        }
+
+        foreach (var copy in view.Copies.Where(copy => copy.PendingRestart is not null))
+        {
+            var summary = Message.Of(
+                "health-database-pending", $"{view.Name:resource} needs a restart on {copy.Node:node}: {copy.PendingRestart!:reason}.");
+            var restart = HealthRules.Command("mainstay database restart", view.Name);
+            yield return Finding("database-restart-pending", Notice, summary, restart) with { Node = copy.Node };
         }
 
         HealthFinding Finding(string kind, HealthSeverity grade, Message summary, string command) =>

@@ -17,7 +17,9 @@ internal static class DataFacts
             DatabaseCondition.Protected when wouldWait => (Fails, Message.Of(
                 "fact-strict-waits",
                 $"{database.Name:resource} replicates strictly to its last standby, so its commits would wait after the loss of a node.")),
-            DatabaseCondition.Protected when facts.Record?.IsAsynchronous != true => (Holds, database.Verdict),
+            DatabaseCondition.Protected when database.LosesNoCommit is null => (Missing, database.Verdict),
+            DatabaseCondition.Protected when database.LosesNoCommit.Value =>
+                (new DatabasePromise(facts).Reservations.Count == 0 ? Holds : Missing, database.Verdict),
             DatabaseCondition.Protected or DatabaseCondition.Degraded => (Fails, database.Verdict),
             _ => (Missing, database.Verdict),
         };

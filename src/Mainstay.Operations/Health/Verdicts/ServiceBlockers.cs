@@ -124,11 +124,9 @@ internal sealed class ServiceBlockers(ClusterFacts cluster, VerdictInputs inputs
         // Copies that are only starting need no decision.
         var isStarting = cluster.IsBusy && nodes.TrueForAll(node => node is { Online: true, Standby: false });
         if (isStarting) yield break;
-        if (waits) ways.AddRange(database.Copies.Where(CanBePromoted).Select(copy => AcceptLoss(database, copy.Node)));
+        if (waits) ways.AddRange(database.Copies.Where(copy => copy.CanBeForced).Select(copy => AcceptLoss(database, copy.Node)));
         yield return new Blocker(BlockerKind.DatabaseCopy, database.Verdict, ways);
     }
-
-    private static bool CanBePromoted(DatabaseCopyView copy) => copy.Activity is not (CopyActivity.Offline or CopyActivity.Stopped);
 
     private static WayOut AcceptLoss(DatabaseView database, string node)
     {

@@ -143,6 +143,8 @@ internal sealed class FileReporter(FileStore store, FileCache cache, TimeProvide
 
     private List<BoundAddress> FindBound(FileSnapshot snapshot, FileSubject subject)
     {
+        // A keeper lets its server listen on all addresses.
+        if (subject.DatabaseFiles is not null) return [];
         var inUse = snapshot.Entries.Where(entry => !ServicePaths.IsLeftover(entry.Path));
         var named = inUse.SelectMany(entry => cache.AddressesIn(entry.Path), (entry, address) => new BoundAddress(entry.Path, address));
         var own = HostAddresses.Own().Select(address => $"{address}").Except(subject.Addresses, StringComparer.Ordinal).ToList();
@@ -154,6 +156,7 @@ internal sealed class FileReporter(FileStore store, FileCache cache, TimeProvide
         HashSet<string> excluded = [.. LinkResolver.SharedMounts(), .. subject.Mounts];
         var resolver = new LinkResolver(excluded);
         excluded.UnionWith([.. subject.Mounts.Concat(subject.PerNode).Select(resolver.ResolveFolderOf)]);
+        if (subject.DatabaseFiles is { } settings) return new DatabaseSettings(excluded).Learn(settings, subject.Added);
         var processes = ServiceProcesses.Of(units);
         var packages = new PackageIndex(cache);
         var clues = new FirstClues(units, processes, packages, cache);

@@ -45,6 +45,40 @@ internal static class DatabaseCommands
             views.SelectMany(DatabaseText.Lines).DefaultIfEmpty("There is no database. 'mainstay database create' makes one."));
     }
 
+    /// <summary><c>database reload NAME</c>.</summary>
+    public static int Reload(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args is not [var name]) throw new UsageFailure();
+        return Follow(session, name, _ => new DatabaseReload(session.Context, name).Run());
+    }
+
+    /// <summary>The preview of <see cref="Reload"/>.</summary>
+    public static StepRequest PlanReload(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args is not [var name]) throw new UsageFailure();
+        session.RequireLive();
+        var database = DatabaseFacts.Read(session.Context, name).Database;
+        session.Emit(Report.Info(
+            "preview-database-reload", $"The servers of {database.Name:resource} would read their files again, and keep their sessions."));
+        return new UnpredictedStep();
+    }
+
+    /// <summary><c>database restart NAME [NODE]</c>.</summary>
+    public static int Restart(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args is not [var name, ..] || args.Count > 2) throw new UsageFailure();
+        var node = args.ElementAtOrDefault(1);
+        return Follow(session, name, wait =>
+        {
+            var restart = new DatabaseRestart(session.Context, name, wait) { IsForced = session.Options.Has("force") };
+            var primary = restart.Plan().Primary;
+            Confirmation.Require(session, (node ?? primary) == primary
+                ? Message.Of("database-confirm-restart", $"This ends the sessions of all clients of {name:resource}, and moves its primary")
+                : Message.Of("database-confirm-standby", $"This restarts the standby of {name:resource} on {node:node}"));
+            return restart.Run(node);
+        });
+    }
+
     /// <summary><c>database rebuild NAME NODE</c>.</summary>
     public static int Rebuild(PcsSession session, IReadOnlyList<string> args)
     {
@@ -96,7 +130,8 @@ internal static class DatabaseCommands
     };
 
     private static int RunSwitchover(PcsSession session, SwitchDatabaseStep step) =>
-        Follow(session, step.Database, wait => new DatabaseSwitchover(session.Context, step.Database).Run(step.Node, wait));
+        Follow(session, step.Database, wait =>
+            new DatabaseSwitchover(session.Context, step.Database) { IsForced = session.Options.Has("force") }.Run(step.Node, wait));
 
     private static CreateDatabaseStep ReadCreation(PcsSession session, IReadOnlyList<string> args)
     {
@@ -130,11 +165,13 @@ internal static class DatabaseCommands
 
     private static int RunCreation(PcsSession session, CreateDatabaseStep step)
     {
+        DatabasePlan? plan;
+
         // The copies can take hours, for which the hosts must not stay claimed.
         using (var hosts = new HostSession(session.Context, PcsHostOptions.Of(session.Options)))
         {
             var creation = new DatabaseCreation(hosts, step.Request);
-            var plan = ShowPlan(session, creation);
+            plan = ShowPlan(session, creation);
             if (session.Options.Has("dry-run")) return 0;
             if (plan is not null)
             {
@@ -144,6 +181,7 @@ internal static class DatabaseCommands
             }
         }
 
-        return Follow(session, step.Request.Name, new DatabaseCreation(session.Hosts, step.Request).Finish);
+        var resumed = new DatabaseCreation(session.Hosts, step.Request);
+        return Follow(session, step.Request.Name, wait => resumed.Finish(wait, hasAdopted: plan is not null));
     }
 }

@@ -16,7 +16,7 @@ internal static class DatabaseDeclarations
         Description = """
             Adopts the server that runs on a node, with all its data, and restarts it once. The other nodes need the same
             version of the server, and get a copy. The command shows its plan before it changes anything. If it is
-            interrupted, run it again.
+            interrupted, run it again. If the cluster cannot start the server, the command gives it back to its systemd unit.
             """,
         Options =
         [
@@ -56,10 +56,39 @@ internal static class DatabaseDeclarations
         Plan = DatabaseCommands.PlanSwitchover,
         Description = """
             Ends the sessions of all clients, and promotes a standby that has no lag. The former primary becomes a standby.
-            The command leaves no constraint.
+            The command checks all servers first, and leaves no constraint.
             """,
-        Options = [Valued("to", "NODE", "Another way to name the standby.")],
+        Options = [Valued("to", "NODE", "Another way to name the standby."), MayLoseCommits],
         Examples = [new("database switchover shop node2")],
+    };
+
+    private static CommandOption MayLoseCommits => Flag("force", "Move the primary although the check says that this can lose commits.");
+
+    private static PcsCommand Reload => new("database reload", "NAME", DatabaseCommands.Reload)
+    {
+        Summary = "Let the servers read their settings and access rules again",
+        Permission = CommandPermission.Operate,
+        Effect = CommandEffect.ActsOnCluster,
+        Plan = DatabaseCommands.PlanReload,
+        Description = """
+            Each server reads its own files, and no client loses its session. The status then names the settings that need a
+            restart. To copy an edited file to the other nodes as well, run `mainstay sync NAME` instead.
+            """,
+        Examples = [new("database reload shop")],
+    };
+
+    private static PcsCommand Restart => new("database restart", "NAME [NODE] [--yes]", DatabaseCommands.Restart)
+    {
+        Summary = "Restart the servers one after the other, standbys first",
+        Permission = CommandPermission.Operate,
+        Effect = CommandEffect.ActsOnCluster,
+        Plan = PreviewPlans.UntilQuestion(DatabaseCommands.Restart),
+        Description = """
+            The primary moves to a restarted standby, so clients must connect again once. If a standby does not come back, the
+            command ends, and leaves the primary alone. With NODE, only that node's server restarts.
+            """,
+        Options = [MayLoseCommits, Yes],
+        Examples = [new("database restart shop")],
     };
 
     private static PcsCommand Rebuild => new("database rebuild", "NAME NODE [--discard] [--yes]", DatabaseCommands.Rebuild)
@@ -110,5 +139,5 @@ internal static class DatabaseDeclarations
     };
 
     /// <summary>The commands, in the order of the manual.</summary>
-    public static PcsCommand[] All() => [Create, Status, Switchover, Rebuild, Promote, Release];
+    public static PcsCommand[] All() => [Create, Status, Switchover, Reload, Restart, Rebuild, Promote, Release];
 }

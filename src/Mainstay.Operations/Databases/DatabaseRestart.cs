@@ -1,0 +1,102 @@
+using Mainstay.Api;
+using Mainstay.Operations.Local;
+using Mainstay.Operations.Resources;
+
+namespace Mainstay.Operations.Databases;
+
+/// <summary>
+/// Restarts the servers of a database one after the other. The standbys go first, because they must take a raised limit before the
+/// primary does, and because a setting with which no server starts then costs no service. The primary moves before its turn.
+/// </summary>
+/// <param name="context">The caller.</param>
+/// <param name="name">The database.</param>
+/// <param name="wait">Follows the keepers.</param>
+public sealed class DatabaseRestart(OperationContext context, string name, DatabaseWait wait)
+{
+    /// <summary>Whether the primary may move although that can lose commits.</summary>
+    public bool IsForced { get; init; }
+
+    /// <summary>Checks that each server can be restarted. Returns the present primary and the standbys that run.</summary>
+    /// <exception cref="CommandFailure">The database has no primary, or the cluster does not manage it.</exception>
+    public (string Primary, IReadOnlyList<string> Standbys) Plan()
+    {
+        var facts = DatabaseFacts.Read(context, name);
+        var view = facts.View();
+        if (facts.IsUnmanaged)
+        {
+            throw CommandFailure.Of(
+                "database-cannot-stop", $"the cluster cannot stop {name:resource}: end its maintenance, or manage it again");
+        }
+
+        var primary = view.Primary ?? throw new CommandFailure(new Report(ReportSeverity.Error, view.Verdict));
+        var standbys = view.Copies.Where(copy => copy.Node != primary && Runs(copy));
+        return (primary, [.. standbys.Select(copy => copy.Node)]);
+    }
+
+    /// <summary>Restarts all servers, or only that of one node.</summary>
+    /// <exception cref="CommandFailure">A server refuses its files, or has not come back. The later ones are then left alone.</exception>
+    public DatabaseView Run(string? only)
+    {
+        var (primary, standbys) = Plan();
+        var facts = DatabaseFacts.Read(context, name);
+        if (only is not null && !Runs(DatabaseRepair.CopyOf(facts.View(), only)))
+        {
+            throw CommandFailure.Of("database-nothing-to-restart", $"no server of {name:resource} runs on {only:node} now");
+        }
+
+        List<string> nodes = only is null ? [.. standbys, primary] : [only];
+        new DatabaseReload(context, name).On(nodes);
+        var switchover = new DatabaseSwitchover(context, name) { IsForced = IsForced };
+        if (nodes.Contains(primary)) switchover.RequirePromise();
+        foreach (var node in nodes.Where(node => node != primary)) RestartStandby(facts.Database.Service, node);
+        if (nodes.Contains(primary)) RestartPrimary(facts.Database, primary, switchover);
+        return new DatabaseInquiry(context, name).Run(reloading: []).View();
+    }
+
+    // A copy would begin again.
+    private static bool Runs(DatabaseCopyView copy) =>
+        copy.Activity is CopyActivity.Serving or CopyActivity.Replicating or CopyActivity.CatchingUp or CopyActivity.Waiting;
+
+    private void RestartStandby(string service, string node)
+    {
+        // The primary may have moved meanwhile, and its restart would be a failover.
+        if (DatabaseFacts.Read(context, name).View().Primary is not { } primary || primary == node)
+        {
+            throw CommandFailure.Of("database-changing", $"the primary of {name:resource} is changing: try again afterwards");
+        }
+
+        context.Emit(Report.Info("database-restarting-standby", $"Restarting the standby on {node:node}"));
+        Restart(service, node);
+        wait.Until([node], (_, view) => DatabaseWait.IsReady(DatabaseRepair.CopyOf(view, node)));
+    }
+
+    private void RestartPrimary(ConfiguredDatabase database, string primary, DatabaseSwitchover switchover)
+    {
+        if (switchover.FindTarget() is not { } target)
+        {
+            context.Emit(Report.Info("database-restarting-all", $"No standby can take over, so all servers restart together"));
+            var ready = DatabaseFacts.Read(context, name).View().Copies.Where(DatabaseWait.IsReady).Select(copy => copy.Node).ToList();
+            Restart(database.Service, node: null);
+            wait.Until(ready, (_, view) => ready.TrueForAll(node => DatabaseWait.IsReady(DatabaseRepair.CopyOf(view, node))));
+            return;
+        }
+
+        context.Emit(Report.Info("database-moving-primary", $"Moving the primary from {primary:source} to {target:node}"));
+        switchover.Run(target, wait);
+
+        // A demotion restarts PostgreSQL anyway.
+        if (database.Server.Engine != Mainstay.Databases.Core.Hosting.DatabaseEngine.PostgreSQL) RestartStandby(database.Service, primary);
+        else wait.Until([primary], (_, view) => DatabaseWait.IsReady(DatabaseRepair.CopyOf(view, primary)));
+    }
+
+    private void Restart(string service, string? node)
+    {
+        var restart = new ResourceRestart(context, [service], node)
+        {
+            Wait = () => ClusterSettling.Wait(context, ClusterSettling.DefaultTimeout),
+        };
+        if (restart.Run() == RestartOutcome.Restarted) return;
+        throw CommandFailure.Of(
+            "database-not-restarted", $"a server of {name:resource} has not restarted: 'mainstay explain {name:_}' says why");
+    }
+}
