@@ -27,5 +27,6 @@ namespace Mainstay.Client;
 [JsonSerializable(typeof(SecretResult))]
 [JsonSerializable(typeof(DurableRecord))]
 [JsonSerializable(typeof(DurableRecordUpdate))]
+[JsonSerializable(typeof(ResourceManagement))]
 [JsonSerializable(typeof(ManagerError))]
 public sealed partial class ApiJson : JsonSerializerContext;

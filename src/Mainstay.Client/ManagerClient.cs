@@ -179,6 +179,10 @@ public sealed class ManagerClient
         UnixHttp.Read(
             await _http.PostAsync("/v1/secrets/sync", [], cancellationToken).ConfigureAwait(false), ApiJson.Default.SecretResult);
 
+    /// <summary>Whether the cluster manages a resource on this node now. A manager of 0.4.0 or earlier refuses the question.</summary>
+    public Task<ResourceManagement> GetManagementAsync(string resource, CancellationToken cancellationToken = default) =>
+        GetAsync("/v1/management?resource=" + Uri.EscapeDataString(resource), ApiJson.Default.ResourceManagement, cancellationToken);
+
     /// <summary>Reads a durable record. Each change of it causes an event of the kind <c>storage</c>, with the name as subject.</summary>
     public Task<DurableRecord> GetRecordAsync(string name, CancellationToken cancellationToken = default) =>
         GetAsync("/v1/records?name=" + Uri.EscapeDataString(name), ApiJson.Default.DurableRecord, cancellationToken);

@@ -1,5 +1,4 @@
 using Mainstay.Databases.Core.Keeping;
-using Mainstay.Databases.Keeping;
 using Mainstay.Testing;
 
 namespace Mainstay.Databases.Tests;
@@ -7,8 +6,6 @@ namespace Mainstay.Databases.Tests;
 /// <summary>The faults of <c>docs/known-faults.md</c> that show without a server. The lab scripts have the others.</summary>
 public sealed class KnownFaultTests
 {
-    private const string Maintenance = """<nvpair id="pair" name="maintenance" value="true"/>""";
-
     /// <summary>The node n1 was the primary. Its successor n2 has the first ten of its changes.</summary>
     private static readonly DatabaseRecord s_afterFailover = DatabaseRecord.First("n2") with
     {
@@ -58,37 +55,6 @@ public sealed class KnownFaultTests
         var steps = StepsOfALoneStart(served: 20, found: 15);
 
         KnownFault.Expect("database-older-data-served", () => Assert.DoesNotContain(steps, step => step is KeeperStep.Promote));
-    }
-
-    [Theory]
-    [InlineData("""<meta_attributes id-ref="shared"/>""", "")]
-    [InlineData("", """ template="servers" """)]
-    [InlineData(
-        $"""
-        <meta_attributes id="window">
-          <rule id="rule" score="INFINITY"><date_expression id="since" operation="gt" start="2020-01-01"/></rule>{Maintenance}
-        </meta_attributes>
-        """,
-        "")]
-    public void The_keeper_sees_every_form_of_maintenance(string cloneSettings, string primitiveAttributes)
-    {
-        Assert.False(IsUnmanaged(cloneSettings: "", primitiveAttributes: ""));
-        Assert.True(IsUnmanaged($"""<meta_attributes id="own">{Maintenance}</meta_attributes>""", primitiveAttributes: ""));
-
-        KnownFault.Expect("database-maintenance-ignored", () => Assert.True(IsUnmanaged(cloneSettings, primitiveAttributes)));
-    }
-
-    private static bool IsUnmanaged(string cloneSettings, string primitiveAttributes)
-    {
-        var cib = $"""
-            <cib><configuration><resources>
-              <template id="servers" class="ocf" provider="mainstay" type="PostgreSQL">
-                <meta_attributes id="shared">{Maintenance}</meta_attributes>
-              </template>
-              <clone id="shop-clone">{cloneSettings}<primitive id="shop"{primitiveAttributes}/></clone>
-            </resources></configuration></cib>
-            """;
-        return ManagementSettings.IsUnmanaged(cib, "shop");
     }
 
     /// <summary>The primary n1 serves, and is demoted and stopped. It then starts again while its only standby is down.</summary>

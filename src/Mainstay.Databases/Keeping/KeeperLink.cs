@@ -21,6 +21,7 @@ internal sealed class KeeperLink(string database)
     private string? _configurationVersion;
     private long _recordVersion;
     private long _refreshed;
+    private long _managementRead;
     private volatile bool _isStale = true;
 
     public DatabaseRecord? Record { get; private set; }
@@ -65,6 +66,14 @@ internal sealed class KeeperLink(string database)
         if (TryCall(ReadAsync)) return;
         Record = null;
         _published = null;
+    }
+
+    /// <summary>Renews <see cref="IsUnmanaged"/> at once. Without an answer, the record counts as unknown, which starts nothing.</summary>
+    public void RefreshManagement()
+    {
+        if (Record is null || TryCall(ReadManagementAsync)) return;
+        Record = null;
+        _configurationVersion = null;
     }
 
     /// <summary>Returns whether the cluster has the report. The score goes first, because the report tells the others of it.</summary>
@@ -122,10 +131,13 @@ internal sealed class KeeperLink(string database)
         Node = status.Node;
         var isInMaintenance = status.Nodes.Any(node => node.Name == Node && node.Maintenance);
         var version = $"{string.Join('.', status.CibVersion.Split('.').Take(2))} {isInMaintenance}";
-        if (version != _configurationVersion)
+
+        // A rule can begin or end a maintenance without any change of the configuration.
+        if (version != _configurationVersion || _refreshed - _managementRead >= RefreshMs)
         {
-            IsUnmanaged = isInMaintenance || ManagementSettings.IsUnmanaged(await _manager.GetCibExcerptAsync(database, limit), database);
+            await ReadManagementAsync(limit);
             _configurationVersion = version;
+            _managementRead = _refreshed;
         }
 
         _recordVersion = record.Version;
@@ -141,6 +153,9 @@ internal sealed class KeeperLink(string database)
             return new KeeperPeer(node.Name, report, IsDown: node is { Online: false, Pending: false, Unclean: false });
         }
     }
+
+    private async Task ReadManagementAsync(CancellationToken limit) =>
+        IsUnmanaged = await ManagementQuestion.IsUnmanagedAsync(_manager, database, Node, limit);
 
     private async Task SetAsync(string name, string? value, CancellationToken limit)
     {

@@ -30,6 +30,7 @@ internal sealed class KeeperLoop : IDisposable
     private RebuildJob? _rebuild;
     private CopyNote? _note;
     private string? _logged;
+    private bool _wasOwnServerUp;
     private long _lastCalm = Environment.TickCount64;
 
     private KeeperLoop(LocalDatabase database, KeeperFiles files, DatabasePolicy policy)
@@ -141,12 +142,21 @@ internal sealed class KeeperLoop : IDisposable
 
         // A rebuild has the server to itself.
         var server = _rebuild is null && copy != CopyState.Unprepared ? _server.Observe() : new ServerFacts(ServerState.Stopped);
+        NoticeInterference(server);
         return new KeeperView(Now, _cluster.Node, _policy, _cluster.Record, _cluster.Peers, server)
         {
             IsPromoted = isPromoted,
             IsUnmanaged = _cluster.IsUnmanaged,
             Copy = copy,
         };
+    }
+
+    /// <summary>A server that ends or is replaced may show an administrator at work, in a maintenance that has only just begun.</summary>
+    private void NoticeInterference(ServerFacts server)
+    {
+        var isOwnServerUp = server is { State: not ServerState.Stopped, IsForeign: false };
+        if (_wasOwnServerUp && !isOwnServerUp) _cluster.RefreshManagement();
+        _wasOwnServerUp = isOwnServerUp;
     }
 
     private CopyState ReadCopyState(bool isPromoted)

@@ -99,6 +99,7 @@ internal sealed class ApiRoutes(ManagerDaemon daemon, PeerAccess access)
                 _secrets.GetAsync(context, Uri.UnescapeDataString(resource), Uri.UnescapeDataString(parameter)),
             ("POST", ["v1", "secrets"]) => _secrets.SetAsync(context),
             ("POST", ["v1", "secrets", "sync"]) => _secrets.SyncAsync(context),
+            ("GET", ["v1", "management"]) => ManagementRoute.GetAsync(context, daemon),
             ("GET", ["v1", "records"]) => _records.GetAsync(context),
             ("POST", ["v1", "records"]) => _records.SetAsync(context),
             ("POST", ["v1", "records", "force"]) => _records.ForceAsync(context),

@@ -85,7 +85,7 @@ internal static class NodeStates
         }
     }
 
-    private static void MergeAttributes(ClusterState state, ConfigReader config, ClusterNode node, XElement element)
+    public static void MergeAttributes(ClusterState state, ConfigReader config, ClusterNode node, XElement element)
     {
         NodesPass.SetBuiltInAttributes(state, node);
         var table = new NvTable();
