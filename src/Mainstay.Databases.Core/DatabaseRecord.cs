@@ -47,12 +47,22 @@ public sealed record DatabaseRecord(
     /// <summary>The last order for a survey. It decides nothing about the copies.</summary>
     public Inquiry? Inquiry { get; init; }
 
+    /// <summary>What the primary had on its disk a minute or two ago. It reveals a host that was turned back as a whole.</summary>
+    public LogPosition? Served { get; init; }
+
+    /// <summary>Whether an administrator has accepted the replaced data of the primary, whose election is still to come.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRestored { get; init; }
+
     /// <summary>The record of a database that has one copy so far.</summary>
     public static DatabaseRecord First(string primary) =>
         new(CurrentFormat, Generation: 1, primary, [], LogPosition.Empty, [], []) { IsBeingAdopted = true };
 
     /// <summary>Whether a node is in the synchronous set.</summary>
     public bool IsMember(string node) => Members.Contains(node, StringComparer.Ordinal);
+
+    /// <summary>Whether a position has all that the primary is known to have had.</summary>
+    public bool FitsPrimary(LogPosition position) => position.Contains(Base) && (Served is null || position.Contains(Served));
 
     /// <summary>The doubt about a node's copy, or null.</summary>
     public SuspectCopy? SuspectOf(string node) => Suspects.FirstOrDefault(suspect => suspect.Node == node);

@@ -1,3 +1,5 @@
+using Mainstay.Databases.Core.Hosting;
+
 namespace Mainstay.Databases.Core;
 
 /// <summary>What a node is doing with its copy.</summary>
@@ -57,6 +59,9 @@ public sealed record KeeperReport(KeeperPhase Phase)
 
     /// <summary>The size of a primary's data. It is there only while the primary is ready to be copied.</summary>
     public long? Bytes { get; init; }
+
+    /// <summary>Where those bytes lie. Keepers of 0.4.0 do not tell that.</summary>
+    public DataLayout? Layout { get; init; }
 
     /// <summary>How often the server has ended unexpectedly, with less than ten minutes between the ends.</summary>
     public int Crashes { get; init; }

@@ -20,6 +20,9 @@ public enum ConcernKind
 
     /// <summary>A replication slot would not survive a failover.</summary>
     Slot,
+
+    /// <summary>An automatic copy has kept old data, which takes room until an administrator removes it. It hinders no failover.</summary>
+    KeptData,
 }
 
 /// <summary>Something that an administrator should know about one server.</summary>

@@ -73,7 +73,11 @@ public sealed record SettingsFile(string Path, byte[] Content, int Mode, bool Be
 /// <param name="Bytes">The size of its data folder.</param>
 /// <param name="Files">Its configuration.</param>
 public sealed record SourceDescription(
-    ServerInstallation Server, string Version, string Identity, long Bytes, IReadOnlyList<SettingsFile> Files);
+    ServerInstallation Server, string Version, string Identity, long Bytes, IReadOnlyList<SettingsFile> Files)
+{
+    /// <summary>Where its data lies.</summary>
+    public DataLayout? Layout { get; init; }
+}
 
 /// <summary>The answer of a host. The request has failed if there is an obstacle.</summary>
 public sealed record DatabaseHostAnswer(IReadOnlyList<Message> Obstacles, IReadOnlyList<Message> Warnings)

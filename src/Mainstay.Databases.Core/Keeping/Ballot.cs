@@ -36,7 +36,7 @@ internal sealed class Ballot
 
     /// <summary>Like <see cref="Covers"/>. The vote of a primary whose data was replaced by older data proves nothing.</summary>
     public bool CoversPrimary(LogPosition position) =>
-        Covers(position, _record.Primary) && _votes[_record.Primary].Position.Contains(_record.Base);
+        Covers(position, _record.Primary) && _record.FitsPrimary(_votes[_record.Primary].Position);
 
     /// <summary>A member that has more than the primary shows that the primary has lost data.</summary>
     private bool IsSurpassed(LogPosition position) =>

@@ -121,6 +121,8 @@ internal sealed class Candidacy
             Primary = view.Node,
             Candidate = null,
             IsBeingAdopted = false,
+            IsRestored = false,
+            Served = null,
             Members = members,
             Base = members.Count > 0 ? record.Base : own,
             Suspects = suspects,

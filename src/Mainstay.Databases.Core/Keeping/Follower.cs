@@ -59,7 +59,7 @@ internal sealed class Follower
     private KeeperDecision AwaitPromotion(KeeperView view, DatabaseRecord record)
     {
         if (!view.Server.IsDrained) return Of(KeeperPhase.Starting, _drainer.Step(view, hurries: true)) with { IsUrgent = true };
-        return view.Server.Applied.Contains(record.Base) ? Of(KeeperPhase.Waiting) : Stuck(KeeperPhase.Held, KeeperProblems.OlderData);
+        return record.FitsPrimary(view.Server.Applied) ? Of(KeeperPhase.Waiting) : Stuck(KeeperPhase.Held, KeeperProblems.OlderData);
     }
 
     /// <summary>A change of the source drops what was received and not applied, so the server applies that first.</summary>
@@ -79,7 +79,8 @@ internal sealed class Follower
         var hold = Stuck(KeeperPhase.Held, KeeperProblems.Diverged, new KeeperStep.NoteCopy(CopyState.Diverged));
         if (record.SuspectOf(view.Node) is { } suspect)
         {
-            if (suspect.Fork?.Contains(own) == true) return Of(KeeperPhase.Waiting, new KeeperStep.WriteRecord(record.Clear(view.Node)));
+            var fits = suspect.Fork?.Contains(own) == true && !(suspect.WasPrimary && LocalWriteWatch.MayHaveReusedNumber(view));
+            if (fits) return Of(KeeperPhase.Waiting, new KeeperStep.WriteRecord(record.Clear(view.Node)));
             return suspect.Surplus == SurplusKind.Unknown ? hold : rebuilder.Request(view, RebuildNeed.Surplus);
         }
 
@@ -90,6 +91,8 @@ internal sealed class Follower
                 return Stuck(KeeperPhase.Waiting, _verdict?.Failure, Compare(view, record, RetryPauseMs));
             case CopyRelation.HasSurplus:
                 return hold;
+            case CopyRelation.Contained when view is { StartsSinceRole: > 0, Server.HasCommittedSinceStart: true }:
+                return rebuilder.Request(view, RebuildNeed.Surplus);
             case CopyRelation.LogGone:
             case CopyRelation.Contained when view.Server.Fault == ReplicationFault.LogGone && _tries >= TriesWithoutLog:
                 return rebuilder.Request(view, RebuildNeed.LogGone);

@@ -22,6 +22,7 @@ public sealed class Keeper(bool wasPromoted)
     private KeeperReport _report = new(KeeperPhase.Starting);
     private (Type Kind, Message Reason, long Time)? _failure;
     private bool _ownsRecord;
+    private bool _hasServed;
 
     /// <summary>Whether the node has had the promoted role, and its server has not been demoted since.</summary>
     public bool MayAcceptWrites { get; private set; } = wasPromoted;
@@ -81,35 +82,42 @@ public sealed class Keeper(bool wasPromoted)
         if (view.Copy == CopyState.Unprepared) return Stuck(KeeperPhase.Held, KeeperProblems.Unprepared);
         if (_rebuilder.Continue(view) is { } rebuilding) return rebuilding;
         MayAcceptWrites |= view.IsPromoted;
-        if (view.IsPromoted) return AsPrimary(view);
+        if (view.IsPromoted) return CountFailure(view, AsPrimary(view));
 
         // A server that recovers or hangs now could accept writes in a moment, so it is demoted whatever its state.
         if (MayAcceptWrites) return Of(KeeperPhase.Starting, new KeeperStep.Demote());
 
         // Only an administrator can have promoted a server in maintenance.
-        if (state == ServerState.Writable && view.Copy != CopyState.Missing && !view.Server.IsForeign)
+        if (state == ServerState.Writable && view.Copy is not (CopyState.Missing or CopyState.Replaced) && !view.Server.IsForeign)
         {
             var isLeftAlone = view.IsUnmanaged && view.Record?.Primary != view.Node;
             return isLeftAlone ? Stuck(KeeperPhase.Held, KeeperProblems.Writable) : Of(KeeperPhase.Starting, new KeeperStep.Demote());
         }
 
         var decision = AsStandby(view);
-        return decision.WithScore(decision.Report.CanVote() ? _score.Of(view) : null);
+        decision = decision.WithScore(decision.Report.CanVote() ? _score.Of(view) : null);
+        return view.FailedPromotions?.Restrain(view, decision) ?? decision;
     }
 
     private static Message? ReasonAgainstRole(KeeperView view)
     {
+        if (view.Copy == CopyState.Replaced) return KeeperProblems.OlderData;
         if (view.Copy != CopyState.Complete) return KeeperProblems.NotComplete;
         if (view.Record is not { } record || record.Primary == view.Node) return null;
         if (view.Server.State == ServerState.Writable) return KeeperProblems.OtherPrimary(record.Primary);
         return record.IsMember(view.Node) && !record.IsReleased ? null : KeeperProblems.NotComplete;
     }
 
+    private KeeperDecision CountFailure(KeeperView view, KeeperDecision decision) => decision.Step is KeeperStep.Fail failure && !_hasServed
+        ? decision with { Step = failure with { Promotions = FailedPromotions.After(view, failure.Reason) } }
+        : decision;
+
     private KeeperDecision AsPrimary(KeeperView view)
     {
         if (_supervision.Decide(view, _report) is { } trouble) return trouble.WithScore(KeeperScores.Promoted);
         if (view.Server.State == ServerState.Writable)
         {
+            _hasServed = true;
             _primary ??= new PrimaryRole(view.Now);
             return _primary.Decide(view, _ownsRecord);
         }
@@ -122,11 +130,16 @@ public sealed class Keeper(bool wasPromoted)
     private KeeperDecision AsStandby(KeeperView view)
     {
         var record = view.Record;
+        _hasServed = false;
         if (view.ServingPrimary is not null && record!.OrderOf(view.Node) is not null) return _rebuilder.Request(view, RebuildNeed.Order);
         if (view.Copy == CopyState.Missing) return _rebuilder.Request(view, RebuildNeed.NoData);
+        if (view.Copy == CopyState.Replaced) return ReplacedData.Decide(view, _rebuilder);
         if (view.Copy == CopyState.Diverged && record?.Primary == view.Node)
         {
-            return Of(KeeperPhase.Starting, new KeeperStep.NoteCopy(CopyState.Complete));
+            // Its server has run outside the cluster, so it may have acknowledged commits that no member has.
+            return record.Members.Count > 0
+                ? Of(KeeperPhase.Starting, new KeeperStep.WriteRecord(record with { Members = [] }))
+                : Of(KeeperPhase.Starting, new KeeperStep.NoteCopy(CopyState.Complete));
         }
 
         if (_supervision.Decide(view, _report) is { } trouble) return trouble;

@@ -46,6 +46,9 @@ internal static class KeeperProblems
 
     public static Message Ended(string error) => Message.Of("keeper-server-ended", $"the server has ended: {Quote(error):reason}");
 
+    public static Message PromotionFailed(Message reason) =>
+        Message.Of("keeper-promotion-failed", $"its promotion has failed, and is tried again after a pause: {reason:reason}");
+
     public static Message CannotApply(string error) =>
         Message.Of("keeper-cannot-apply", $"the server cannot apply a change: {Quote(error):reason}");
 

@@ -48,7 +48,11 @@ public abstract record KeeperStep
     public sealed record Demote : KeeperStep;
 
     /// <summary>Kills the server, and reports a failure to the manager.</summary>
-    public sealed record Fail(Message Reason) : KeeperStep;
+    public sealed record Fail(Message Reason) : KeeperStep
+    {
+        /// <summary>What the node's next keepers must know, if this ends a promotion.</summary>
+        public FailedPromotions? Promotions { get; init; }
+    }
 
     /// <summary>Asks in the background whether the primary can continue a position.</summary>
     public sealed record Compare(string Source, long Generation, LogPosition Own) : KeeperStep;
@@ -62,10 +66,13 @@ public abstract record KeeperStep
         /// <summary>The changes that the keeper has found expendable; null if the fate does not depend on the changes.</summary>
         public LogPosition? Expendable { get; init; }
 
+        /// <summary>Whether an administrator has asked for it, and therefore knows of the old data.</summary>
+        public bool IsOrdered { get; init; }
+
         /// <summary>A privileged client can write until the server has stopped. Nobody has judged such a change, so it is kept.</summary>
-        /// <param name="final">The changes of the stopped server.</param>
-        public Rebuild AfterStop(LogPosition final) =>
-            Expendable is null || Expendable.Contains(final)
+        /// <param name="final">The changes of the stopped server; null if it may have more than its position shows.</param>
+        public Rebuild AfterStop(LogPosition? final) =>
+            Expendable is null || (final is not null && Expendable.Contains(final))
                 ? this
                 : this with { Rewinds = false, OldData = OldDataFate.Keep };
     }

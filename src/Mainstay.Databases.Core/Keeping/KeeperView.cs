@@ -19,6 +19,15 @@ public sealed record KeeperView(
     /// <summary>The state of this node's data.</summary>
     public CopyState Copy { get; init; }
 
+    /// <summary>How often the server was started since it last accepted writes. Null if it has replicated since, or nobody knows.</summary>
+    public int? StartsSinceRole { get; init; }
+
+    /// <summary>Whether somebody may have run the server without a keeper since it last accepted writes.</summary>
+    public bool MayHaveRunOutside { get; init; }
+
+    /// <summary>This node's promotions that have failed one after the other; null if the last one has not.</summary>
+    public FailedPromotions? FailedPromotions { get; init; }
+
     /// <summary>What the keeper's <see cref="DataWatch"/> says.</summary>
     internal bool IsDataWatched { get; init; }
 
@@ -50,4 +59,7 @@ public enum CopyState
 
     /// <summary>The copy has changes that the primary lacks, and no failover explains them.</summary>
     Diverged,
+
+    /// <summary>The data is not what the keeper has left there. Its changes may have the numbers of others, so they prove nothing.</summary>
+    Replaced,
 }

@@ -11,6 +11,18 @@ internal sealed class LocalWriteWatch
 
     public bool HasSeenWrite { get; private set; }
 
+    /// <summary>
+    /// Whether the position shows all that is in the data. An engine that can hide a write proves that only for the present run of its
+    /// server, so that has to be the only one since the node was the primary. An ordinary failover leaves just this state.
+    /// </summary>
+    public static bool IsPositionWhole(KeeperView view) => !view.Server.HasCommittedSinceStart
+        && (!view.Server.CanHideWrites || view is { StartsSinceRole: 1, MayHaveRunOutside: false, Server.IsUnwrittenSinceStart: true });
+
+    /// <summary>Whether a former primary may have a local write under the number of a commit that one of its starts has dropped.</summary>
+    public static bool MayHaveReusedNumber(KeeperView view) => view.Server.HasCommittedSinceStart
+        ? view.StartsSinceRole != 0
+        : view is { Server.CanReuseNumbers: true, StartsSinceRole: > 1 };
+
     public void NoteStart() => _awaitsFirstLook = true;
 
     public void Observe(ServerFacts server, bool mayAcceptWrites)

@@ -6,10 +6,14 @@ internal sealed class PrimaryRole
     /// <summary>A switchover is given up if the manager has not taken its next step within this time.</summary>
     public const long SwitchoverLimitMs = 15_000;
 
+    /// <summary>After this time, even a commit that was under way is on the disk. It also keeps the changes of the record rare.</summary>
+    private const long ServedDelayMs = 60_000;
+
     private readonly LagMeter _lags = new();
     private readonly ConditionTimer _yielding = new();
     private readonly SynchronousSet _set;
     private bool _isPrepared;
+    private (LogPosition Position, long Time)? _served;
 
     public PrimaryRole(long now) => _set = new SynchronousSet(_lags, now);
 
@@ -43,7 +47,17 @@ internal sealed class PrimaryRole
             return new KeeperDecision(report, new KeeperStep.Fail(KeeperProblems.DiskFull));
         }
 
-        return HandOver(view, record, report) ?? new KeeperDecision(report) { IsUrgent = _set.IsChanging };
+        return HandOver(view, record, report) ?? new KeeperDecision(report, NoteServed(view, record)) { IsUrgent = _set.IsChanging };
+    }
+
+    private KeeperStep.WriteRecord? NoteServed(KeeperView view, DatabaseRecord record)
+    {
+        _served ??= (view.Server.Applied, view.Now);
+        var (position, time) = _served.Value;
+        if (view.Now - time < ServedDelayMs) return null;
+        _served = null;
+        var isNews = view.Server.Applied.Contains(position) && record.Served?.Contains(position) != true;
+        return isNews ? new KeeperStep.WriteRecord(record with { Served = position }) : null;
     }
 
     private static KeeperDecision Write(KeeperReport report, DatabaseRecord record) => new(report, new KeeperStep.WriteRecord(record));

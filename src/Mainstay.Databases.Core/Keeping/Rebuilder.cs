@@ -95,16 +95,19 @@ internal sealed class Rebuilder
         var suspect = record.SuspectOf(view.Node);
 
         // A change from an origin that the primary has never seen is more than the tail of a lost primary.
+        var isWhole = LocalWriteWatch.IsPositionWhole(view);
         var isTail = need == RebuildNeed.Surplus
+            && isWhole
             && suspect is { Surplus: SurplusKind.Unacknowledged, Fork: { } fork }
             && fork.KnowsOriginsOf(view.Server.Applied);
-        var isExpendable = isTail || need == RebuildNeed.LogGone;
+        var isExpendable = isTail || (need == RebuildNeed.LogGone && isWhole);
         var fate = OldDataFate.Keep;
         if (isExpendable) fate = record.Members.Count > 0 ? OldDataFate.DeleteIfNeeded : OldDataFate.KeepForNow;
         if (record.OrderOf(view.Node) is { Discards: true }) fate = OldDataFate.DeleteIfNeeded;
         return new KeeperStep.Rebuild(record.Primary, Rewinds: isTail, fate)
         {
             Expendable = isExpendable ? view.Server.Applied : null,
+            IsOrdered = need == RebuildNeed.Order,
         };
     }
 }

@@ -53,6 +53,15 @@ public sealed record ServerFacts(ServerState State)
     /// <summary>Whether its process has logged a commit. Only MariaDB tells that, and only while no source is configured.</summary>
     public bool HasCommittedSinceStart { get; init; }
 
+    /// <summary>Whether a privileged client can write on a standby of this engine without a trace in its position.</summary>
+    public bool CanHideWrites { get; init; }
+
+    /// <summary>Whether such a server proves that no client has written since its start. It does so only without a source.</summary>
+    public bool IsUnwrittenSinceStart { get; init; }
+
+    /// <summary>Whether a start of this engine can drop commits, so that a local write then takes the number of one of them.</summary>
+    public bool CanReuseNumbers { get; init; }
+
     /// <summary>Why replication has stopped.</summary>
     public ReplicationFault Fault { get; init; }
 

@@ -13,6 +13,9 @@ internal sealed class ServerSupervision
     private readonly ConditionTimer _recovery = new();
     private readonly ConditionTimer _trouble = new();
     private bool _shouldRun;
+    private bool _awaitsAnswer;
+    private int _failedStarts;
+    private string _lastWords = "";
     private long _lastCrash;
 
     public int Crashes { get; private set; }
@@ -20,6 +23,8 @@ internal sealed class ServerSupervision
     public void NoteStep(KeeperStep step)
     {
         if (step is KeeperStep.Start or KeeperStep.Demote or KeeperStep.Rebuild) _shouldRun = step is KeeperStep.Start;
+        if (step is KeeperStep.Rebuild) _failedStarts = 0;
+        _awaitsAnswer = _shouldRun && (_awaitsAnswer || step is KeeperStep.Start);
     }
 
     /// <summary>Returns null if the server runs and answers.</summary>
@@ -39,7 +44,7 @@ internal sealed class ServerSupervision
             case ServerState.Starting when isSlow && view.IsPromoted && view.Peers.Any(peer => peer.Report?.Score is not null):
                 return Of(KeeperPhase.Stopped, new KeeperStep.Fail(KeeperProblems.SlowRecovery(view.Policy.HangSeconds)));
             case ServerState.Starting:
-                return Of(KeeperPhase.Starting) with { IsUrgent = !isSlow };
+                return (isSlow ? Of(KeeperPhase.Starting) : Starting(step: null)) with { IsUrgent = !isSlow };
             case ServerState.Silent when hangs:
                 var reason = KeeperProblems.Hangs(view.Policy.HangSeconds);
                 return Stuck(KeeperPhase.Failing, reason, view.IsPromoted ? new KeeperStep.Fail(reason) : new KeeperStep.Stop());
@@ -70,15 +75,24 @@ internal sealed class ServerSupervision
         {
             Crashes++;
             _lastCrash = view.Now;
+            if (_awaitsAnswer) _failedStarts++;
         }
 
+        if (view.Server.State is ServerState.ReadOnly or ServerState.Writable)
+        {
+            _awaitsAnswer = false;
+            _failedStarts = 0;
+        }
+
+        if (view.Server is { State: ServerState.Writable } or { IsReceiving: true }) _lastWords = "";
+        if (!runs && view.Server.Error.Length > 0) _lastWords = view.Server.Error;
         _shouldRun = runs;
     }
 
     private KeeperDecision Start(KeeperView view)
     {
         if (view.IsUnmanaged) return Stuck(KeeperPhase.Stopped, KeeperProblems.Unmanaged);
-        var ended = KeeperProblems.Ended(view.Server.Error);
+        var ended = KeeperProblems.Ended(_lastWords);
         if (view.IsPromoted && Crashes > 1) return Of(KeeperPhase.Stopped, new KeeperStep.Fail(ended));
         var pause = Crashes > 1 ? Math.Min(250L << Math.Min(Crashes, 10), StartPauseMaxMs) : 0;
         if (view.Now - _lastCrash < pause) return Stuck(KeeperPhase.Failing, ended);
@@ -88,6 +102,10 @@ internal sealed class ServerSupervision
         var drops = view.Policy.RebuildsAutomatically
             && record.SuspectOf(view.Node) is { WasPrimary: true, Surplus: SurplusKind.Unacknowledged };
         if (drops && view.ServingPrimary is null) return Stuck(KeeperPhase.Stopped, KeeperProblems.NoPrimary);
-        return Of(KeeperPhase.Starting, new KeeperStep.Start(drops));
+        return Starting(new KeeperStep.Start(drops));
     }
+
+    /// <summary>A server whose starts keep failing is reported as such also during the next attempt.</summary>
+    private KeeperDecision Starting(KeeperStep? step) =>
+        _failedStarts > 1 ? Stuck(KeeperPhase.Failing, KeeperProblems.Ended(_lastWords), step) : Of(KeeperPhase.Starting, step);
 }

@@ -46,7 +46,8 @@ internal sealed class StandbyScore
     {
         var primary = view.ReportOf(record.Primary);
         if (primary?.CanVote() == true) return true;
-        if (!_hasSeenPrimary && !view.IsDown(record.Primary) && view.Now - _born < HeadStartMs) return false;
+        var mayRecover = !_hasSeenPrimary && !view.IsDown(record.Primary) && primary?.Phase != KeeperPhase.Held;
+        if (mayRecover && view.Now - _born < HeadStartMs) return false;
         return record.Members.All(node => node == view.Node || view.ReportOf(node)?.CanVote() == true);
     }
 

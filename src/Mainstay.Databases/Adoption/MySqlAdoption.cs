@@ -13,8 +13,6 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
 
     private static readonly string[] s_usualFiles = ["/etc/my.cnf", "/etc/mysql/my.cnf"];
     private static readonly string[] s_loginFiles = ["/root/.my.cnf", "/etc/mysql/debian.cnf"];
-    private static readonly string[] s_folderVariables =
-        ["innodb_data_home_dir", "innodb_log_group_home_dir", "innodb_undo_directory", "innodb_directories", "aria_log_dir_path"];
 
     private readonly MySqlDialect _dialect = new(database);
 
@@ -52,6 +50,7 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
             LogMegabytes = hasLog ? null : LogMegabytesFor(found),
             RunsEvents = variables["event_scheduler"] == "ON",
         };
+        Obstacles.AddRange(LayoutCheck.OfMySql(new LocalDatabase(database.Name, server, password: ""), variables));
         string?[] roots = server.Configuration is { } only ? [only] : [.. s_usualFiles, ValueOf(arguments, "--defaults-extra-file")];
         return found with
         {
@@ -133,9 +132,6 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
             Obstacles.Add(ServerInspection.OtherManager("Group Replication"));
         }
 
-        var data = database.Server.DataFolder;
-        var folders = s_folderVariables.Select(name => Path.GetFullPath(variables.GetValueOrDefault(name, ""), data).TrimEnd('/'));
-        Obstacles.AddRange(folders.Where(folder => !FolderFacts.IsBelow(FolderFacts.RealPath(folder), data)).Select(OutsideData));
         var isOld = _dialect.IsMariaDb || variables["version"].StartsWith("8.0.", StringComparison.Ordinal);
         var log = session.Rows(isOld ? "SHOW MASTER STATUS" : "SHOW BINARY LOG STATUS");
         if (HasFilters(session) || log.Exists(row => row["Binlog_Do_DB"].Length + row["Binlog_Ignore_DB"].Length > 0))

@@ -161,9 +161,7 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
     private void Check(Dictionary<string, string> settings)
     {
         if (Query("SELECT pg_is_in_recovery()") is ["t"]) Obstacles.Add(IsStandby());
-        Obstacles.AddRange(Query("SELECT pg_tablespace_location(oid) FROM pg_tablespace").Select(OutsideData));
-        if (new FileInfo(database.InData("pg_wal")).LinkTarget is { } log) Obstacles.Add(OutsideData(log));
-        else if (!FolderFacts.AreOnOneMount(database.Server.DataFolder, database.InData("pg_wal"))) Obstacles.Add(OutsideData("pg_wal"));
+        Obstacles.AddRange(LayoutCheck.OfPostgreSql(database));
         foreach (var name in Query("SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2"))
         {
             var tables = Query("SELECT oid::regclass FROM pg_class WHERE relpersistence = 'u' AND relkind = 'r'", name);

@@ -43,10 +43,6 @@ internal abstract class ServerAdoption
     protected static Message IsStandby() =>
         Message.Of("database-source-is-standby", "the server is a standby or read-only: name its primary");
 
-    protected static Message OutsideData(string path) =>
-        Message.Of(
-            "database-files-outside", $"the server keeps data in {path:path}, but Mainstay copies only the data folder: move it there");
-
     /// <summary>An absent standby should seldom need a new copy, but its log must not take much of the disk.</summary>
     protected static int LogMegabytesFor(SourceDescription source)
     {

@@ -27,6 +27,7 @@ internal static partial class ServerInspection
         foreach (var tool in adoption.Tools) database.Tool(tool);
         var found = new SourceDescription(server, $"{version}", Identity: "", FolderFacts.DataBytes(data), Files: []);
         var source = adoption.Describe(found, ProcessTable.CommandLine(pid)[1..]);
+        source = source with { Layout = DataParts.Measure(new LocalDatabase(request.Database, source.Server, password: "")) };
         return new DatabaseHostAnswer(adoption.Obstacles, adoption.Warnings) { Source = source, UnsafeTables = adoption.UnsafeTables };
     }
 
@@ -49,6 +50,7 @@ internal static partial class ServerInspection
         foreach (var tool in adoption.Tools) database.Tool(tool);
         var unknown = FolderFacts.Files(server.DataFolder).Any() ? StandbyContent.Data : StandbyContent.Nothing;
         var content = database.HasData ? adoption.ContentFor(source) : unknown;
+        LayoutCheck.OfStandby(database, source, content == StandbyContent.Replica, adoption);
         var needed = source.Bytes + FolderFacts.ReserveBytes;
         var tight = Array.Find([server.DataFolder, database.SpareFolder], folder => FolderFacts.FreeBytes(folder) < needed);
         if (tight is not null && content != StandbyContent.Replica) adoption.Obstacles.Add(FolderFacts.NoRoom(tight, needed));

@@ -90,6 +90,7 @@ internal sealed class DatabaseAgent
         _keeper.Kill();
         if (File.Exists(_files.Promoted)) Demote();
         if (OwnsServer()) _database.Process.Stop(StopPatience());
+        DataSeal.RenewAfterStop(_database);
         new KeeperLink(_database.Name).Withdraw();
         if (Directory.Exists(_files.Folder)) Directory.Delete(_database.InRun(""), recursive: true);
         return OcfExitCode.Success;

@@ -5,8 +5,11 @@ namespace Mainstay.Databases.Keeping;
 /// <summary>Makes a primary ready to be copied, for as long as the record names a node that rebuilds.</summary>
 internal sealed class CopyOffer(LocalDatabase database, DatabaseServer server) : IDisposable
 {
-    private Task<long>? _size;
+    private Task<(long Bytes, DataLayout Layout)>? _size;
     private IDisposable? _offer;
+
+    /// <summary>Where the data lies. It is known whenever an update has returned the size.</summary>
+    public DataLayout? Layout => _size is { IsCompletedSuccessfully: true } ? _size.Result.Layout : null;
 
     /// <summary>Returns the size of the data once the primary is ready.</summary>
     public long? Update(KeeperView view, KeeperReport report, Action ready)
@@ -17,11 +20,11 @@ internal sealed class CopyOffer(LocalDatabase database, DatabaseServer server) :
         }
         else if (_size is null && view.Record is not null && report.Phase == KeeperPhase.Primary && TryOffer())
         {
-            _size = OwnThread.Run(() => FolderFacts.DataBytes(database.Server.DataFolder));
+            _size = OwnThread.Run(() => (FolderFacts.DataBytes(database.Server.DataFolder), DataParts.Measure(database)));
             _size.GetAwaiter().OnCompleted(ready);
         }
 
-        return _size is { IsCompletedSuccessfully: true } ? _size.Result : null;
+        return _size is { IsCompletedSuccessfully: true } ? _size.Result.Bytes : null;
     }
 
     public void Dispose()

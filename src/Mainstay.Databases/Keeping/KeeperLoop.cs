@@ -22,6 +22,7 @@ internal sealed class KeeperLoop : IDisposable
     private readonly PeerDirectory _peers = new();
     private readonly DatabaseServer _server;
     private readonly CopyOffer _offer;
+    private readonly DataHistory _history;
     private readonly SurveyLoop _surveys;
     private readonly Keeper _keeper;
     private readonly ManualResetEventSlim _wake = new(initialState: false, spinCount: 0);
@@ -44,6 +45,7 @@ internal sealed class KeeperLoop : IDisposable
         _questions = new AgentQuestions(files, _wake.Set);
         _server = DatabaseServer.Of(database, _peers);
         _offer = new CopyOffer(database, _server);
+        _history = new DataHistory(database);
         _surveys = new SurveyLoop(ServerSurveyor.Of(database, _peers), _wake.Set);
         database.Process.Ended = _wake.Set;
     }
@@ -89,13 +91,15 @@ internal sealed class KeeperLoop : IDisposable
         while (true)
         {
             _wake.Reset();
-            var view = Look();
+            var view = _history.Complete(Look());
             var decision = _keeper.Decide(view);
+            _history.Note(decision);
             var report = decision.Report with
             {
                 Origins = _peers.Origins.Own,
                 Percent = _rebuild?.Percent,
                 Bytes = _offer.Update(view, decision.Report, _wake.Set),
+                Layout = _offer.Layout,
                 Survey = _surveys.Update(view, decision.Report),
             };
             if (decision.Step is KeeperStep.Fail failure)
@@ -255,7 +259,7 @@ internal sealed class KeeperLoop : IDisposable
     private void Rebuild(KeeperStep.Rebuild step)
     {
         _rebuild = new RebuildJob(
-            _database, _server, step, () => _cluster.Peers.FirstOrDefault(peer => peer.Node == step.Source)?.Report?.Bytes);
+            _database, _server, step, () => _cluster.Peers.FirstOrDefault(peer => peer.Node == step.Source)?.Report);
         InBackground(_rebuild.Run, failure =>
         {
             _rebuild.Dispose();

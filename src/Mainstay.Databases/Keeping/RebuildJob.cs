@@ -7,12 +7,9 @@ namespace Mainstay.Databases.Keeping;
 /// Rewinds or replaces the data of a standby. A copy goes into a new folder, and the old data is moved aside only when that is
 /// whole. The note on disk changes before the data does, so the job can die at any point.
 /// </summary>
-internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, KeeperStep.Rebuild order, Func<long?> sourceBytes)
+internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, KeeperStep.Rebuild order, Func<KeeperReport?> source)
     : IDisposable
 {
-    /// <summary>Selects what belongs to the data. Debian's packages keep a flag there, and the folder may be a mount point.</summary>
-    private const string Content = """find "$1"/ -mindepth 1 -maxdepth 1 ! -name lost+found ! -name 'debian-*.flag'""";
-
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_stallLimit = TimeSpan.FromMinutes(15);
 
@@ -20,13 +17,12 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
     private readonly string _data = database.Server.DataFolder;
     private readonly string _spare = database.SpareFolder;
     private KeeperStep.Rebuild _order = order;
+    private DataFolders? _folders;
     private volatile int _percent = -1;
 
     public int? Percent => _percent < 0 ? null : _percent;
 
-    private string Work => Path.Join(_spare, "work");
-
-    private string Previous => Path.Join(_spare, "previous");
+    private string Previous => Path.Join(_spare, DataFolders.Previous);
 
     public void Cancel() => _cancellation.Cancel();
 
@@ -52,7 +48,7 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
         }
         finally
         {
-            ServerTool.Run(database.User.Prepare("rm", "-rf", "--", Work), limit: ProcessRunner.NoLimit);
+            _folders?.RemoveWork();
         }
     }
 
@@ -64,9 +60,6 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
         if (revised != _order) database.Note.Write(database.Server, CopyStage.Diverged);
         _order = revised;
     }
-
-    private void Shell(string script, params string[] arguments) =>
-        ServerTool.Run(database.User.Script(script, arguments), cancellation: _cancellation.Token);
 
     private bool TryPrepare(IRewindingServer rewinding)
     {
@@ -92,49 +85,43 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
     private void Copy()
     {
         _percent = 0;
-        long? offered = null;
-        new Waiter(TimeProvider.System, _cancellation.Token).Until(s_patience, () => (offered = sourceBytes()) is not null);
-        var bytes = offered ?? throw new DatabaseException(Message.Of(
+        KeeperReport? offer = null;
+        new Waiter(TimeProvider.System, _cancellation.Token).Until(s_patience, () => (offer = source())?.Bytes is not null);
+        var bytes = offer?.Bytes ?? throw new DatabaseException(Message.Of(
             "database-copy-not-offered", $"{_order.Source:node} does not offer a copy: see 'journalctl -t {database.LogTag:name}' there"));
-        Shell("""rm -rf -- "$1"; mkdir -m 700 -- "$1" """, Work);
-        if (database.Note.Read() is { Stage: CopyStage.HalfBuilt } note && note.Server.DataFolder == _data) DeleteData();
-        MakeRoom(bytes + FolderFacts.ReserveBytes);
-        var fresh = Path.Join(Work, "data");
-        Watch(OwnThread.Run(() => server.Fetch(_order.Source, fresh, _cancellation.Token)), fresh, bytes);
-        SetAside();
-        Shell($$"""{{Content}} -exec mv -t "$2" {} +; chmod go-w,o-rx "$2"; sync -f "$2" """, fresh, _data);
+        var folders = new DataFolders(database, offer.Layout, _cancellation.Token);
+        _folders = folders;
+        folders.PrepareWork();
+        if (database.Note.Read() is { Stage: CopyStage.HalfBuilt } note && note.Server.DataFolder == _data) DeleteData(folders);
+        var room = new CopyRoom(database, folders, bytes);
+        MakeRoom(folders, room);
+        string[] fresh = [folders.Fresh, .. folders.FreshTablespaces.Select(tablespace => tablespace.Fresh)];
+        Watch(OwnThread.Run(() => server.Fetch(_order.Source, folders, _cancellation.Token)), fresh, room.NewBytes);
+        SetAside(folders);
+        folders.Install();
         server.FinishRebuild(_order.Source, _cancellation.Token);
     }
 
-    private void DeleteData()
+    private void DeleteData(DataFolders folders)
     {
         database.Note.Write(database.Server, CopyStage.HalfBuilt);
-        Shell($$"""{{Content}} -exec rm -rf {} +""", _data);
+        folders.Delete();
     }
 
-    private void MakeRoom(long needed)
+    private void MakeRoom(DataFolders folders, CopyRoom room)
     {
-        var isOneMount = FolderFacts.AreOnOneMount(_data, _spare);
-        var old = FolderFacts.Bytes(_data);
-        if (!isOneMount && FolderFacts.FreeBytes(_data) < needed - old)
-        {
-            throw new DatabaseException(FolderFacts.NoRoom(_data, needed - old));
-        }
-
-        var withOld = isOneMount ? needed : needed + old;
-        if (FolderFacts.FreeBytes(_spare) < withOld && database.Note.Read()?.Aside != Previous) Shell("""rm -rf -- "$1" """, Previous);
-        var free = FolderFacts.FreeBytes(_spare);
-        if (free >= withOld) return;
-        if (_order.OldData != OldDataFate.DeleteIfNeeded || free < withOld - old)
-        {
-            throw new DatabaseException(FolderFacts.NoRoom(_spare, withOld));
-        }
-
-        DeleteData();
+        // What nobody has asked to keep must not leave the new copy on a disk that is about to fill.
+        var leavesGrowth = _order is { OldData: OldDataFate.Keep, IsOrdered: false } && database.HasData;
+        if (room.Shortage(deletesOld: false, leavesGrowth) is null) return;
+        if (database.Note.Read()?.Aside != Previous) folders.RemovePrevious();
+        if (room.Shortage(deletesOld: false, leavesGrowth) is not { } shortage) return;
+        if (_order.OldData != OldDataFate.DeleteIfNeeded) throw new DatabaseException(shortage);
+        if (room.Shortage(deletesOld: true) is { } remaining) throw new DatabaseException(remaining);
+        DeleteData(folders);
     }
 
     /// <summary>Follows the progress, and ends a copy that stands still or would fill the disk.</summary>
-    private void Watch(Task fetching, string fresh, long bytes)
+    private void Watch(Task fetching, string[] fresh, long bytes)
     {
         const int Step = 5;
         var size = 0L;
@@ -147,7 +134,8 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
             size = arrived;
             _percent = (int)Math.Min(100 - Step, size * 100 / Math.Max(1, bytes) / Step * Step);
             if (Stopwatch.GetElapsedTime(moved) > s_stallLimit) reason = Message.Of("database-copy-stalled", "the copy makes no progress");
-            if (FolderFacts.FreeBytes(_spare) < FolderFacts.ReserveBytes / 2) reason = FolderFacts.NoRoom(_spare, bytes);
+            var tight = Array.Find(fresh, folder => FolderFacts.FreeBytes(folder) < FolderFacts.ReserveBytes / 2);
+            if (tight is not null) reason = FolderFacts.NoRoom(tight, bytes);
             if (reason is not null) Cancel();
         }
 
@@ -155,11 +143,11 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
         fetching.GetAwaiter().GetResult();
     }
 
-    private static long SizeOrLast(string folder, long last)
+    private static long SizeOrLast(string[] folders, long last)
     {
         try
         {
-            return FolderFacts.Bytes(folder);
+            return folders.Sum(FolderFacts.Bytes);
         }
         catch (IOException)
         {
@@ -168,25 +156,23 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
         }
     }
 
-    private void SetAside()
+    private void SetAside(DataFolders folders)
     {
         var aside = database.Note.Read()?.Aside;
         if (aside is null)
         {
             aside = _order.OldData == OldDataFate.Keep ? Path.Join(_spare, $"kept-{DateTime.UtcNow:yyyyMMdd-HHmmss}") : Previous;
-            if (aside == Previous) Shell("""rm -rf -- "$1" """, Previous);
+            if (aside == Previous) folders.RemovePrevious();
             database.Note.Write(new CopyNote(CopyNote.CurrentFormat, database.Server, CopyStage.Outgoing) { Aside = aside });
         }
 
-        // A move between file systems may have been interrupted. Numbered backups keep both parts of such a folder.
-        Shell($$"""mkdir -p -m 700 "$2"; {{Content}} -exec mv --backup=numbered -t "$2" {} +""", _data, aside);
-        if (database.Server.BinaryLog is { } log)
+        folders.MoveAside(aside);
+        if (Directory.Exists(aside))
         {
-            Shell("""for file in "$1".[0-9]* "$1".index "$1".state; do [ ! -e "$file" ] || mv "$file" "$2"; done""", log, aside);
+            if (aside != Previous && !_order.IsOrdered) ServerTool.Run(database.User.Prepare("touch", Path.Join(aside, KeptData.Mark)));
+            new DatabaseJournal(database).Write($"The old data is in {aside}");
         }
 
-        Shell("""sync -f "$1"; rmdir --ignore-fail-on-non-empty "$1" """, aside);
-        if (Directory.Exists(aside)) new DatabaseJournal(database).Write($"The old data is in {aside}");
         database.Note.Write(database.Server, CopyStage.HalfBuilt);
     }
 }

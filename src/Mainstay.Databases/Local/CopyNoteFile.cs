@@ -35,6 +35,12 @@ internal sealed class CopyNoteFile(string database)
 
     private readonly string _path = Path.Join(Folder, $"{database}.json");
 
+    /// <summary>The file of the <see cref="SealNote"/>.</summary>
+    public string SealPath => Path.ChangeExtension(_path, "seal");
+
+    /// <summary>A number that changes whenever any release writes the note.</summary>
+    public long Stamp => File.GetLastWriteTimeUtc(_path).Ticks;
+
     /// <summary>Returns null if the host was not prepared.</summary>
     public CopyNote? Read()
     {
@@ -60,7 +66,11 @@ internal sealed class CopyNoteFile(string database)
 
     public void Write(ServerInstallation server, CopyStage stage) => Write(new CopyNote(CopyNote.CurrentFormat, server, stage));
 
-    public void Delete() => DurableFile.Delete(_path);
+    public void Delete()
+    {
+        if (File.Exists(SealPath)) DurableFile.Delete(SealPath);
+        DurableFile.Delete(_path);
+    }
 }
 
 [JsonSourceGenerationOptions(
@@ -69,6 +79,8 @@ internal sealed class CopyNoteFile(string database)
     GenerationMode = JsonSourceGenerationMode.Metadata,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(CopyNote))]
+[JsonSerializable(typeof(SealNote))]
+[JsonSerializable(typeof(FailedPromotions))]
 [JsonSerializable(typeof(DatabasePolicy))]
 [JsonSerializable(typeof(KeeperAnswer))]
 internal sealed partial class LocalJson : JsonSerializerContext;

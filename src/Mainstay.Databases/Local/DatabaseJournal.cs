@@ -35,19 +35,21 @@ internal sealed class DatabaseJournal(LocalDatabase database)
         string[] command = ["journalctl", "-q", "-o", "cat", "-n", "50", "-t", database.LogTag, $"--since=@{moment.ToUnixTimeSeconds()}"];
         try
         {
-            var lines = ServerTool.Run(ServerTool.Prepare(command), limit: TimeSpan.FromSeconds(1)).Split('\n');
-            return
-            [
-                .. from line in lines
-                   where !s_routineLines.Any(words => line.Contains(words, StringComparison.Ordinal))
-                   let parts = line.Split(s_graveMarks, 2, StringSplitOptions.TrimEntries)
-                   where parts.Length == 2 && !line.StartsWith("keeper:", StringComparison.Ordinal)
-                   select DatabaseException.Mask(parts[1], database.Password),
-            ];
+            return GraveErrors(ServerTool.Run(ServerTool.Prepare(command), limit: TimeSpan.FromSeconds(1)).Split('\n'));
         }
         catch (Exception error) when (DatabaseException.IsExpected(error))
         {
             return [];
         }
     }
+
+    /// <summary>The grave errors among some lines of the server's log, without their prefixes.</summary>
+    public List<string> GraveErrors(IEnumerable<string> lines) =>
+    [
+        .. from line in lines
+           where !s_routineLines.Any(words => line.Contains(words, StringComparison.Ordinal))
+           let parts = line.Split(s_graveMarks, 2, StringSplitOptions.TrimEntries)
+           where parts.Length == 2 && !line.StartsWith("keeper:", StringComparison.Ordinal)
+           select DatabaseException.Mask(parts[1], database.Password),
+    ];
 }

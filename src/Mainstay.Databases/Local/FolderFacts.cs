@@ -8,6 +8,8 @@ internal static partial class FolderFacts
     /// <summary>The room that a copy leaves on its disk, for the log and for the rest of the host.</summary>
     public const long ReserveBytes = 64 << 20;
 
+    private const long FullBytes = 1 << 20;
+
     private static readonly EnumerationOptions s_withoutLinks =
         new() { RecurseSubdirectories = true, AttributesToSkip = FileAttributes.ReparsePoint };
 
@@ -17,18 +19,30 @@ internal static partial class FolderFacts
     public static IEnumerable<string> Files(string folder) =>
         Directory.Exists(folder) ? Directory.EnumerateFiles(folder, "*", s_withoutLinks) : [];
 
-    public static long Bytes(string folder) => Files(folder).Sum(SizeOf);
+    /// <summary>The size of a folder or a file.</summary>
+    public static long Bytes(string path) => FilesAt(path).Sum(SizeOf);
 
     /// <summary>The size of a data folder without the old logs, which a copy leaves out.</summary>
-    public static long DataBytes(string folder) => Files(folder).Where(file => !LogFile.IsMatch(file)).Sum(SizeOf);
+    public static long DataBytes(string path) => FilesAt(path).Where(file => !LogFile.IsMatch(file)).Sum(SizeOf);
 
     /// <summary>The free bytes of the file system on which a folder is or would be.</summary>
     public static long FreeBytes(string path) => FileSystemStatus.Find(Existing(path))?.FreeBytes ?? long.MaxValue;
 
+    public static bool IsFull(string path) => FreeBytes(path) < FullBytes;
+
     /// <summary>Whether a move between two folders needs no room.</summary>
-    public static bool AreOnOneMount(string first, string second) =>
-        ServerTool.Run(ServerTool.Prepare("stat", "-c", "%m", RealPath(Existing(first)), RealPath(Existing(second))))
-            .Split('\n') is [var one, var other, ..] && one == other;
+    public static bool AreOnOneMount(string first, string second) => MountOf(first) == MountOf(second);
+
+    /// <summary>The mount point of the file system on which a folder is or would be. It starts no program, so a keeper can ask often.</summary>
+    public static string MountOf(string path)
+    {
+        const int MountPointField = 4;
+        var real = RealPath(Existing(path));
+        return File.ReadLines("/proc/self/mountinfo")
+            .Select(line => line.Split(' ')[MountPointField].Replace(@"\040", " ", StringComparison.Ordinal))
+            .Where(mount => IsBelow(real, mount))
+            .MaxBy(mount => mount.Length) ?? "/";
+    }
 
     public static bool IsBelow(string path, string folder) => $"{path}/".StartsWith($"{folder}/", StringComparison.Ordinal);
 
@@ -42,6 +56,8 @@ internal static partial class FolderFacts
     public static Message NoRoom(string folder, long needed) => Message.Of(
         "database-no-room",
         $"{folder:path} needs {needed >> 20:needed} MiB, but has only {FreeBytes(folder) >> 20:free} MiB free: make room there");
+
+    private static IEnumerable<string> FilesAt(string path) => File.Exists(path) ? [path] : Files(path);
 
     private static long SizeOf(string file) => (long)(FileStatus.Find(file)?.Size ?? 0);
 

@@ -7,8 +7,6 @@ namespace Mainstay.Databases.Servers;
 /// <summary>Carries out the steps of a keeper on one kind of server. <see cref="KeeperStep"/> says what each must achieve.</summary>
 internal abstract class DatabaseServer(LocalDatabase database, PeerDirectory peers, SqlSession session) : IDisposable
 {
-    private const long FullBytes = 1 << 20;
-
     private DateTimeOffset _lastSeen = DateTimeOffset.UtcNow;
     private string? _lastWords = "";
     private bool _isStarting;
@@ -31,7 +29,7 @@ internal abstract class DatabaseServer(LocalDatabase database, PeerDirectory pee
     {
         if (database.Process.Main is not { } main)
         {
-            _lastWords ??= _isStarting ? new DatabaseJournal(database).ErrorsSince(_lastSeen).FirstOrDefault("") : "";
+            _lastWords ??= LastWords.Since(database, _lastSeen);
             return new ServerFacts(ServerState.Stopped) { Error = _lastWords };
         }
 
@@ -42,7 +40,11 @@ internal abstract class DatabaseServer(LocalDatabase database, PeerDirectory pee
             if (_isStarting && SaysItStarts()) return new ServerFacts(ServerState.Starting);
             var facts = Query();
             _isStarting = false;
-            return facts with { IsDiskFull = FolderFacts.FreeBytes(database.Server.DataFolder) < FullBytes };
+
+            // The restart of a primary does not wait for a look into the log.
+            _lastSeen = DateTimeOffset.UtcNow;
+            _lastWords = facts.State == ServerState.Writable ? "" : null;
+            return facts with { IsDiskFull = FolderFacts.IsFull(database.Server.DataFolder) };
         }
         catch (Exception error) when (DatabaseException.IsExpected(error))
         {
@@ -73,15 +75,11 @@ internal abstract class DatabaseServer(LocalDatabase database, PeerDirectory pee
     /// <summary>Lets other nodes copy this primary until the result is disposed. It is null if the server does that by itself.</summary>
     public virtual IDisposable? OfferCopy() => null;
 
-    /// <summary>Copies a primary into a new folder. The folder above it is free for other files of the job.</summary>
-    public abstract void Fetch(string source, string folder, CancellationToken cancellation);
+    /// <summary>Copies a primary into the fresh folder. The folder above that is free for other files of the job.</summary>
+    public abstract void Fetch(string source, DataFolders folders, CancellationToken cancellation);
 
-    /// <summary>Stops the server, and returns the order that suits its final data. Most servers refuse all writes until then.</summary>
-    public virtual KeeperStep.Rebuild StopFor(KeeperStep.Rebuild order, TimeSpan patience)
-    {
-        database.Process.Stop(patience);
-        return order;
-    }
+    /// <summary>Stops the server, and returns the order that suits its final data.</summary>
+    public abstract KeeperStep.Rebuild StopFor(KeeperStep.Rebuild order, TimeSpan patience);
 
     /// <summary>Starts the server on new or rewound data, and brings that into a state from which it can start alone.</summary>
     public abstract void FinishRebuild(string source, CancellationToken cancellation);

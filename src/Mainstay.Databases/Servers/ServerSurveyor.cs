@@ -20,6 +20,8 @@ internal sealed record SurveyOrder(DatabasePolicy Policy)
 /// </summary>
 internal abstract class ServerSurveyor(LocalDatabase database) : IDisposable
 {
+    private readonly KeptData _kept = new(database);
+
     protected LocalDatabase Database => database;
 
     public static ServerSurveyor Of(LocalDatabase database, PeerDirectory peers) => database.Server.Engine == DatabaseEngine.PostgreSQL
@@ -31,7 +33,8 @@ internal abstract class ServerSurveyor(LocalDatabase database) : IDisposable
     {
         try
         {
-            return Query(order) with { RunsOldProgram = RunsOldProgram() };
+            var survey = Query(order);
+            return survey with { Concerns = [.. survey.Concerns, .. _kept.Concerns()], RunsOldProgram = RunsOldProgram() };
         }
         catch (Exception error) when (DatabaseException.IsExpected(error))
         {

@@ -94,6 +94,11 @@ internal sealed class DatabaseChecker(DatabaseWorld world)
             Violation ??= $"{diverged.Name} is a member, although it has changes that the restored primary has lost";
         }
 
+        if (world.Hosts.Find(host => host.Server.HasReusedNumber && world.Record.IsMember(host.Name)) is { } written)
+        {
+            Violation ??= $"{written.Name} is a member, although a local write has taken the number of a commit";
+        }
+
         if (world.Record is not { Members.Count: > 0, IsAsynchronous: false } record) return;
         if (record.Members.Any(node => world[node].Server.Received.Contains(_promised))) return;
         NoteLoss($"clients have seen {_promised} succeed, but none of the members {string.Join(", ", record.Members)} has that");

@@ -14,12 +14,12 @@ internal sealed class DatabaseFaults(DatabaseWorld world)
         Fault.Standby, Fault.Switchover, Fault.Blackout, Fault.RecordDisk, Fault.LogGone,
     ];
 
-    private static readonly Fault[] s_ofAdministrators = [Fault.ErrantWrite, Fault.Tampering, Fault.Order, Fault.Force];
+    private static readonly Fault[] s_ofAdministrators = [Fault.ErrantWrite, Fault.HiddenWrite, Fault.Tampering, Fault.Order, Fault.Force];
 
     private enum Fault
     {
         Power, Keeper, Server, Manager, Isolation, Freeze, Port, Backlog, Standby, Switchover, Blackout, RecordDisk, LogGone,
-        ErrantWrite, Tampering, Order, Force,
+        ErrantWrite, HiddenWrite, Tampering, Order, Force,
     }
 
     /// <summary>The crashes so far, such as "Power after Promote".</summary>
@@ -72,12 +72,47 @@ internal sealed class DatabaseFaults(DatabaseWorld world)
         else host.Server.Kill();
     }
 
-    public void Restore(ModelHost host, LogPosition backup)
+    /// <summary>The seal reveals a restore, unless the whole host is turned back with it.</summary>
+    public void Restore(ModelHost host, LogPosition backup, bool isWholeHost)
     {
         world.Log($"{host.Name} is restored from {host.Server.Applied} to {backup}");
         HasMeddled = true;
-        world.Checker.LossExcuse = Excuses.RestoredBackup;
         host.Server.Restore(backup);
+        host.Server.ForgetLocalWrites();
+        if (isWholeHost)
+        {
+            world.Checker.LossExcuse = Excuses.RestoredBackup;
+            return;
+        }
+
+        // The keeper looks at the seal whenever the server has ended, also before a step that it has already chosen.
+        host.Keeper = null;
+        if (world.Mutation != DatabaseMutation.LacksSeal) host.Copy = CopyState.Replaced;
+    }
+
+    /// <summary>A privileged client writes on a former primary that has not rejoined, while its keeper or its server may end.</summary>
+    public void MayWriteOnFormerPrimary(ModelHost host)
+    {
+        if (!world.CanHideWrites || !world.IsStormy || host.Server.State != ServerState.ReadOnly || host.IsPromoted) return;
+
+        // Once the keeper has accepted the position, a write takes a number that the primary lacks, or one that it then refuses.
+        if (host.Keeper is { IsBusy: true } || host.StartsSinceRole is null or 0) return;
+        if (world.Record.SuspectOf(host.Name) is not { WasPrimary: true, Fork: { } fork } || !world.Chance(20)) return;
+        world.Log($"a client writes on the former primary {host.Name}");
+        HasMeddled = true;
+        if (world.Chance(70)) host.Server.ReuseNumber(fork);
+        else host.Server.WriteHidden();
+        if (world.Chance(50)) host.Keeper = null;
+        if (world.Chance(30)) host.Server.Kill();
+    }
+
+    /// <summary>Accepts the data of a recorded primary that waits for an administrator, unless another node can take over.</summary>
+    public void AcceptData(ModelHost host)
+    {
+        if (world.Record is { Members.Count: 0 } record && record.Primary == host.Name && !record.Suspects.Any(one => one.Fork is null))
+        {
+            Force(host);
+        }
     }
 
     private void Play(Fault fault, ModelHost host)
@@ -106,6 +141,9 @@ internal sealed class DatabaseFaults(DatabaseWorld world)
             case Fault.ErrantWrite when server.State == ServerState.ReadOnly && !host.IsPromoted:
                 HasMeddled = true;
                 world.Checker.NoteErrantWrite(server.WriteErrantly());
+                break;
+            case Fault.HiddenWrite when world.CanHideWrites && server.State == ServerState.ReadOnly && !host.IsPromoted:
+                server.WriteHidden();
                 break;
             case Fault.Force: Force(host); break;
         }

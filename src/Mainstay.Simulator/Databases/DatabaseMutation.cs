@@ -50,6 +50,15 @@ public enum DatabaseMutation
 
     /// <summary>Rule 11: an election takes it for granted that no standby outside the synchronous set has more.</summary>
     TrustsOutsiders,
+
+    /// <summary>Rule 10: a position counts as the whole content of a copy, whatever the engine.</summary>
+    TrustsPosition,
+
+    /// <summary>Rule 10: a keeper takes the present run of a former primary for its only one.</summary>
+    ForgetsStarts,
+
+    /// <summary>Rule 12: nothing on disk reveals replaced data.</summary>
+    LacksSeal,
 }
 
 /// <summary>The mutations that deceive a keeper. The others change what its steps do.</summary>
@@ -61,6 +70,9 @@ internal static class DeceivedViews
         return mutation switch
         {
             DatabaseMutation.VotesWithApplied => view with { Server = server with { Received = server.Applied } },
+            DatabaseMutation.TrustsPosition =>
+                view with { Server = server with { CanHideWrites = false, HasCommittedSinceStart = false } },
+            DatabaseMutation.ForgetsStarts when view.StartsSinceRole > 1 => view with { StartsSinceRole = 1 },
             DatabaseMutation.SkipsCatchUp =>
                 view with { Server = server with { Links = [.. server.Links.Select(link => link with { Stored = server.Applied })] } },
             DatabaseMutation.IgnoresAbsentMember when view.Record is { } record && record.Primary != view.Node =>

@@ -30,7 +30,8 @@ public sealed class DatabaseSimulation(ulong seed, DatabaseMutation mutation = D
             Heal();
         }
 
-        TryRestore();
+        TryRestore(isWholeHost: false);
+        TryRestore(isWholeHost: true);
         var checker = _world.Checker;
         return new DatabaseRun(checker.Violation, checker.Failovers - orderly, _world.Faults.CrashPoints, checker.Excused);
     }
@@ -76,6 +77,7 @@ public sealed class DatabaseSimulation(ulong seed, DatabaseMutation mutation = D
             _world.Checker.Require(_world.Faults.HasMeddled, harm);
             if (_world.Faults.HasMeddled && helped.Add(held)) _world.Checker.LetPass(Excuses.HeldAfterMeddling, harm);
             _world.Faults.Order(held);
+            _world.Faults.AcceptData(held);
         }
     }
 
@@ -83,7 +85,7 @@ public sealed class DatabaseSimulation(ulong seed, DatabaseMutation mutation = D
     /// The primary starts again while a port is blocked. If it has older data, no standby with newer data may count as its copy.
     /// Otherwise each standby must keep its data.
     /// </summary>
-    private void TryRestore()
+    private void TryRestore(bool isWholeHost)
     {
         Tick(10);
         if (!_world.IsWhole || _world.Primary is not { } primary) return;
@@ -96,7 +98,7 @@ public sealed class DatabaseSimulation(ulong seed, DatabaseMutation mutation = D
         var destructions = _world.Checker.Destructions;
         var isRestored = _world.Chance(75);
         _world.Faults.Interrupt(primary);
-        if (isRestored) _world.Faults.Restore(primary, backup);
+        if (isRestored) _world.Faults.Restore(primary, backup, isWholeHost);
         if (_world.Chance(30)) _world.Hosts.ForEach(_world.Faults.Heal);
         if (isRestored && _world.Chance(50)) PlayStorm(withAdministrators: false);
         Tick(80);

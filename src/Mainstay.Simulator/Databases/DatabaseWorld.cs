@@ -25,6 +25,7 @@ internal sealed class DatabaseWorld
         Ring = new RecordRing(Pick([2, 2, 2, 3, 3, 3, 3, 3, 4, 5]), _random);
         Hosts = Ring.Members.ConvertAll(member => new ModelHost(member, this));
         Policy = DatabasePolicy.Default with { Mode = Chance(60) ? ReplicationMode.Synchronous : Pick(Enum.GetValues<ReplicationMode>()) };
+        CanHideWrites = seed % 2 == 0;
         Manager = new ModelManager(this);
         Checker = new DatabaseChecker(this);
         Checker.LossExcuse = Checker.LossExcuseOfMode;
@@ -41,6 +42,9 @@ internal sealed class DatabaseWorld
     public DatabaseMutation Mutation { get; }
 
     public DatabasePolicy Policy { get; }
+
+    /// <summary>Whether the servers let a privileged client write on a standby unseen, as MariaDB does.</summary>
+    public bool CanHideWrites { get; }
 
     public RecordRing Ring { get; }
 
@@ -122,6 +126,7 @@ internal sealed class DatabaseWorld
             if (host.Server.WaitingCommits < WaitingCommitsMax && Chance(40)) host.Server.Commit();
             host.Server.Advance();
             NoteRecord(host);
+            Faults.MayWriteOnFormerPrimary(host);
             if (Chance(85)) host.Keeper?.Advance();
         }
 

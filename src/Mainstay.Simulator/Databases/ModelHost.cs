@@ -43,6 +43,11 @@ internal sealed class ModelHost
 
     public bool IsHalfBuilt { get; set; }
 
+    /// <summary>What the seal on its disk says.</summary>
+    public int? StartsSinceRole { get; set; }
+
+    public FailedPromotions? FailedPromotions { get; set; }
+
     public void StopInstance()
     {
         Keeper = null;

@@ -20,6 +20,9 @@ internal sealed class ModelKeeper(ModelHost host, DatabaseWorld world)
 
     public bool IsRebuilding => _rebuild is not null;
 
+    /// <summary>Whether it is between a look at the server and the end of the step that it has chosen.</summary>
+    public bool IsBusy => _next is not null || _writing is not null;
+
     /// <summary>Whether a whole cycle without the promoted role has left the server unable to accept writes.</summary>
     public bool HasDemoted { get; set; }
 
@@ -53,8 +56,13 @@ internal sealed class ModelKeeper(ModelHost host, DatabaseWorld world)
     private void Decide()
     {
         var (record, version) = world.Read(host);
-        var view = new KeeperView(world.Now, host.Name, world.Policy, record, world.PeersOf(host), host.Server.Observe())
+        var server = host.Server.Observe();
+        if (server.State == ServerState.Writable && host.IsPromoted) host.StartsSinceRole = 0;
+        if (server.Source is not null) host.StartsSinceRole = null;
+        var view = new KeeperView(world.Now, host.Name, world.Policy, record, world.PeersOf(host), server)
         {
+            StartsSinceRole = host.StartsSinceRole,
+            FailedPromotions = host.FailedPromotions,
             IsPromoted = host.IsPromoted,
             Copy = host.Copy,
         };
@@ -66,6 +74,7 @@ internal sealed class ModelKeeper(ModelHost host, DatabaseWorld world)
         }
 
         if (host.IsOnline) host.Report = report;
+        if (report.Phase is KeeperPhase.Primary or KeeperPhase.Following) host.FailedPromotions = null;
         HasDemoted = !host.IsPromoted && !_core.MayAcceptWrites;
         if (decision.Step is { } step) _next = (step, version, KindOf(step, record));
     }
@@ -95,19 +104,19 @@ internal sealed class ModelKeeper(ModelHost host, DatabaseWorld world)
             case KeeperStep.Follow follow when state == ServerState.ReadOnly: server.Follow(follow.Source); break;
             case KeeperStep.SetRule set when state == ServerState.Writable: server.SetRule(set.Rule); break;
             case KeeperStep.Promote promote when state == ServerState.ReadOnly:
+                host.StartsSinceRole = 0;
                 server.Promote(promote.Rule);
                 world.Checker.NotePromotion(host);
                 break;
             case KeeperStep.Compare compare: _comparison = compare; break;
             case KeeperStep.Rebuild rebuild:
+                _rebuild = rebuild.AfterStop(server.FinalPosition);
                 server.Kill();
-
-                // The model stands for MariaDB after a clean stop. The other engines refuse such writes, and tell no final position.
-                _rebuild = rebuild.AfterStop(server.Applied);
                 if (_rebuild != rebuild) host.Copy = CopyState.Diverged;
                 break;
             case KeeperStep.CancelRebuild: EndRebuild(s_failure); break;
-            case KeeperStep.Fail:
+            case KeeperStep.Fail failure:
+                host.FailedPromotions = failure.Promotions ?? host.FailedPromotions;
                 server.Kill();
                 host.HasFailed = true;
                 host.Keeper = null;
@@ -129,7 +138,8 @@ internal sealed class ModelKeeper(ModelHost host, DatabaseWorld world)
             server.Replace(new LogPosition([.. server.Applied.Ranges.SkipLast(1), last with { Last = last.Last - 1 }]));
         }
 
-        server.State = ServerState.Starting;
+        host.StartsSinceRole++;
+        server.Start();
     }
 
     private void Compare(KeeperStep.Compare step)
@@ -154,8 +164,10 @@ internal sealed class ModelKeeper(ModelHost host, DatabaseWorld world)
         else if (_fetched is null)
         {
             _fetched = source.Applied;
-            world.Checker.NoteDestruction(
-                host, keepsData: job.OldData == OldDataFate.Keep && world.Mutation != DatabaseMutation.DropsOldData);
+            var keepsData = job.OldData == OldDataFate.Keep && world.Mutation != DatabaseMutation.DropsOldData;
+            world.Checker.NoteDestruction(host, keepsData);
+            world.Checker.Require(keepsData || !host.Server.HasHiddenWrite, $"{host.Name} destroys a write that its position hides");
+            host.Server.ForgetLocalWrites();
             if (world.Mutation != DatabaseMutation.LacksMarker) host.Copy = CopyState.Missing;
             host.IsHalfBuilt = true;
             host.Server.Replace(LogPosition.Empty);
@@ -164,7 +176,8 @@ internal sealed class ModelKeeper(ModelHost host, DatabaseWorld world)
         else
         {
             host.Server.Replace(_fetched);
-            host.Server.State = ServerState.Starting;
+            host.Server.Start();
+            host.StartsSinceRole = null;
             host.IsHalfBuilt = false;
             host.Copy = CopyState.Complete;
             EndRebuild(failure: null);

@@ -16,6 +16,9 @@ internal sealed class ModelServer(ModelHost host, DatabaseWorld world)
     private ulong _lastNumber;
     private bool _knowsReceived;
     private bool _isRestored;
+    private bool _isWrittenSinceStart;
+    private bool _hasCommittedSinceStart;
+    private bool _hasSource;
 
     /// <summary>The chance in percent that the server receives something in a tick.</summary>
     private int _speed;
@@ -43,6 +46,15 @@ internal sealed class ModelServer(ModelHost host, DatabaseWorld world)
     /// <summary>Whether it has changes whose numbers a restored primary uses again. No position shows that.</summary>
     public bool HasLostChanges { get; private set; }
 
+    /// <summary>Whether a client has written on it without a trace in its position.</summary>
+    public bool HasHiddenWrite { get; private set; }
+
+    /// <summary>Whether a local write has the number of a commit that it lacks.</summary>
+    public bool HasReusedNumber { get; private set; }
+
+    /// <summary>What it can prove about its data in the moment in which a rebuild stops it.</summary>
+    public LogPosition? FinalPosition => world.CanHideWrites && (_isWrittenSinceStart || !Answers) ? null : Applied;
+
     public int WaitingCommits => _waiting.Count;
 
     private bool Answers => State is ServerState.ReadOnly or ServerState.Writable && !IsFrozen;
@@ -61,10 +73,21 @@ internal sealed class ModelServer(ModelHost host, DatabaseWorld world)
         Received = _knowsReceived ? Received : null,
         Source = Source,
         IsReceiving = Upstream is not null,
+        CanHideWrites = world.CanHideWrites,
+        CanReuseNumbers = world.CanHideWrites,
+        IsUnwrittenSinceStart = !_isWrittenSinceStart && !_hasSource,
+        HasCommittedSinceStart = world.CanHideWrites && _hasCommittedSinceStart && !_hasSource,
         Rule = _rule,
         IsSettled = ReferenceEquals(_rule, _obeyed),
         Links = State == ServerState.Writable ? [.. Standbys.Select(other => other.Server.Link())] : [],
     };
+
+    public void Start()
+    {
+        State = ServerState.Starting;
+        _isWrittenSinceStart = false;
+        _hasCommittedSinceStart = false;
+    }
 
     public void Kill()
     {
@@ -86,6 +109,7 @@ internal sealed class ModelServer(ModelHost host, DatabaseWorld world)
     {
         Received = Applied;
         Source = source;
+        _hasSource = true;
         _speed = world.Pick([20, 70, 90]);
     }
 
@@ -93,6 +117,12 @@ internal sealed class ModelServer(ModelHost host, DatabaseWorld world)
     {
         Received = Applied;
         State = ServerState.Writable;
+        _hasSource = false;
+        _isWrittenSinceStart = true;
+        _hasCommittedSinceStart = true;
+
+        // On a primary, such a write counts as one that has opted out of the promise.
+        HasHiddenWrite = false;
         ChooseNumbers();
         SetRule(rule);
         _obeyed = rule;
@@ -131,6 +161,30 @@ internal sealed class ModelServer(ModelHost host, DatabaseWorld world)
 
     /// <summary>Adds a change that no primary has made.</summary>
     public LogPosition WriteErrantly() => Append(new LogRange(world.NewOrigin(), 1, 1));
+
+    public void WriteHidden()
+    {
+        HasHiddenWrite = true;
+        _isWrittenSinceStart = true;
+    }
+
+    /// <summary>Writes on a former primary under its next number, if a start has dropped the commit that a later primary has there.</summary>
+    public void ReuseNumber(LogPosition fork)
+    {
+        var next = Applied.Ranges.FirstOrDefault(range => range.Origin == _origin).Last + 1;
+        var change = new LogRange(_origin, next, next);
+        if (_hasSource || next == 1 || !fork.Contains(new LogPosition([change]))) return;
+        Append(change);
+        WriteHidden();
+        HasReusedNumber = true;
+        _hasCommittedSinceStart = true;
+    }
+
+    public void ForgetLocalWrites()
+    {
+        HasHiddenWrite = false;
+        HasReusedNumber = false;
+    }
 
     public void Commit()
     {

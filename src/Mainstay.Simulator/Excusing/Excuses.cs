@@ -254,8 +254,8 @@ internal static class Excuses
 
     public static Excuse RestoredBackup { get; } = Define(
         "restored-backup", "database", "no commit is lost",
-        "Acknowledged commits are missing after the primary's data was replaced by a backup, up to the next promotion.",
-        new KnownFaultRow("database-older-data-served"));
+        "Acknowledged commits are missing after the primary's whole host was turned back, up to the next promotion.",
+        new KnownFaultRow("database-host-turned-back"));
 
     public static Excuse RebuildsAfterForce { get; } = Define(
         "rebuilds-after-force", "database", "one rebuild at a time",

@@ -12,14 +12,16 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
 
     private Task<LogPosition>? _recovery;
     private long _recoveryBegan;
+    private bool _hadNoCommit;
     private LogPosition _copied = LogPosition.Empty;
 
     protected override string ReadOnlyVariable => "read_only";
 
     public override IDisposable OfferCopy() => new BackupSender(Database, Dialect);
 
-    public override void Fetch(string source, string folder, CancellationToken cancellation)
+    public override void Fetch(string source, DataFolders folders, CancellationToken cancellation)
     {
+        var folder = folders.Fresh;
         var before = BackupReceiver.ReceiveAsync(Database, Peers.AddressOf(source), folder, cancellation).GetAwaiter().GetResult();
         var prepare = Database.User.Prepare(Database.Tool("mariadb-backup"), "--no-defaults", "--prepare", $"--target-dir={folder}");
         ServerTool.Run(prepare, cancellation: cancellation);
@@ -28,22 +30,6 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
         var file = s_positionFiles.Select(name => Path.Join(folder, name))
             .FirstOrDefault(File.Exists, Path.Join(folder, s_positionFiles[0]));
         _copied = before.Union(GtidText.ParseMariaDb(Database.User.ReadFile(file).Split('\t').ElementAtOrDefault(2) ?? ""));
-    }
-
-    /// <summary>The server writes its position to a file at a clean stop. An unchanged file says nothing about this stop.</summary>
-    public override KeeperStep.Rebuild StopFor(KeeperStep.Rebuild order, TimeSpan patience)
-    {
-        if (order.Expendable is null) return base.StopFor(order, patience);
-        var file = Path.Combine(Database.Server.DataFolder, $"{BinaryLog}.state");
-        var lastWritten = File.GetLastWriteTimeUtc(file);
-        Database.Process.Stop(patience);
-        if (!File.Exists(file) || File.GetLastWriteTimeUtc(file) == lastWritten)
-        {
-            throw new DatabaseException(Message.Of(
-                "database-stop-unclean", "the server did not stop cleanly, so the keeper checks its data again before the copy"));
-        }
-
-        return order.AfterStop(GtidText.ParseMariaDb(Database.User.ReadFile(file).Replace('\n', ',')));
     }
 
     public override void FinishRebuild(string source, CancellationToken cancellation)
@@ -83,7 +69,11 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
         _recovery = OwnThread.Run(Recover);
     }
 
-    protected override bool HasCommittedSinceStart() => Session.Row("SHOW GLOBAL STATUS LIKE 'Binlog_commits'").Number("Value") > 0;
+    protected override bool HasCommittedSinceStart()
+    {
+        _hadNoCommit = Session.Row("SHOW GLOBAL STATUS LIKE 'Binlog_commits'").Number("Value") == 0;
+        return !_hadNoCommit;
+    }
 
     protected override void ForgetSource()
     {
@@ -96,6 +86,14 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
         // Before its adoption, the server may have replicated without logging that. Only its binary log remembers the last
         // transaction of each origin, so those changes would drop out of its position.
         var applied = Dialect.Applied(Session, isPrimary: false);
+
+        // A write since the keeper's last look may have the number of a real commit. A later one stops the applier.
+        if (_hadNoCommit && HasCommittedSinceStart())
+        {
+            throw new DatabaseException(Message.Of("database-written-meanwhile", "a client has just written on this standby"));
+        }
+
+        _hadNoCommit = false;
         var logged = GtidText.ParseMariaDb(Session.Row("SELECT @@gtid_binlog_state AS ids")["ids"]);
         if (!logged.Contains(applied)) RestartBinaryLog(applied);
 

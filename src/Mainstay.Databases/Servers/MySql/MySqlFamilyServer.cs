@@ -124,6 +124,9 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         return position.Contains(own) ? CopyRelation.Contained : CopyRelation.HasSurplus;
     });
 
+    public override KeeperStep.Rebuild StopFor(KeeperStep.Rebuild order, TimeSpan patience) =>
+        LocalWriteProof.Stop(Database, Dialect, order, patience);
+
     /// <summary>All that is in the relay log; null while that is unknown.</summary>
     protected abstract LogPosition? Retrieved(ReplicaStatus status);
 
@@ -208,7 +211,13 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         var status = Dialect.StatusOf(Session);
         var applied = Dialect.Applied(Session, isPrimary: false);
         var facts = new ServerFacts(ServerState.ReadOnly) { Applied = applied, Received = applied };
-        if (status is null) return facts with { HasCommittedSinceStart = HasCommittedSinceStart() };
+        facts = facts with { CanHideWrites = true, CanReuseNumbers = Dialect.IsMariaDb };
+        if (status is null)
+        {
+            var isUnwritten = LocalWriteProof.Holds(Session, Dialect);
+            return facts with { HasCommittedSinceStart = HasCommittedSinceStart(), IsUnwrittenSinceStart = isUnwritten };
+        }
+
         var acknowledges = status.User == DatabaseNames.Standby(Peers.Own)
             && Session.Row($"SELECT @@rpl_semi_sync_{Dialect.Replica}_enabled AND @@sync_relay_log = 1 AS sound").IsOn("sound");
         facts = facts with

@@ -13,8 +13,9 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
     protected override string ReadOnlyVariable => "super_read_only";
 
     /// <summary>Only a running server can receive a clone. An empty one does that, so that the old data stays untouched.</summary>
-    public override void Fetch(string source, string folder, CancellationToken cancellation)
+    public override void Fetch(string source, DataFolders folders, CancellationToken cancellation)
     {
+        var folder = folders.Fresh;
         var work = Path.GetDirectoryName(folder)!;
         var socket = Path.Join(work, "socket");
         string[] helper =
@@ -22,6 +23,7 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
             Database.Server.Program, .. UsualArguments(Database.Server), $"--datadir={work}/helper", $"--socket={socket}",
             $"--pid-file={work}/pid", $"--relay-log={work}/relay", "--skip-log-error", "--skip-log-bin", "--skip-networking",
             "--loose-mysqlx=OFF", "--read-only=0", "--super-read-only=0", "--innodb-buffer-pool-size=32M",
+            $"--relay-log-index={work}/relay.index",
             "--loose-innodb-redo-log-capacity=8M", .. s_folderOptions.Select(option => $"--innodb-{option}={work}/helper"),
         ];
         ServerTool.Run(Database.User.Prepare([.. helper, "--initialize-insecure"]), cancellation: cancellation);

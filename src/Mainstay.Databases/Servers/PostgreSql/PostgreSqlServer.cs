@@ -72,9 +72,17 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
         return null;
     }
 
-    public override void Fetch(string source, string folder, CancellationToken cancellation) => RunTool(
-        "pg_basebackup", ["-D", folder, "-d", ForCopy(source), "-X", "stream", "-c", "fast", "--no-manifest", "--no-password"],
+    public override void Fetch(string source, DataFolders folders, CancellationToken cancellation) => RunTool(
+        "pg_basebackup",
+        [.. folders.BaseBackupPlaces(), "-d", ForCopy(source), "-X", "stream", "-c", "fast", "--no-manifest", "--no-password"],
         cancellation);
+
+    /// <summary>Only a promotion lets a client write, and that removes the signal file.</summary>
+    public override KeeperStep.Rebuild StopFor(KeeperStep.Rebuild order, TimeSpan patience)
+    {
+        Database.Process.Stop(patience);
+        return File.Exists(Database.InData("standby.signal")) ? order : order.AfterStop(final: null);
+    }
 
     public void PrepareRewind(string source, string logFolder, CancellationToken cancellation)
     {

@@ -1,0 +1,189 @@
+using System.Text.Json;
+using Mainstay.Agents.Processes;
+
+namespace Mainstay.Databases.Storage;
+
+/// <summary>Tells a keeper what has happened to its data before its own time, and keeps that knowledge on disk for the next one.</summary>
+internal sealed class DataHistory(LocalDatabase database)
+{
+    private const long RenewalPauseMs = 10_000;
+
+    private readonly DataSeal _seal = new(database);
+    private readonly PromotionLog _promotions = new(database);
+    private Task _renewal = Task.CompletedTask;
+    private (LogPosition Position, Runs Runs, long Time)? _renewed;
+    private ProcessIdentity? _trusted;
+    private (ProcessIdentity Server, List<string> Folders, RunMark? Run)? _files;
+    private volatile IReadOnlyList<string> _folders = [];
+    private volatile Runs? _runs;
+
+    private bool IsPostgreSql => database.Server.Engine == DatabaseEngine.PostgreSQL;
+
+    /// <summary>Adds the history to a view. It renews the seal in the background, so a slow disk delays no decision.</summary>
+    public KeeperView Complete(KeeperView view)
+    {
+        view = view with { FailedPromotions = _promotions.Last };
+        if (view.Copy != CopyState.Complete) return view;
+        var main = database.Process.Main;
+        if (main is null || main != _trusted)
+        {
+            // An administrator may be in the middle of some work on the files.
+            _trusted = null;
+            if (view.IsUnmanaged) return view;
+            if (Judge(view.Server) is var state and not CopyState.Complete) return view with { Copy = state };
+            _trusted = main;
+        }
+
+        var server = view.Server;
+        var runs = _runs ?? Runs.Unknown;
+        if (server.IsForeign) runs = runs with { MayHaveRunOutside = true };
+        else if (server.Source is not null) runs = Runs.Unknown;
+        else if (server.State == ServerState.Writable && view.IsPromoted) runs = Runs.AsPrimary;
+        _runs = runs;
+        if (main is { } running && server is { State: ServerState.ReadOnly or ServerState.Writable, IsForeign: false })
+        {
+            RenewIfDue(view, running, runs);
+        }
+
+        var isFull = server.IsDiskFull || (main is not null && _folders.Any(FolderFacts.IsFull));
+        return view with
+        {
+            StartsSinceRole = runs.Starts,
+            MayHaveRunOutside = runs.MayHaveRunOutside,
+            Server = server with { IsDiskFull = isFull },
+        };
+    }
+
+    /// <summary>Is called before each step is carried out.</summary>
+    public void Note(KeeperDecision decision)
+    {
+        _promotions.Note(decision);
+        switch (decision.Step)
+        {
+            case KeeperStep.Start: NoteStart(); break;
+            case KeeperStep.Promote: _runs = Runs.AsPrimary; break;
+            case KeeperStep.Rebuild:
+                _runs = Runs.Unknown;
+                _renewed = null;
+                break;
+        }
+    }
+
+    private static RunMark? MarkOf(string file) =>
+        File.Exists(file) ? new RunMark(file, ServerTool.Run(ServerTool.Prepare("stat", "-c", "%i %W", file)).Trim()) : null;
+
+    private CopyState Judge(ServerFacts server)
+    {
+        try
+        {
+            var seal = _seal.Read();
+            _runs ??= seal is null ? Runs.Unknown : new Runs(seal.StartsSinceRole, seal.MayHaveRunOutside);
+            if (seal is null) return CopyState.Complete;
+            if (!_seal.Fits(seal)) return CopyState.Replaced;
+            if (server.State != ServerState.Stopped || !HasPostgreSqlServedOutside()) return CopyState.Complete;
+
+            // The next start would remove the evidence.
+            database.Note.Write(database.Server, CopyStage.Diverged);
+            return CopyState.Diverged;
+        }
+        catch (Exception error) when (DatabaseException.IsExpected(error))
+        {
+            // A disk that fails says nothing about a restore, and the server will report it.
+            return CopyState.Complete;
+        }
+    }
+
+    /// <summary>A start by hand goes on with the same timeline, so no position tells its changes from those of the cluster.</summary>
+    private bool HasPostgreSqlServedOutside() => IsPostgreSql
+        && !File.Exists(database.InData("standby.signal"))
+        && FileStatus.FindLink(database.InData("postmaster.opts")) is { IsRegular: true, Size: > 0 }
+        && !File.ReadAllText(database.InData("postmaster.opts")).Contains(LocalDatabase.RunRoot, StringComparison.Ordinal);
+
+    private void NoteStart()
+    {
+        if (IsPostgreSql || _runs is not { Starts: { } starts } runs) return;
+        _runs = new Runs(starts + 1, MayHaveRunOutside: true);
+        try
+        {
+            var isSameRun = starts == 0 && _seal.Read()?.Run is { } mark && MarkOf(mark.File) == mark;
+            _runs = new Runs(starts + 1, runs.MayHaveRunOutside || !isSameRun);
+            _seal.Update(WithRuns);
+        }
+        catch (Exception error) when (DatabaseException.IsExpected(error))
+        {
+            // The server has to start anyway. It makes its temporary file anew, so the next keeper does not trust the old count.
+            new DatabaseJournal(database).Write($"The start of the server was not noted: {error.Message}");
+        }
+    }
+
+    private SealNote WithRuns(SealNote seal) =>
+        seal with { StartsSinceRole = _runs?.Starts, MayHaveRunOutside = _runs?.MayHaveRunOutside ?? true };
+
+    private void RenewIfDue(KeeperView view, ProcessIdentity server, Runs runs)
+    {
+        var isDue = _renewed is not var (position, earlier, time)
+            || earlier != runs
+            || (view.Now - time >= RenewalPauseMs && (_renewal.IsFaulted || !position.Contains(view.Server.Applied)));
+
+        // An election needs the processor and the disk more.
+        if (!isDue || !_renewal.IsCompleted || view.Record?.Candidate is not null) return;
+        _renewed = (view.Server.Applied, runs, view.Now);
+        _renewal = OwnThread.Run(() => Renew(server));
+    }
+
+    private void Renew(ProcessIdentity server)
+    {
+        // The settings of MariaDB and MySQL count for a whole run, but PostgreSQL can get a tablespace at any time.
+        if (IsPostgreSql || _files?.Server != server)
+        {
+            var files = IsPostgreSql ? null : new MySqlFiles(database);
+            var parts = files?.Parts() ?? DataParts.Of(database);
+            _files = (server, parts.ConvertAll(part => part.Folder), files is null ? null : MarkOf(files.TemporaryFile));
+        }
+
+        var (_, folders, run) = _files.Value;
+        _folders = folders;
+        _seal.Renew(seal => WithRuns(seal) with { Folders = folders, Run = run });
+    }
+
+    private sealed record Runs(int? Starts, bool MayHaveRunOutside)
+    {
+        public static Runs Unknown { get; } = new(Starts: null, MayHaveRunOutside: false);
+
+        public static Runs AsPrimary { get; } = new(Starts: 0, MayHaveRunOutside: false);
+    }
+
+    /// <summary>Keeps the failed promotions until the next boot. A stop of the resource removes the run folder, so they lie beside it.</summary>
+    private sealed class PromotionLog
+    {
+        private readonly string _path;
+
+        public PromotionLog(LocalDatabase database)
+        {
+            _path = Path.Join(LocalDatabase.RunRoot, $".{database.Name}.promotions");
+            Last = DatabaseJson.TryRead(File.Exists(_path) ? File.ReadAllText(_path) : null, LocalJson.Default.FailedPromotions);
+        }
+
+        public FailedPromotions? Last { get; private set; }
+
+        public void Note(KeeperDecision decision)
+        {
+            try
+            {
+                if (decision.Step is KeeperStep.Fail { Promotions: { } failed })
+                {
+                    File.WriteAllText(_path, JsonSerializer.Serialize(failed, LocalJson.Default.FailedPromotions));
+                }
+                else if (Last is not null && decision.Report.Phase is KeeperPhase.Primary or KeeperPhase.Following)
+                {
+                    Last = null;
+                    File.Delete(_path);
+                }
+            }
+            catch (IOException)
+            {
+                // Without room in /run, the next promotion merely has no pause.
+            }
+        }
+    }
+}
