@@ -82,6 +82,7 @@ stage() {
     stage_for_other_tools "$root"
     install -D -m 644 packaging/logrotate/corosync "$root/etc/logrotate.d/corosync"
     install -D -m 644 -t "$root/etc/needrestart/conf.d" packaging/needrestart/mainstay.conf
+    install -D -m 644 -t "$root/usr/lib/firewalld/services" packaging/firewalld/*.xml
     mkdir -p "$root/etc/corosync" "$root/var/log/corosync"
 }
 

@@ -16,6 +16,9 @@ public abstract record DatabaseHostRequest(string Database)
     /// <summary>The password of Mainstay's accounts; null before they exist.</summary>
     public string? Password { get; init; }
 
+    /// <summary>The other nodes of the database, whose ports an inspection tries; null to try none.</summary>
+    public IReadOnlyList<string>? Peers { get; init; }
+
     /// <summary>Leaves out the password.</summary>
     public sealed override string ToString() => $"{GetType().Name} {Database}";
 

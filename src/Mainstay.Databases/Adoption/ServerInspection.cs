@@ -28,6 +28,7 @@ internal static partial class ServerInspection
         var found = new SourceDescription(server, $"{version}", Identity: "", FolderFacts.DataBytes(data), Files: []);
         var source = adoption.Describe(found, ProcessTable.CommandLine(pid)[1..]);
         source = source with { Layout = DataParts.Measure(new LocalDatabase(request.Database, source.Server, password: "")) };
+        adoption.Obstacles.AddRange(PortInspection.Obstacles(source.Server, request.Peers));
         return new DatabaseHostAnswer(adoption.Obstacles, adoption.Warnings) { Source = source, UnsafeTables = adoption.UnsafeTables };
     }
 
@@ -46,6 +47,7 @@ internal static partial class ServerInspection
 
         var adoption = ServerAdoption.Of(database, request);
         CompareVersions(database, source, adoption);
+        adoption.Obstacles.AddRange(PortInspection.Obstacles(server, request.Peers));
         database.CheckSpareFolder();
         foreach (var tool in adoption.Tools) database.Tool(tool);
         var unknown = FolderFacts.Files(server.DataFolder).Any() ? StandbyContent.Data : StandbyContent.Nothing;

@@ -39,8 +39,11 @@ public sealed class DatabaseCreation(HostSession session, DatabaseRequest reques
         var members = state.Nodes.Where(node => node.Kind == NodeKind.Cluster).Select(node => node.Name).ToList();
         var standbys = (request.Nodes.Count > 0 ? request.Nodes : members).Except([request.Source], StringComparer.Ordinal).ToList();
         CheckCluster(cib, state, standbys);
-        var source = InspectSource(cib);
-        var answers = _hosts.Ask(standbys, _ => new DatabaseHostRequest.InspectStandby(request.Name, source));
+        var source = InspectSource(cib, standbys);
+        var answers = _hosts.Ask(standbys, node => new DatabaseHostRequest.InspectStandby(request.Name, source)
+        {
+            Peers = [request.Source, .. standbys.Where(other => other != node)],
+        });
         var byNode = standbys.Zip(answers).ToDictionary(StringComparer.Ordinal);
         CheckOwnTables(byNode, source.Server);
         RefuseRunningRecord(DatabaseJson.ReadRecord(_record.ReadCurrent().Value));
@@ -169,9 +172,10 @@ public sealed class DatabaseCreation(HostSession session, DatabaseRequest reques
         findings.StopIfAny();
     }
 
-    private SourceDescription InspectSource(XDocument cib)
+    private SourceDescription InspectSource(XDocument cib, List<string> standbys)
     {
-        var answer = _hosts.Ask(request.Source, new DatabaseHostRequest.InspectSource(request.Name, request.DataFolder));
+        var inspection = new DatabaseHostRequest.InspectSource(request.Name, request.DataFolder) { Peers = standbys };
+        var answer = _hosts.Ask(request.Source, inspection);
         var source = answer.Source! with { Server = answer.Source.Server with { SpareFolder = request.SpareFolder } };
         var others = EffectiveResource.Primitives(CibTree.FindSection(cib, "resources"));
         if (others.FirstOrDefault(other => Manages(other, source.Server)) is { } rival)

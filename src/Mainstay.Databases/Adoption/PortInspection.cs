@@ -1,0 +1,47 @@
+using System.Net.Sockets;
+using Mainstay.Databases.Servers;
+
+namespace Mainstay.Databases.Adoption;
+
+/// <summary>
+/// Finds out whether a firewall is in the way between this host and the other nodes of a database. Nothing has to listen there yet,
+/// because a host that refuses a connection has been reached.
+/// </summary>
+internal static class PortInspection
+{
+    private static readonly TimeSpan s_limit = TimeSpan.FromSeconds(5);
+
+    public static List<Message> Obstacles(ServerInstallation server, IReadOnlyList<string>? nodes)
+    {
+        if (nodes is not [_, ..]) return [];
+        var peers = new PeerDirectory();
+        peers.Update(own: "", [.. nodes.Select(node => new KeeperPeer(node, Report: null, IsDown: false))], now: 0);
+        int[] ports = server.Engine == DatabaseEngine.MariaDB
+            ? [server.Port, server.CopyPort ?? ServerInstallation.UsualCopyPort]
+            : [server.Port];
+        var tries = from node in nodes from port in ports select TryAsync(node, peers.AddressOf(node), port);
+        return [.. Task.WhenAll(tries).GetAwaiter().GetResult().OfType<Message>()];
+    }
+
+    public static async Task<Message?> TryAsync(string node, string address, int port)
+    {
+        try
+        {
+            using var limit = new CancellationTokenSource(s_limit);
+            using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+            await socket.ConnectAsync(address, port, limit.Token);
+            return null;
+        }
+        catch (SocketException refusal) when (refusal.SocketErrorCode == SocketError.ConnectionRefused)
+        {
+            return null;
+        }
+        catch (Exception error) when (error is SocketException or OperationCanceledException)
+        {
+            return Message.Of(
+                "database-port-blocked",
+                $"it cannot reach TCP port {port:port} of {node:node} ({address:address}): open that port between all nodes "
+                + $"(firewalld: 'firewall-cmd --add-port {port:port}/tcp', and again with --permanent)");
+        }
+    }
+}
