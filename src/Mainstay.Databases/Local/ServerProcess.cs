@@ -92,19 +92,9 @@ internal sealed class ServerProcess(LocalDatabase database)
     public void Launch(IEnumerable<string> arguments)
     {
         Kill();
-        var server = database.Server;
-        database.User.CreateFolder(
-            server.Engine == DatabaseEngine.PostgreSQL ? server.Socket : Path.GetDirectoryName(server.Socket)!, "755");
-        string[] logger = DatabaseJournal.IsAvailable ? ["systemd-cat", "-t", database.LogTag] : [];
-        var start = ServerTool.Prepare(
-        [
-            "setsid", "sh", "-c", """ulimit -n "$(ulimit -Hn)"; exec "$@" </dev/null >/dev/null 2>&1""", "sh",
-            .. logger, .. database.User.Prefix, "env", "-u", ServerUser.JobVariable, server.Program, .. arguments,
-        ]);
-        start.Environment[ServerUser.JobVariable] = database.Name;
-        start.WorkingDirectory = server.DataFolder;
+        var child = new Systemd.ServerLaunch(database).Start(arguments);
         _child?.Dispose();
-        _child = ProcessRunner.StartWithoutLimit(start);
+        _child = child;
         _child.Exited += (_, _) => Ended?.Invoke();
         _child.EnableRaisingEvents = true;
         _main = ProcessTable.Identify(_child.Id);

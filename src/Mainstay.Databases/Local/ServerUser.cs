@@ -18,6 +18,29 @@ internal sealed partial class ServerUser(string name, string database)
     /// <summary>The words that make a command run as this user.</summary>
     public string[] Prefix => ["setpriv", $"--reuid={Entry.Id}", $"--regid={Entry.Group}", "--init-groups", "--"];
 
+    /// <summary>The variables that systemd gives the services of this user.</summary>
+    public IEnumerable<(string Name, string Value)> Variables
+    {
+        get
+        {
+            const int HomeField = 5;
+            var home = ServerTool.Run(ServerTool.Prepare("getent", "passwd", $"{Entry.Id}")).Split(':')[HomeField];
+            return [("USER", name), ("LOGNAME", name), ("HOME", home)];
+        }
+    }
+
+    /// <summary>The same as <see cref="Prefix"/>, with what a unit adds. An empty group stands for the user's own.</summary>
+    public string[] PrefixWith(string group, IReadOnlyList<string> furtherGroups, IReadOnlyList<string> capabilities)
+    {
+        var main = group.Length > 0 ? GroupId(group) : Entry.Group;
+        var groups = furtherGroups.Count == 0
+            ? "--init-groups"
+            : $"--groups={string.Join(',', new SystemUserDirectory().GroupsOf(Entry).Union(furtherGroups.Select(GroupId)))}";
+        var list = string.Join(',', capabilities);
+        string[] kept = capabilities.Count > 0 ? [$"--inh-caps={list}", $"--ambient-caps={list}"] : [];
+        return ["setpriv", $"--reuid={Entry.Id}", $"--regid={main}", groups, .. kept, "--"];
+    }
+
     public bool Owns(string path) => FileStatus.Find(path)?.Owner == Entry.Id;
 
     /// <summary>Whether the user can write in a folder or above it, and could therefore make its path lead elsewhere.</summary>
@@ -55,6 +78,10 @@ internal sealed partial class ServerUser(string name, string database)
             ? Prepare("install", "-d", "-m", mode, path)
             : ServerTool.Prepare("install", "-d", "-m", mode, "-o", $"{Entry.Id}", "-g", $"{Entry.Group}", path));
     }
+
+    private static uint GroupId(string group) => uint.TryParse(group, out var id)
+        ? id
+        : SystemUserDirectory.FindGroup(group)?.Id ?? throw new IOException($"the group {group} does not exist");
 
     private bool CanWriteAlong(string? folder) =>
         folder is not null && ((FileStatus.Find(folder) is { } status && CanWrite(status)) || CanWriteAlong(Path.GetDirectoryName(folder)));
