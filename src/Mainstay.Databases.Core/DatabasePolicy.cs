@@ -22,4 +22,7 @@ public sealed record DatabasePolicy(ReplicationMode Mode, int MaxLagSeconds, boo
 {
     /// <summary>The settings of a resource without parameters.</summary>
     public static DatabasePolicy Default { get; } = new(ReplicationMode.Synchronous, 10, RebuildsAutomatically: true, HangSeconds: 30);
+
+    /// <summary>The TCP port on which the keeper tells load balancers the role of its server; null for none.</summary>
+    public int? CheckPort { get; init; }
 }

@@ -3,6 +3,7 @@ using System.Runtime.Versioning;
 using Mainstay.Databases.Adoption;
 using Mainstay.Databases.Agent;
 using Mainstay.Databases.Keeping;
+using Mainstay.Databases.Systemd;
 
 [assembly: DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
 [assembly: SupportedOSPlatform("linux")]
@@ -13,6 +14,8 @@ switch (args)
         return DatabaseAgent.Run(engine, action);
     case ["keeper", var type, var name] when Enum.TryParse<DatabaseEngine>(type, out var engine):
         return KeeperLoop.Run(engine, name);
+    case ["unit", "stop" or "reload", var name, var unit] when DatabaseNames.IsValid(name):
+        return UnitHook.Run(args[1], name, unit);
     case ["host"]:
         Console.WriteLine(DatabaseHost.Serve(Console.In.ReadToEnd()));
         return 0;

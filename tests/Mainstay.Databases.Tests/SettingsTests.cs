@@ -31,7 +31,7 @@ public sealed class SettingsTests
         var parameters = new DatabaseParameters(_ => "flase");
 
         Assert.Equal(DatabasePolicy.Default with { RebuildsAutomatically = false }, parameters.ReadPolicy());
-        Assert.Equal(4, parameters.Problems.Count);
+        Assert.Equal(5, parameters.Problems.Count);
         Assert.Contains(parameters.Problems, problem => problem.Text == "auto_rebuild must be true or false, not 'flase'");
     }
 

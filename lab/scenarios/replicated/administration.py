@@ -87,7 +87,7 @@ def meddling(cluster: DatabaseCluster) -> None:
         cluster.lab.until(standby, "sql <<<'SELECT @@read_only' | grep 1", limit=30)
     cluster.await_whole()
     cluster.run(f"mainstay node standby {cluster.names[standby]} --wait")
-    cluster.lab.run_on(hosts, f"systemctl restart {cluster.server.unit}")
+    cluster.lab.run_on(hosts, f"systemctl restart {cluster.server.unit} || true")
     expect(not cluster.runs_server(standby), "the unit runs a server")
     cluster.run(f"mainstay node unstandby {cluster.names[standby]}")
     expect(cluster.await_whole() == hosts, "the primary has moved")

@@ -87,7 +87,10 @@ public sealed class DatabaseParameters(Func<string, string?> valueOf)
             mode,
             Number("max_lag", DaySeconds, least: 3) ?? usual.MaxLagSeconds,
             Switch("auto_rebuild") ?? Text("auto_rebuild") is null,
-            Number("hang_timeout", DaySeconds, least: 5) ?? usual.HangSeconds);
+            Number("hang_timeout", DaySeconds, least: 5) ?? usual.HangSeconds)
+        {
+            CheckPort = Number("check_port", ushort.MaxValue),
+        };
     }
 
     private static string Escape(string word) =>

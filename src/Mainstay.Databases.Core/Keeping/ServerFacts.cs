@@ -83,6 +83,9 @@ public sealed record ServerFacts(ServerState State)
     /// <summary>Whether it runs without the keeper's settings.</summary>
     public bool IsForeign { get; init; }
 
+    /// <summary>Whether it has ended with an orderly shutdown since the last observation.</summary>
+    public bool WasShutDown { get; init; }
+
     /// <summary>Whether the disk of its data is full.</summary>
     public bool IsDiskFull { get; init; }
 

@@ -71,7 +71,7 @@ internal sealed class ServerSupervision
     {
         if (view.Now - _lastCrash > CrashMemoryMs) Crashes = 0;
         var runs = view.Server.State != ServerState.Stopped;
-        if (_shouldRun && !runs && !view.IsUnmanaged)
+        if (_shouldRun && !runs && !view.IsUnmanaged && !view.Server.WasShutDown)
         {
             Crashes++;
             _lastCrash = view.Now;

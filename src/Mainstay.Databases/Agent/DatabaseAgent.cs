@@ -93,6 +93,7 @@ internal sealed class DatabaseAgent
         DataSeal.RenewAfterStop(_database);
         new KeeperLink(_database.Name).Withdraw();
         if (Directory.Exists(_files.Folder)) Directory.Delete(_database.InRun(""), recursive: true);
+        new Systemd.UnitListeners(_database).Remove();
         return OcfExitCode.Success;
     }
 
@@ -116,6 +117,8 @@ internal sealed class DatabaseAgent
             new KeeperLink(_database.Name).Withdraw();
             return OcfExitCode.NotRunning;
         }
+
+        _keeper.RenewsProgram = true;
 
         // A manager that has just restarted needs the score before this result, or it would demote the primary.
         var answer = _keeper.Await(_timeout / 2, answer => answer.IsPublished);

@@ -37,7 +37,7 @@ internal static class DatabaseAgentMetadata
         yield return Parameter("program", "The server's program", Required);
         yield return Parameter("data", "The folder of the data", Required);
         yield return Parameter("socket", isPostgreSql ? "The folder of the Unix socket" : "The Unix socket", Required);
-        yield return Parameter("password", "The password of Mainstay's own accounts in the database", Required);
+        yield return Parameter("password", "The password of Mainstay's own accounts in the database", Required + Reloadable);
         yield return Parameter("config", "The server's main configuration file", isPostgreSql ? Required : "");
         yield return Parameter("user", "The user that the server runs as", usual: isPostgreSql ? "postgres" : "mysql");
         yield return Parameter("port", "The server's TCP port", usual: isPostgreSql ? 5432 : 3306);
@@ -51,6 +51,7 @@ internal static class DatabaseAgentMetadata
         yield return Parameter("max_lag", "The seconds of lag up to which a standby has caught up", Reloadable, usual.MaxLagSeconds);
         yield return Parameter("auto_rebuild", "Whether a standby may rewind or replace its data by itself", Reloadable, usual: true);
         yield return Parameter("hang_timeout", "The seconds after which a silent server is killed", Reloadable, usual.HangSeconds);
+        yield return Parameter("check_port", "The TCP port of the HTTP check for load balancers; the default is none", Reloadable);
         if (isPostgreSql) yield break;
         yield return Parameter("binary_log", "The path of the binary log without its number");
         yield return Parameter("events", "Whether the primary runs the event scheduler", usual: false);

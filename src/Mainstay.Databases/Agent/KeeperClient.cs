@@ -11,7 +11,12 @@ internal sealed class KeeperClient(LocalDatabase database, KeeperFiles files, Da
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(15);
     private static readonly TimeSpan s_restartPause = TimeSpan.FromSeconds(2);
 
+    private readonly KeeperOrigin _origin = KeeperOrigin.OfThisProcess(database.Password);
     private long? _lastStart;
+    private bool _hasReplaced;
+
+    /// <summary>Whether a keeper of another program is replaced. That can wait for a monitor, so it delays no change of the role.</summary>
+    public bool RenewsProgram { get; set; }
 
     private string[] Arguments => ["keeper", $"{database.Server.Engine}", database.Name];
 
@@ -28,7 +33,8 @@ internal sealed class KeeperClient(LocalDatabase database, KeeperFiles files, Da
             var answer = Ask(limit - Stopwatch.GetElapsedTime(begun));
             last = answer ?? last;
             if (File.Exists(files.Failed)) return true;
-            if (answer is not null) return isEnough(answer);
+            if (answer is not null && startsKeeper && IsOutdated(answer)) Replace();
+            else if (answer is not null) return isEnough(answer);
             if (startsKeeper) StartIfMissing();
             return !startsKeeper;
         }
@@ -47,6 +53,16 @@ internal sealed class KeeperClient(LocalDatabase database, KeeperFiles files, Da
             // A killed job that still flushes a large copy serves no client, and a failed stop would get the node fenced.
             new DatabaseJournal(database).Write($"A job is left behind: {error.Reason}");
         }
+    }
+
+    private bool IsOutdated(KeeperAnswer answer) =>
+        !_hasReplaced && (_origin.HasNewPasswordFor(answer) || (RenewsProgram && _origin.HasNewProgramFor(answer)));
+
+    private void Replace()
+    {
+        _hasReplaced = true;
+        new DatabaseJournal(database).Write("A new keeper takes over, because the program or the password has changed.");
+        Kill();
     }
 
     private bool IsKeeper(int pid) =>

@@ -1,11 +1,15 @@
 using System.Collections.Concurrent;
 using System.Net.Sockets;
+using System.Text;
 using System.Text.Json;
 
 namespace Mainstay.Databases.Keeping;
 
 /// <summary>The keeper's end of the socket on which the agent asks.</summary>
-internal sealed class AgentQuestions(KeeperFiles files, Action asked)
+/// <param name="files">Has the socket.</param>
+/// <param name="asked">Wakes the keeper's thread.</param>
+/// <param name="reload">Reloads the server beside that thread, and returns the reason for a failure.</param>
+internal sealed class AgentQuestions(KeeperFiles files, Action asked, Func<Message?> reload)
 {
     private readonly ConcurrentQueue<(Socket Socket, DatabasePolicy Policy)> _arrived = new();
     private readonly List<Socket> _taken = [];
@@ -47,7 +51,14 @@ internal sealed class AgentQuestions(KeeperFiles files, Action asked)
     private async Task ReadAsync(Socket socket)
     {
         using var reader = new StreamReader(new NetworkStream(socket));
-        if (DatabaseJson.TryRead(await reader.ReadLineAsync(), LocalJson.Default.DatabasePolicy) is not { } policy)
+        var line = await reader.ReadLineAsync();
+        if (line == KeeperFiles.ReloadRequest)
+        {
+            var failure = await OwnThread.Run(reload);
+            socket.Send(Encoding.UTF8.GetBytes($"{failure?.Text.ReplaceLineEndings(" ")}\n"), SocketFlags.None, out _);
+        }
+
+        if (DatabaseJson.TryRead(line, LocalJson.Default.DatabasePolicy) is not { } policy)
         {
             socket.Dispose();
             return;

@@ -33,6 +33,9 @@ internal sealed class KeeperLink(string database)
     /// <summary>This node's name. It is empty until the manager has answered.</summary>
     public string Node { get; private set; } = "";
 
+    /// <summary>The text of the report that the cluster has from this node, or null.</summary>
+    public string? PublishedReport => _published?.GetValueOrDefault(_reportName);
+
     public void Invalidate() => _isStale = true;
 
     public async Task WatchAsync(Action changed)

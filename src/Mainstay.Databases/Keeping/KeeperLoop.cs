@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
+using Mainstay.Databases.Checks;
 using Mainstay.Databases.Servers;
+using Mainstay.Databases.Systemd;
 
 namespace Mainstay.Databases.Keeping;
 
@@ -25,6 +27,11 @@ internal sealed class KeeperLoop : IDisposable
     private readonly DataHistory _history;
     private readonly SurveyLoop _surveys;
     private readonly Keeper _keeper;
+    private readonly KeeperOrigin _origin;
+    private readonly KeeperSuccession _succession = new();
+    private readonly ShutdownWatch _shutdowns;
+    private readonly RoleCheck _check;
+    private readonly UnitListeners _listeners;
     private readonly ManualResetEventSlim _wake = new(initialState: false, spinCount: 0);
     private readonly ConcurrentQueue<Action> _results = new();
     private DatabasePolicy _policy;
@@ -32,6 +39,7 @@ internal sealed class KeeperLoop : IDisposable
     private CopyNote? _note;
     private string? _logged;
     private bool _wasOwnServerUp;
+    private long _observed;
     private long _lastCalm = Environment.TickCount64;
 
     private KeeperLoop(LocalDatabase database, KeeperFiles files, DatabasePolicy policy)
@@ -42,7 +50,11 @@ internal sealed class KeeperLoop : IDisposable
         _keeper = new Keeper(wasPromoted: File.Exists(files.Promoted));
         _journal = new DatabaseJournal(database);
         _cluster = new KeeperLink(database.Name);
-        _questions = new AgentQuestions(files, _wake.Set);
+        _questions = new AgentQuestions(files, _wake.Set, () => FailureOf(Reload));
+        _origin = KeeperOrigin.OfThisProcess(database.Password);
+        _shutdowns = new ShutdownWatch(database);
+        _check = new RoleCheck(files);
+        _listeners = new UnitListeners(database);
         _server = DatabaseServer.Of(database, _peers);
         _offer = new CopyOffer(database, _server);
         _history = new DataHistory(database);
@@ -76,6 +88,7 @@ internal sealed class KeeperLoop : IDisposable
     public void Dispose()
     {
         _database.Process.Ended = null;
+        _check.Dispose();
         _offer.Dispose();
         _surveys.Dispose();
         _server.Dispose();
@@ -94,8 +107,11 @@ internal sealed class KeeperLoop : IDisposable
             var view = _history.Complete(Look());
             var decision = _keeper.Decide(view);
             _history.Note(decision);
-            var report = decision.Report with
+            var server = view.Server.State == ServerState.Stopped ? null : _database.Process.Main;
+            var checkProblem = _check.Update(_policy.CheckPort, RoleFacts.Of(view, decision.Report, _observed), server);
+            var report = _succession.Continue(decision.Report, _cluster.PublishedReport, Now) with
             {
+                Problem = decision.Report.Problem ?? checkProblem,
                 Origins = _peers.Origins.Own,
                 Percent = _rebuild?.Percent,
                 Bytes = _offer.Update(view, decision.Report, _wake.Set),
@@ -111,7 +127,8 @@ internal sealed class KeeperLoop : IDisposable
             Log(report);
             var isPublished = _cluster.Publish(report, _keeper.ReadersScore);
             var hasActed = decision.Step is { } step && Try(step);
-            _questions.Answer(new KeeperAnswer(report, isPublished, _keeper.MayAcceptWrites));
+            _questions.Answer(new KeeperAnswer(report, isPublished, _keeper.MayAcceptWrites) { Origin = _origin });
+            if (!decision.IsUrgent && decision.Step is null) _listeners.Keep(Now);
             _wake.Wait(PauseAfter(decision, hasActed));
         }
     }
@@ -143,9 +160,11 @@ internal sealed class KeeperLoop : IDisposable
         _cluster.Refresh(Now);
         _peers.Update(_cluster.Node, _cluster.Peers, Now);
         var copy = ReadCopyState(isPromoted);
+        _observed = Now;
 
         // A rebuild has the server to itself.
         var server = _rebuild is null && copy != CopyState.Unprepared ? _server.Observe() : new ServerFacts(ServerState.Stopped);
+        server = _shutdowns.Judge(_succession.Judge(server));
         NoticeInterference(server);
         return new KeeperView(Now, _cluster.Node, _policy, _cluster.Record, _cluster.Peers, server)
         {
@@ -201,6 +220,7 @@ internal sealed class KeeperLoop : IDisposable
     {
         var failure = FailureOf(() => CarryOut(step));
         if (failure is not null) _journal.Write($"The step {step.GetType().Name} has failed: {failure}");
+        if (failure is null) _succession.NoteStep(step);
         _keeper.NoteStep(Now, step, failure);
         return failure is null;
     }
@@ -241,6 +261,12 @@ internal sealed class KeeperLoop : IDisposable
             case KeeperStep.CancelRebuild: _rebuild?.Cancel(); break;
             default: throw new InvalidOperationException($"no way to carry out {step.GetType().Name}");
         }
+    }
+
+    private void Reload()
+    {
+        using var surveyor = ServerSurveyor.Of(_database, _peers);
+        surveyor.Reload();
     }
 
     private void Write(DatabaseRecord record)

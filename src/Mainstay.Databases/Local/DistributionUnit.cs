@@ -7,6 +7,8 @@ internal sealed class DistributionUnit(string name)
 {
     private string DropIn => $"/etc/systemd/system/{name}.d/mainstay-database.conf";
 
+    public bool IsBlocked => File.Exists(DropIn);
+
     /// <summary>Returns null if the server has no unit, or the host has no systemd.</summary>
     public static DistributionUnit? Of(ServerInstallation server) =>
         server.Unit is { } unit && !unit.Contains('/', StringComparison.Ordinal) && Directory.Exists("/run/systemd/system")
@@ -30,8 +32,14 @@ internal sealed class DistributionUnit(string name)
             # Mainstay has taken this server over for the database {database}. The unit does not start while this file exists.
             [Unit]
             ConditionPathExists=!{DropIn}
+            Description=Blocked, because Mainstay runs this server: see 'mainstay database status {database}'
+
+            # systemd passes a reload on to Mainstay only from a unit that has a command for it.
+            [Service]
+            ExecReload=/bin/true
 
             """;
+        if (IsBlocked && File.ReadAllText(DropIn) == text && IsLoaded()) return;
         const UnixFileMode Readable = FileWriteOptions.OwnerOnly | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
         DurableFile.CreateDirectory(Path.GetDirectoryName(DropIn)!);
         DurableFile.Write(DropIn, Encoding.UTF8.GetBytes(text), Readable);
@@ -54,6 +62,8 @@ internal sealed class DistributionUnit(string name)
     }
 
     private static string Control(params string[] words) => ServerTool.Run(ServerTool.Prepare(["systemctl", .. words]));
+
+    private bool IsLoaded() => Control("show", "--value", "-p", "NeedDaemonReload", "--", name).Trim() == "no";
 
     private bool IsInactive() => Control("show", "--value", "-p", "ActiveState", "--", name).Trim() is "inactive" or "failed";
 }

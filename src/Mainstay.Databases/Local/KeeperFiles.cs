@@ -8,6 +8,9 @@ namespace Mainstay.Databases.Local;
 /// </summary>
 internal sealed class KeeperFiles(string database)
 {
+    /// <summary>The line that asks the keeper to reload its server. The answer is an empty line, or the reason for a failure.</summary>
+    public const string ReloadRequest = "reload";
+
     public string Folder { get; } = Path.Join(LocalDatabase.RunRoot, database, "keeper");
 
     /// <summary>Exists from the start of the resource to its stop.</summary>
@@ -30,4 +33,8 @@ internal sealed class KeeperFiles(string database)
 /// <param name="Report">Its report.</param>
 /// <param name="IsPublished">Whether the cluster has that report.</param>
 /// <param name="MayAcceptWrites">Whether its server still has to be demoted.</param>
-internal sealed record KeeperAnswer(KeeperReport Report, bool IsPublished, bool MayAcceptWrites);
+internal sealed record KeeperAnswer(KeeperReport Report, bool IsPublished, bool MayAcceptWrites)
+{
+    /// <summary>What the keeper was started with; null for a keeper of 0.4.0.</summary>
+    public KeeperOrigin? Origin { get; init; }
+}
