@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from labkit import Lab, evidence, excuses, scenario
 from labkit.excuses import Excuse
-from scenarios.replicated import administration, failures, rebuilds, replicas, restores
+from scenarios.replicated import administration, failures, mysql_family, rebuilds, replicas, restores
 from scenarios.replicated.cluster import SERVERS, DatabaseCluster
 
 Case = Callable[[DatabaseCluster], None]
@@ -46,11 +46,17 @@ LAYOUTS = {
         restores.restored_primary_starts_alone, restores.restored_primary_is_cut_off, restores.restored_former_primary,
         restores.only_copy_is_missing, rebuilds.failing_rewind, rebuilds.without_auto_rebuild,
     ], before_creation=replicas.replicate_by_hand),
+    "hardened-mysql": Layout({"n1": "n1", "n2": "n2"}, [
+        mysql_family.nothing_to_report, mysql_family.flush_on_standby, mysql_family.filters, mysql_family.weakened_settings,
+        mysql_family.persisted_settings, mysql_family.events, mysql_family.full_server, mysql_family.verified_tls,
+        mysql_family.changed_settings,
+    ], before_creation=mysql_family.harden),
 }
 
 ONLY_SERVER: dict[Case, str] = {
     rebuilds.write_before_rebuild: "mariadb", rebuilds.write_and_crash_before_rebuild: "mariadb",
     rebuilds.write_at_start: "mariadb", rebuilds.write_on_former_primary: "mysql",
+    mysql_family.persisted_settings: "mysql",
 }
 
 

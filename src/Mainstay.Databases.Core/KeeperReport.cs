@@ -72,6 +72,9 @@ public sealed record KeeperReport(KeeperPhase Phase)
     /// <summary>The addresses from which the node reaches the others, beside that of its first link; null from keepers of 0.4.0.</summary>
     public IReadOnlyList<string>? Origins { get; init; }
 
+    /// <summary>The events of a primary of MariaDB or MySQL; null from keepers of 0.4.0.</summary>
+    public EventSchedule? Events { get; init; }
+
     /// <summary>Whether the server could take part in an election.</summary>
     public bool CanVote() => Phase is KeeperPhase.Waiting or KeeperPhase.Following or KeeperPhase.Promoting;
 
@@ -88,6 +91,11 @@ public sealed record CopyVote(long Generation, LogPosition Position, bool IsAppl
     /// <summary>Whether the keeper of the recorded primary has watched the data since it was served, which rules out a restore.</summary>
     public bool IsWatched { get; init; }
 }
+
+/// <summary>What the next primary has to know about scheduled events, because replication does not carry it.</summary>
+/// <param name="Runs">Whether the scheduler runs; null if that is as configured.</param>
+/// <param name="Disabled">Short digests of the names of the disabled events; null if they are unknown or too many.</param>
+public sealed record EventSchedule(bool? Runs, IReadOnlyList<string>? Disabled);
 
 /// <summary>The age of the oldest change that a standby has not applied, rounded down.</summary>
 public sealed record StandbyLag(string Node, int Seconds, bool HasCaughtUp);

@@ -23,6 +23,9 @@ public enum ConcernKind
 
     /// <summary>An automatic copy has kept old data, which takes room until an administrator removes it. It hinders no failover.</summary>
     KeptData,
+
+    /// <summary>An account can write on a standby, which holds that copy.</summary>
+    Access,
 }
 
 /// <summary>Something that an administrator should know about one server.</summary>

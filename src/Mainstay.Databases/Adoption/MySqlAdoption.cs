@@ -7,11 +7,8 @@ namespace Mainstay.Databases.Adoption;
 /// <summary>Works on MariaDB or MySQL as its administrator, through the Unix socket.</summary>
 internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) : ServerAdoption
 {
-    private const string Keeper = $"'{DatabaseNames.KeeperAccount}'@'localhost'";
-    private const string Replica = $"'{DatabaseNames.ReplicaAccount}'@'%'";
     private const int SlowSeconds = 45;
 
-    private static readonly string[] s_usualFiles = ["/etc/my.cnf", "/etc/mysql/my.cnf"];
     private static readonly string[] s_loginFiles = ["/root/.my.cnf", "/etc/mysql/debian.cnf"];
 
     private readonly MySqlDialect _dialect = new(database);
@@ -36,30 +33,33 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
     public override SourceDescription Describe(SourceDescription found, string[] arguments)
     {
         using var session = LogIn();
-        var variables = session.Rows("SHOW GLOBAL VARIABLES")
-            .ToDictionary(row => row["Variable_name"], row => row["Value"], StringComparer.Ordinal);
+        var variables = ServerVariables.Read(session, _dialect);
         CheckReplication(session, variables);
         CheckContent(session);
         var hasLog = variables["log_bin"] == "ON";
         var server = found.Server with
         {
             Port = variables["port"] == "0" ? 3306 : int.Parse(variables["port"]),
-            Configuration = ValueOf(arguments, "--defaults-file"),
+            Configuration = ServerOptions.ValueOf(arguments, "--defaults-file"),
             Options = [.. arguments.Where(word => !IsKeepersOption(word))],
             BinaryLog = hasLog ? variables["log_bin_basename"] : null,
             LogMegabytes = hasLog ? null : LogMegabytesFor(found),
             RunsEvents = variables["event_scheduler"] == "ON",
         };
-        Obstacles.AddRange(LayoutCheck.OfMySql(new LocalDatabase(database.Name, server, password: ""), variables));
-        string?[] roots = server.Configuration is { } only ? [only] : [.. s_usualFiles, ValueOf(arguments, "--defaults-extra-file")];
+        Obstacles.AddRange(LayoutCheck.OfMySql(new LocalDatabase(database.Name, server, password: ""), variables.Values));
+        Obstacles.AddRange(MySqlHostNeeds.OfSource(database, ServerOptions.Read(server, variables["version"])));
+        var files = ServerOptions.Roots(server).SelectMany(file => MySqlOptionFiles.WithIncluded(file));
         return found with
         {
             Server = server,
             Identity = _dialect.Applied(session, isPrimary: true).ToString(),
             Files = new SettingsFiles(database)
-                .ReadOutsideData(roots.OfType<string>().SelectMany(file => MySqlOptionFiles.WithIncluded(file))),
+                .ReadOutsideData([.. files, .. MySqlHostNeeds.KeyringSettings(server, variables["plugin_dir"])]),
         };
     }
+
+    public override IEnumerable<Message> LacksFor(SourceDescription source) =>
+        MySqlHostNeeds.OfStandby(source).Append(MySqlHostNeeds.AppArmorRule(database)).OfType<Message>();
 
     public override StandbyContent ContentFor(SourceDescription source)
     {
@@ -71,7 +71,7 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
         using var session = LogIn();
         var own = _dialect.Applied(session, isPrimary: false);
         var wanted = LogPosition.Parse(source.Identity);
-        var isReplica = _dialect.StatusOf(session) is { IsConnected: true, HasApplier: true } && !HasFilters(session)
+        var isReplica = _dialect.StatusOf(session) is { IsConnected: true, HasApplier: true, Filter: null } && !HasFilters(session)
             && own.Count > 0 && own.KnowsOriginsOf(wanted) && wanted.KnowsOriginsOf(own);
         return isReplica ? StandbyContent.Replica : StandbyContent.Data;
     }
@@ -80,40 +80,38 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
     public override void CreateAccounts()
     {
         using var session = LogIn();
-        session.Run("SET sql_log_bin = 1");
-        foreach (var account in new[] { Keeper, Replica })
+        var identified = _dialect.NewHash().Definition(_dialect);
+        var rows = MySqlAccounts.Read(session, _dialect);
+        List<string> statements = [.. rows.Select(row => $"ALTER USER IF EXISTS {row.Name} {identified}")];
+
+        // A keeper replaces the account for any host by one for each node.
+        (string, string)[] first = [(DatabaseNames.KeeperAccount, "localhost"), (DatabaseNames.ReplicaAccount, MySqlAccounts.AnyHost)];
+        foreach (var (user, host) in first)
         {
-            session.Run(
-                $"CREATE USER IF NOT EXISTS {account} {_dialect.Identified}; ALTER USER {account} {_dialect.Identified}", SlowSeconds);
+            statements.Add($"CREATE USER IF NOT EXISTS {MySqlAccounts.NameOf(user, host)} {identified}");
+            statements.Add(MySqlAccounts.Grant(_dialect, user, host));
         }
 
-        var monitoring = _dialect.IsMariaDb ? "SLAVE MONITOR" : "REPLICATION CLIENT, BACKUP_ADMIN";
-        session.Run(
-            $"GRANT ALL ON *.* TO {Keeper} WITH GRANT OPTION; GRANT REPLICATION SLAVE, {monitoring} ON *.* TO {Replica}", SlowSeconds);
-
-        // The accounts of an earlier adoption have another password.
-        foreach (var account in StandbyAccounts(session)) session.Run($"DROP USER IF EXISTS {account}", SlowSeconds);
+        foreach (var statement in statements)
+        {
+            MySqlAccounts.RunWithHash(session, _dialect, $"SET sql_log_bin = 1; {statement}", SlowSeconds);
+        }
     }
 
     public override void DropAccounts()
     {
         using var session = LogIn();
-        session.Run($"DROP USER IF EXISTS {string.Join(", ", [.. StandbyAccounts(session), Replica, Keeper])}", SlowSeconds);
+        var names = MySqlAccounts.Read(session, _dialect).OrderBy(row => row.User == DatabaseNames.KeeperAccount).Select(row => row.Name);
+        if (string.Join(", ", names) is { Length: > 0 } list) session.Run($"DROP USER IF EXISTS {list}", SlowSeconds);
     }
 
     public override List<string> PreparePlainStart()
     {
         var server = database.Server;
+        ScheduledEvents.Forget(database.Name);
         string[] places = [$"--datadir={server.DataFolder}", $"--port={server.Port}", $"--socket={server.Socket}"];
         return [.. MySqlFamilyServer.UsualArguments(server), .. places];
     }
-
-    private static List<string> StandbyAccounts(SqlSession session) =>
-        session.Rows($"SELECT User FROM mysql.user WHERE Host = '%' AND INSTR(User, '{DatabaseNames.StandbyPrefix}') = 1")
-            .ConvertAll(row => MySqlDialect.Quote(row["User"]));
-
-    private static string? ValueOf(string[] arguments, string option) =>
-        arguments.FirstOrDefault(word => word.StartsWith($"{option}=", StringComparison.Ordinal))?[(option.Length + 1)..];
 
     private static bool IsKeepersOption(string word) => word is "-D" or "--daemonize"
         || (word.Split('=') is [var name, _, ..] && name is "--defaults-file" or "--datadir" or "--port" or "--socket" or "--daemonize");
@@ -122,61 +120,39 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
         ? "SHOW GLOBAL VARIABLES WHERE Variable_name RLIKE '^replicate_.*(db|table)$' AND Value <> ''"
         : "SELECT 1 FROM performance_schema.replication_applier_global_filters").Count > 0;
 
-    private void CheckReplication(SqlSession session, Dictionary<string, string> variables)
+    private void CheckReplication(SqlSession session, ServerVariables variables)
     {
-        var sources = session.Rows(_dialect.IsMariaDb ? "SHOW ALL REPLICAS STATUS" : "SHOW REPLICA STATUS");
-        if (variables["read_only"] != "OFF" || sources.Count > 0) Obstacles.Add(IsStandby());
-        if (variables.GetValueOrDefault("wsrep_on") == "ON") Obstacles.Add(ServerInspection.OtherManager("Galera"));
-        if (variables.GetValueOrDefault("group_replication_group_name") is { Length: > 0 })
-        {
-            Obstacles.Add(ServerInspection.OtherManager("Group Replication"));
-        }
-
-        var isOld = _dialect.IsMariaDb || variables["version"].StartsWith("8.0.", StringComparison.Ordinal);
-        var log = session.Rows(isOld ? "SHOW MASTER STATUS" : "SHOW BINARY LOG STATUS");
-        if (HasFilters(session) || log.Exists(row => row["Binlog_Do_DB"].Length + row["Binlog_Ignore_DB"].Length > 0))
+        if (!variables.IsPrimary || ServerChecks.Sources(session, _dialect).Count > 0) Obstacles.Add(IsStandby());
+        Obstacles.AddRange(ServerChecks.OtherManagers(variables));
+        if (HasFilters(session) || ServerChecks.FiltersLog(session, _dialect))
         {
             Obstacles.Add(Message.Of("database-filters", "the server has replication filters, so its copies would differ: remove them"));
         }
 
         if (_dialect.IsMariaDb) return;
-        if (variables.ContainsKey("rpl_semi_sync_master_enabled") || variables.ContainsKey("rpl_semi_sync_slave_enabled"))
+        if (variables.Values.ContainsKey("rpl_semi_sync_master_enabled") || variables.Values.ContainsKey("rpl_semi_sync_slave_enabled"))
         {
             Obstacles.Add(Message.Of(
                 "database-old-plugins", "the server has the plug-in rpl_semi_sync_master or rpl_semi_sync_slave: uninstall it"));
         }
 
-        // A persisted value overrides the command line.
-        var persisted = session.Rows("""
-            SELECT VARIABLE_NAME AS name FROM performance_schema.persisted_variables
-            WHERE VARIABLE_NAME RLIKE 'read_only|^server_id|gtid_|semi_sync|^sync_|^relay_log|_start$|binlog_format|at_trx_commit|event_sch'
-            """);
-        Obstacles.AddRange(persisted.Select(row =>
-            Message.Of("database-persisted", $"Mainstay has to set {row["name"]:name}: remove its persisted value with RESET PERSIST")));
+        Obstacles.AddRange(PersistedVariables.Conflicts(variables, _dialect).Select(name => ServerChecks.Persisted([name])));
     }
 
     private void CheckContent(SqlSession session)
     {
-        var tables = session.Rows(
-            """
-            SELECT CONCAT(TABLE_SCHEMA, '.', TABLE_NAME, ' (', ENGINE, ')') AS name FROM information_schema.TABLES
-            WHERE ENGINE <> 'InnoDB' AND TABLE_SCHEMA NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema')
-            """,
-            SlowSeconds);
-        UnsafeTables.AddRange(tables.Select(row => row["name"]));
-        if (session.Rows("SELECT 1 FROM information_schema.EVENTS LIMIT 1").Count > 0)
-        {
-            Warnings.Add(Message.Of(
-                "database-events", "an event that you create or alter later is disabled on the standbys, also after a failover"));
-        }
+        var tables = UnsafeTableScan.Ask(session);
+        UnsafeTables.AddRange(tables.Select(table => $"{table}"));
+        if (ServerChecks.UnboundAccounts(session, _dialect) is { } accounts) Warnings.Add(accounts);
 
-        var unbound = session.Rows("""
-            SELECT DISTINCT GRANTEE AS name FROM information_schema.USER_PRIVILEGES
-            WHERE PRIVILEGE_TYPE = 'READ_ONLY ADMIN' AND GRANTEE NOT LIKE '%@''localhost'''
-            """);
-        if (unbound.Count == 0) return;
-        var names = Message.Join(ListStyle.And, unbound.Select(row => row["name"]));
-        Warnings.Add(Message.Of("database-unbound-accounts", $"{names:names} can write on a standby: revoke READ_ONLY ADMIN"));
+        // A standby would lack these rows from the start, and would stop at the first change of one.
+        var uncopied = tables.FindAll(table => !_dialect.IsMariaDb && table.Engine is "MyISAM" or "ARCHIVE" or "CSV" && HasRows(table));
+        if (uncopied.Count == 0) return;
+        var names = ServerChecks.Some(uncopied.ConvertAll(table => $"{table}"));
+        Obstacles.Add(Message.Of("mysql-rows-not-copied", $"MySQL cannot copy the rows of {names:tables}: convert them to InnoDB"));
+
+        bool HasRows(UnsafeTable table) =>
+            session.Rows($"SELECT 1 FROM {MySqlDialect.Identifier(table.Schema)}.{MySqlDialect.Identifier(table.Name)} LIMIT 1").Count > 0;
     }
 
     private SqlSession LogIn()

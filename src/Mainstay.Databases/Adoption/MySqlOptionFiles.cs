@@ -1,3 +1,5 @@
+using Mainstay.Databases.Servers.MySql;
+
 namespace Mainstay.Databases.Adoption;
 
 /// <summary>Reads the option files of MySQL and MariaDB.</summary>
@@ -9,12 +11,7 @@ internal static class MySqlOptionFiles
     public static IEnumerable<string> WithIncluded(string file, int depth = 0)
     {
         if (depth > DepthMax || !File.Exists(file)) return [];
-        var included = File.ReadAllLines(file).SelectMany(line => line.Trim().Split((char[]?)null, 2, StringSplitOptions.TrimEntries) switch
-        {
-            ["!include", var path] => [path],
-            ["!includedir", var folder] when Directory.Exists(folder) => Directory.GetFiles(folder, "*.cnf"),
-            _ => [],
-        });
+        var included = File.ReadAllLines(file).SelectMany(ServerOptions.IncludedBy);
         return [file, .. included.Order(StringComparer.Ordinal).SelectMany(path => WithIncluded(path, depth + 1))];
     }
 
@@ -27,19 +24,10 @@ internal static class MySqlOptionFiles
         {
             if (line.StartsWith('[')) isClient = line.ToLowerInvariant() is "[client]" or "[mysql]" or "[client-mariadb]";
             if (!isClient || line.Split('=', 2, StringSplitOptions.TrimEntries) is not [var name, var text]) continue;
-            if (name == "user") user = ValueOf(text);
-            if (name == "password") password = ValueOf(text);
+            if (name == "user") user = ServerOption.Unquote(text);
+            if (name == "password") password = ServerOption.Unquote(text);
         }
 
         return (user, password);
-    }
-
-    private static string ValueOf(string text)
-    {
-        var isQuoted = text is ['"' or '\'', ..] && text.LastIndexOf(text[0]) > 0;
-        var value = isQuoted ? text[1..text.LastIndexOf(text[0])] : text.Split('#')[0].TrimEnd();
-        var parts = value.Split(@"\\")
-            .Select(part => part.Replace("\\\"", "\"", StringComparison.Ordinal).Replace(@"\'", "'", StringComparison.Ordinal));
-        return string.Join('\\', parts);
     }
 }

@@ -24,6 +24,9 @@ internal abstract class ServerAdoption
     /// <summary>Looks into a data folder that has a database.</summary>
     public abstract StandbyContent ContentFor(SourceDescription source);
 
+    /// <summary>What a host lacks for the source's settings.</summary>
+    public virtual IEnumerable<Message> LacksFor(SourceDescription source) => [];
+
     public abstract void CreateAccounts();
 
     /// <summary>Lets Mainstay's accounts log in to a replica that gets them from its source.</summary>

@@ -49,6 +49,7 @@ internal static partial class ServerInspection
         CompareVersions(database, source, adoption);
         adoption.Obstacles.AddRange(PortInspection.Obstacles(server, request.Peers));
         database.CheckSpareFolder();
+        adoption.Obstacles.AddRange(adoption.LacksFor(source));
         foreach (var tool in adoption.Tools) database.Tool(tool);
         var unknown = FolderFacts.Files(server.DataFolder).Any() ? StandbyContent.Data : StandbyContent.Nothing;
         var content = database.HasData ? adoption.ContentFor(source) : unknown;

@@ -111,8 +111,9 @@ internal sealed class KeeperLoop : IDisposable
             var checkProblem = _check.Update(_policy.CheckPort, RoleFacts.Of(view, decision.Report, _observed), server);
             var report = _succession.Continue(decision.Report, _cluster.PublishedReport, Now) with
             {
-                Problem = decision.Report.Problem ?? checkProblem,
+                Problem = (decision.Report.Phase == KeeperPhase.Held ? _note?.Cause : null) ?? decision.Report.Problem ?? checkProblem,
                 Origins = _peers.Origins.Own,
+                Events = decision.Report.Phase == KeeperPhase.Primary ? _server.Events : null,
                 Percent = _rebuild?.Percent,
                 Bytes = _offer.Update(view, decision.Report, _wake.Set),
                 Layout = _offer.Layout,

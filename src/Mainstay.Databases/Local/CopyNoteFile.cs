@@ -26,6 +26,9 @@ internal sealed record CopyNote(int Format, ServerInstallation Server, CopyStage
 
     /// <summary>The folder to which a part of the old data has been moved.</summary>
     public string? Aside { get; init; }
+
+    /// <summary>Why the copy counts as diverged, if its position does not show that.</summary>
+    public Message? Cause { get; init; }
 }
 
 /// <summary>Stores the <see cref="CopyNote"/> of a database.</summary>

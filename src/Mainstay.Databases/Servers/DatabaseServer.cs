@@ -11,6 +11,9 @@ internal abstract class DatabaseServer(LocalDatabase database, PeerDirectory pee
     private string? _lastWords = "";
     private bool _isStarting;
 
+    /// <summary>What a primary tells the others about its scheduled events.</summary>
+    public virtual EventSchedule? Events => null;
+
     protected LocalDatabase Database => database;
 
     protected PeerDirectory Peers => peers;

@@ -14,6 +14,9 @@ internal sealed class PeerDirectory
 
     public IReadOnlyList<string> Others { get; private set; } = [];
 
+    /// <summary>The other nodes with their last reports.</summary>
+    public IReadOnlyList<KeeperPeer> Reports { get; private set; } = [];
+
     /// <summary>The addresses from which the nodes connect.</summary>
     public NodeOrigins Origins => field ??= new NodeOrigins(AddressOf);
 
@@ -30,6 +33,7 @@ internal sealed class PeerDirectory
     {
         var isSame = peers.Select(peer => peer.Node).SequenceEqual(Others, StringComparer.Ordinal);
         Own = own;
+        Reports = [.. peers];
         if (!isSame || !(now - _refreshed < RefreshMs))
         {
             _refreshed = now;

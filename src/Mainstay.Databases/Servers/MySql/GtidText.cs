@@ -24,6 +24,10 @@ internal static class GtidText
         Join(
             position.Ranges.OrderByDescending(range => range.Last).DistinctBy(range => range.Origin.Split('-')[0], StringComparer.Ordinal));
 
+    /// <summary>The value for MySQL's <c>gtid_purged</c>.</summary>
+    public static string MySqlSet(LogPosition position) =>
+        string.Join(',', position.Ranges.Select(range => $"{range.Origin}:{range.First}-{range.Last}"));
+
     private static string Join(IEnumerable<LogRange> ranges) => string.Join(',', ranges.Select(range => $"{range.Origin}-{range.Last}"));
 
     private static ulong Number(string text) => ulong.Parse(text, CultureInfo.InvariantCulture);

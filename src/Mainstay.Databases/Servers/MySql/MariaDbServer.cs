@@ -8,6 +8,8 @@ namespace Mainstay.Databases.Servers.MySql;
 /// </summary>
 internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers) : MySqlFamilyServer(database, peers)
 {
+    private const string NoFilters = "IGNORE_SERVER_IDS = (), DO_DOMAIN_IDS = (), IGNORE_DOMAIN_IDS = ()";
+
     private static readonly string[] s_positionFiles = ["mariadb_backup_binlog_info", "xtrabackup_binlog_info"];
 
     private Task<LogPosition>? _recovery;
@@ -23,7 +25,10 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
     {
         var folder = folders.Fresh;
         var before = BackupReceiver.ReceiveAsync(Database, Peers.AddressOf(source), folder, cancellation).GetAwaiter().GetResult();
-        var prepare = Database.User.Prepare(Database.Tool("mariadb-backup"), "--no-defaults", "--prepare", $"--target-dir={folder}");
+
+        // The backup's own file names the size of its pages and the keys of its encryption.
+        var prepare = Database.User.Prepare(
+            Database.Tool("mariadb-backup"), $"--defaults-file={folder}/backup-my.cnf", "--prepare", $"--target-dir={folder}");
         ServerTool.Run(prepare, cancellation: cancellation);
 
         // The backup names only the newest transaction of each domain. Those of earlier primaries belong to the position too.
@@ -47,7 +52,9 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
         string[] recovery = dropsWaitingCommits
             ? ["--rpl-semi-sync-slave-enabled=1", "--init-rpl-role=SLAVE"]
             : ["--rpl-semi-sync-slave-enabled=0", "--init-rpl-role=MASTER"];
-        string[] replication = ["--gtid-strict-mode=1", "--rpl-semi-sync-slave-kill-conn-timeout=1"];
+
+        // From version 11.4 on, a server without replicas would never purge its binary log.
+        string[] replication = ["--rpl-semi-sync-slave-kill-conn-timeout=1", "--loose-slave-connections-needed-for-purge=0"];
         return [.. base.PrepareStart(dropsWaitingCommits), .. recovery, .. replication];
     }
 
@@ -60,7 +67,10 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
 
     protected override void ApplyBacklog(ReplicaStatus status)
     {
-        if (_recovery is { IsCompleted: false } || (status.HasApplier && Retrieved(status) is not null)) return;
+        if (_recovery is { IsCompleted: false } || (status is { HasApplier: true, IsDelayed: false } && Retrieved(status) is not null))
+        {
+            return;
+        }
 
         // The reason of a failed attempt stays in the keeper's report until the next attempt.
         var isRecent = Stopwatch.GetElapsedTime(_recoveryBegan).TotalSeconds < SlowSeconds;
@@ -95,16 +105,15 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
 
         _hadNoCommit = false;
         var logged = GtidText.ParseMariaDb(Session.Row("SELECT @@gtid_binlog_state AS ids")["ids"]);
-        if (!logged.Contains(applied)) RestartBinaryLog(applied);
+        if (!logged.Contains(applied))
+        {
+            BinaryLogRestart.Save(Database, Session, $"kept-log-{DateTime.UtcNow:yyyyMMdd-HHmmss}");
+            RestartBinaryLog(applied);
+        }
 
-        // Without the strict mode, the server would skip its own transactions even as a semi-synchronous replica.
-        Session.Run("SET GLOBAL gtid_strict_mode = 1");
         Session.Run($"SET GLOBAL gtid_slave_pos = '{GtidText.MariaDbPosition(applied)}'", SlowSeconds);
-        Session.Run($"CHANGE MASTER TO {options}, MASTER_USE_GTID = slave_pos", SlowSeconds);
+        Session.Run($"CHANGE MASTER TO {options}, {NoFilters}, MASTER_USE_GTID = slave_pos", SlowSeconds);
     }
-
-    private void RestartBinaryLog(LogPosition position) =>
-        Session.Run($"RESET MASTER; SET GLOBAL gtid_binlog_state = '{GtidText.MariaDbState(position)}'", SlowSeconds);
 
     private LogPosition Recover()
     {
@@ -118,7 +127,9 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
         if (backlog.Start is var (file, offset))
         {
             var place = $"RELAY_LOG_FILE = {MySqlDialect.Quote(file)}, RELAY_LOG_POS = {offset}";
-            session.Run($"CHANGE MASTER TO MASTER_USE_GTID = no, {place}; START REPLICA SQL_THREAD", SlowSeconds);
+            session.Run($"CHANGE MASTER TO MASTER_USE_GTID = no, MASTER_DELAY = 0, {NoFilters}, {place}", SlowSeconds);
+            FilterWatch.RemoveFilters(session, Dialect);
+            session.Run("START REPLICA SQL_THREAD", SlowSeconds);
         }
 
         return backlog.Retrieved;

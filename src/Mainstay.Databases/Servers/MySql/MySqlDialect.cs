@@ -1,6 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
-using System.Security.Cryptography;
-using System.Text;
 using MySqlConnector;
 
 namespace Mainstay.Databases.Servers.MySql;
@@ -12,6 +9,13 @@ internal sealed class MySqlDialect(LocalDatabase database)
     private const string Opening =
         "SET sql_log_off = 1, sql_log_bin = 0, long_query_time = 31536000, sql_mode = '', lock_wait_timeout = 2, autocommit = 1";
 
+    private static readonly string[] s_filterColumns =
+    [
+        "Replicate_Do_DB", "Replicate_Ignore_DB", "Replicate_Do_Table", "Replicate_Ignore_Table", "Replicate_Wild_Do_Table",
+        "Replicate_Wild_Ignore_Table", "Replicate_Rewrite_DB", "Replicate_Ignore_Server_Ids", "Replicate_Do_Domain_Ids",
+        "Replicate_Ignore_Domain_Ids",
+    ];
+
     public bool IsMariaDb { get; } = database.Server.Engine == DatabaseEngine.MariaDB;
 
     /// <summary>The server's word for a primary in the names of variables and columns.</summary>
@@ -20,15 +24,13 @@ internal sealed class MySqlDialect(LocalDatabase database)
     /// <summary>The server's word for a standby.</summary>
     public string Replica => IsMariaDb ? "slave" : "replica";
 
-    /// <summary>The clause that gives an account the password. MariaDB would write a plain one into its binary log.</summary>
-    [SuppressMessage("Security", "CA5350", Justification = "MariaDB's usual login prescribes this digest, and the password is random.")]
-    public string Identified => IsMariaDb
-        ? $"IDENTIFIED BY PASSWORD '*{Convert.ToHexString(SHA1.HashData(SHA1.HashData(Encoding.UTF8.GetBytes(database.Password))))}' "
-            + "PASSWORD EXPIRE NEVER"
-        : $"IDENTIFIED BY {Quote(database.Password)} PASSWORD EXPIRE NEVER";
+    /// <summary>The clause that gives an account the password.</summary>
+    public string Identified => NewHash().Clause(this);
 
     /// <summary>Quotes a text for a local session, in which a backslash escapes.</summary>
     public static string Quote(string text) => $"'{MySqlHelper.EscapeString(text)}'";
+
+    public static string Identifier(string name) => $"`{name.Replace("`", "``", StringComparison.Ordinal)}`";
 
     /// <summary>Ends a session, unless it has ended by itself.</summary>
     public static void Kill(SqlSession session, SqlRow process)
@@ -49,6 +51,18 @@ internal sealed class MySqlDialect(LocalDatabase database)
         && process["User"] is not (DatabaseNames.KeeperAccount or DatabaseNames.ReplicaAccount)
         && process["Command"] is "Sleep" or "Query" or "Execute" or "Prepare");
 
+    /// <summary>The first column of <c>SHOW REPLICA STATUS</c> that makes the server skip changes; null if there is none.</summary>
+    public static string? FilterIn(SqlRow status) =>
+        status.Number("Skip_Counter") > 0 ? "Skip_Counter" : Array.Find(s_filterColumns, column => status[column].Length > 0);
+
+    public PasswordHash NewHash() => IsMariaDb ? PasswordHash.ForMariaDb(database.Password) : PasswordHash.ForMySql(database.Password);
+
+    /// <summary>Whether the statements about the binary log still have the word MASTER.</summary>
+    public bool HasOldWords(SqlSession session) => IsMariaDb || session.Row("SELECT @@version LIKE '8.0.%' AS old").IsOn("old");
+
+    public List<SqlRow> LogStatus(SqlSession session) =>
+        session.Rows(HasOldWords(session) ? "SHOW MASTER STATUS" : "SHOW BINARY LOG STATUS");
+
     public SqlSession ConnectToSocket(string socket, string user, string password)
     {
         var settings = Settings(socket, user, password);
@@ -56,15 +70,16 @@ internal sealed class MySqlDialect(LocalDatabase database)
         return new SqlSession(() => OpenSocket(settings), Opening);
     }
 
-    public SqlSession ConnectLocally() => ConnectToSocket(database.Server.Socket, DatabaseNames.KeeperAccount, database.Password);
+    public SqlSession ConnectLocally() => new(OpenLocally, Opening);
 
     public SqlSession ConnectTo(string address, bool needsTls)
     {
-        // These sessions carry only positions. Without TLS, the keeper need not load its library.
+        // These sessions carry no rows of a user. Without TLS, the keeper need not load its library.
         var settings = Settings(address, DatabaseNames.ReplicaAccount, database.Password);
         settings.Port = (uint)database.Server.Port;
-        if (needsTls) settings.SslMode = MySqlSslMode.Required;
-        return new SqlSession(() => new MySqlConnection(settings.ConnectionString));
+        var authorities = database.Server.TlsAuthority;
+        if (needsTls || authorities is not null) settings.SslMode = MySqlSslMode.Required;
+        return new SqlSession(() => authorities is null ? OpenPeer(settings) : OpenVerified(settings, authorities));
     }
 
     /// <summary>The changes in a server's data. On a primary, the commits that wait for a replica count too.</summary>
@@ -94,7 +109,11 @@ internal sealed class MySqlDialect(LocalDatabase database)
             Progress = row.Number($"Read_{Source}_Log_Pos"),
             ReceiverError = row["Last_IO_Error"],
             LacksLog = row["Last_IO_Errno"] is "1236" or "13114",
+            IsLoginRefused = row["Last_IO_Errno"] == "1045",
             ApplierError = row.Number("Last_SQL_Errno"),
+            AppliedPlace = (row[$"Relay_{Source}_Log_File"], row.Number($"Exec_{Source}_Log_Pos")),
+            Filter = FilterIn(row),
+            IsDelayed = row.Number("SQL_Delay") > 0,
         };
     }
 
@@ -112,6 +131,66 @@ internal sealed class MySqlDialect(LocalDatabase database)
         ConnectionTimeout = SqlSession.UsualSeconds,
         CancellationTimeout = -1,
     };
+
+    /// <summary>A node that has no server yet cannot know that its source demands TLS.</summary>
+    private static MySqlConnection OpenPeer(MySqlConnectionStringBuilder settings)
+    {
+        const int InsecureTransport = 3159;
+        var connection = new MySqlConnection(settings.ConnectionString);
+        try
+        {
+            connection.Open();
+            return connection;
+        }
+        catch (MySqlException error) when (error.Number == InsecureTransport)
+        {
+            connection.Dispose();
+            settings.SslMode = MySqlSslMode.Required;
+            return new MySqlConnection(settings.ConnectionString);
+        }
+    }
+
+    private static MySqlConnection OpenVerified(MySqlConnectionStringBuilder settings, string authorities)
+    {
+        var isRefused = false;
+        var connection = new MySqlConnection(settings.ConnectionString)
+        {
+            RemoteCertificateValidationCallback = (_, certificate, chain, _) =>
+            {
+                isRefused = !PeerCertificate.IsValid(certificate, chain, authorities, settings.Server);
+                return !isRefused;
+            },
+        };
+        try
+        {
+            connection.Open();
+            return connection;
+        }
+        catch (MySqlException) when (isRefused)
+        {
+            connection.Dispose();
+            throw new DatabaseException(Message.Of(
+                "mysql-certificate-refused",
+                $"the certificate of {settings.Server:address} is out of date, lacks that address, or is not from {authorities:path}"));
+        }
+    }
+
+    private MySqlConnection OpenLocally()
+    {
+        var settings = Settings(database.Server.Socket, DatabaseNames.KeeperAccount, database.Password);
+        settings.ConnectionProtocol = MySqlConnectionProtocol.UnixSocket;
+        try
+        {
+            return OpenSocket(settings);
+        }
+        catch (MySqlException error) when (error.ErrorCode == MySqlErrorCode.ConnectionCountError)
+        {
+            if (ReservePort.Of(database) is not { } port) throw;
+            var reserve = Settings(ReservePort.Address, DatabaseNames.KeeperAccount, database.Password);
+            (reserve.Port, reserve.SslMode) = ((uint)port, MySqlSslMode.Preferred);
+            return new MySqlConnection(reserve.ConnectionString);
+        }
+    }
 
     /// <summary>
     /// At the first login after its start, MySQL expects the plain password on a socket, but the library sends an encrypted one. A
@@ -154,6 +233,16 @@ internal sealed record ReplicaStatus(string Host, string User, LogPosition Retri
     public string ReceiverError { get; init; } = "";
 
     public bool LacksLog { get; init; }
+
+    public bool IsLoginRefused { get; init; }
+
+    /// <summary>How far the applier has come in the source's binary log.</summary>
+    public (string File, ulong Offset) AppliedPlace { get; init; }
+
+    /// <summary>What makes the server skip changes; null if it applies all.</summary>
+    public string? Filter { get; init; }
+
+    public bool IsDelayed { get; init; }
 
     /// <summary>Only the number is kept, because the text can have the values of a row.</summary>
     public ulong ApplierError { get; init; }

@@ -12,7 +12,10 @@ internal abstract class MySqlFamilyServer : DatabaseServer
     private readonly PeerSessions _sessions;
     private readonly ReplicaPoller _poller;
     private readonly BinaryLogLimit _logLimit;
+    private readonly FilterWatch _filters;
+    private readonly MySqlChores _chores;
     private long? _lastRetry;
+    private bool _hasFollowed;
     private volatile bool _needsTls;
 
     protected MySqlFamilyServer(LocalDatabase database, PeerDirectory peers)
@@ -23,15 +26,24 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         _sessions = new PeerSessions(peers, address => Dialect.ConnectTo(address, _needsTls));
         _poller = new ReplicaPoller(Dialect, peers, _sessions);
         _logLimit = new BinaryLogLimit(database, Dialect);
+        _filters = new FilterWatch(Hold);
+        _chores = new MySqlChores(database, Dialect, Session, peers);
     }
 
+    public override EventSchedule? Events => _chores.Events.Schedule;
+
     protected MySqlDialect Dialect { get; }
+
+    protected PeerSessions Sessions => _sessions;
 
     /// <summary>The strongest variable that refuses writes.</summary>
     protected abstract string ReadOnlyVariable { get; }
 
     /// <summary>The base name of the binary log, which may be relative to the data folder.</summary>
     protected string BinaryLog => Database.Server.BinaryLog ?? "mainstay-bin";
+
+    private (string Name, string Value)[] StandbySettings =>
+        [(ReadOnlyVariable, "1"), ("sync_relay_log", "1"), ("event_scheduler", "OFF"), .. KeptSettings.Required(Dialect)];
 
     /// <summary>The first words of a command line, which select the administrator's settings.</summary>
     public static string[] UsualArguments(ServerInstallation server) =>
@@ -42,6 +54,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         if (Dialect.StatusOf(Session) is not { } status) return;
         if (status.HasReceiver)
         {
+            if (status.IsDelayed) RemoveDelay();
             Session.Run("STOP REPLICA IO_THREAD", SlowSeconds);
             return;
         }
@@ -63,18 +76,23 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         // A former primary may have to get its own transactions back. MariaDB applies them only as a semi-synchronous replica.
         // Otherwise it skips them, and still counts them in its position.
         var isSemiSync = source.Acknowledges || Dialect.IsMariaDb;
-        Session.Run($"SET GLOBAL rpl_semi_sync_{Dialect.Replica}_enabled = {(isSemiSync ? 1 : 0)}, GLOBAL sync_relay_log = 1");
-        Session.Run($"SET GLOBAL {ReadOnlyVariable} = 1");
+        Session.Run($"SET GLOBAL rpl_semi_sync_{Dialect.Replica}_enabled = {(isSemiSync ? 1 : 0)}");
+        KeptSettings.Enforce(Session, StandbySettings);
         var user = source.Acknowledges ? DatabaseNames.Standby(Peers.Own) : DatabaseNames.ReplicaAccount;
         var hasTls = Session.Row("SELECT @@ssl_cert AS certificate")["certificate"].Length > 0 || _needsTls;
+        string[] tls = Database.Server.TlsAuthority is { } authority
+            ? ["SSL = 1", "SSL_VERIFY_SERVER_CERT = 1", $"SSL_CA = {MySqlDialect.Quote(authority)}"]
+            : [$"SSL = {(hasTls ? 1 : 0)}", "SSL_VERIFY_SERVER_CERT = 0"];
         string[] options =
         [
             $"HOST = {MySqlDialect.Quote(Peers.AddressOf(source.Node))}", $"PORT = {Database.Server.Port}", $"USER = '{user}'",
             $"PASSWORD = {MySqlDialect.Quote(Database.Password)}", "CONNECT_RETRY = 1", "HEARTBEAT_PERIOD = 1",
-            $"SSL = {(hasTls ? 1 : 0)}", "SSL_VERIFY_SERVER_CERT = 0",
+            "DELAY = 0", .. tls,
         ];
         ChangeSource(string.Join(", ", options.Select(option => $"{Dialect.Source}_{option}")));
+        FilterWatch.RemoveFilters(Session, Dialect);
         Session.Run("START REPLICA", SlowSeconds);
+        _hasFollowed = true;
     }
 
     public override void Promote(CommitRule rule)
@@ -82,8 +100,9 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         ForgetSource();
         if (!Dialect.IsMariaDb) Session.Run("SET GLOBAL super_read_only = 0");
         _rule.Set(rule);
+        _chores.Statements.Reset();
         Session.Run("SET GLOBAL read_only = 0");
-        if (Database.Server.RunsEvents) Session.Run("SET GLOBAL event_scheduler = ON");
+        if (_chores.Events.ShouldRun) Session.Run("SET GLOBAL event_scheduler = ON");
     }
 
     public override void SetRule(CommitRule rule) => _rule.Set(rule);
@@ -93,7 +112,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
     {
         try
         {
-            if (Database.Server.RunsEvents) Session.Run("SET GLOBAL event_scheduler = OFF");
+            KeptSettings.Enforce(Session, [("event_scheduler", "OFF")]);
 
             // A candidate may still fetch from a standby. If that is promoted next, this server must not acknowledge its commits.
             if (Dialect.StatusOf(Session) is { HasReceiver: true }) Session.Run("STOP REPLICA IO_THREAD", SlowSeconds);
@@ -135,7 +154,19 @@ internal abstract class MySqlFamilyServer : DatabaseServer
 
     protected abstract void ChangeSource(string options);
 
+    /// <summary>Ends the delay that somebody has given a server whose receiver still runs. It would hold up an election.</summary>
+    protected virtual void RemoveDelay()
+    {
+        // MariaDB can do that only when it has stopped receiving.
+    }
+
     protected virtual bool HasCommittedSinceStart() => false;
+
+    protected void RestartBinaryLog(LogPosition position)
+    {
+        _chores.Statements.Reset();
+        BinaryLogRestart.Run(Session, Dialect, position);
+    }
 
     /// <summary>Drops the relay log, which the server has applied.</summary>
     protected virtual void ForgetSource()
@@ -147,26 +178,44 @@ internal abstract class MySqlFamilyServer : DatabaseServer
     protected override List<string> PrepareStart(bool dropsWaitingCommits)
     {
         var server = Database.Server;
+        var lines = ServerOptions.Lines(server, ServerOptions.Text);
+        List<ServerOption> options = [.. ServerOptions.In(lines, server), .. (server.Options ?? []).Select(ServerOption.Parse)];
+        OptionChanges.NoteStart(Database, lines);
+        _filters.Reset();
+        _chores.Statements.Reset();
+
+        // Without a binary log, applications could create triggers and functions. That is safe with a log of rows too.
+        var trusts = server.BinaryLog is null && !options.Exists(option => option.Name == "log_bin_trust_function_creators");
         string[] settings =
         [
             $"datadir={server.DataFolder}", $"port={server.Port}", $"socket={server.Socket}", "bind-address=*", "skip-networking=0",
-            $"server-id={DatabaseNames.ServerId(Peers.Own)}", $"log-bin={BinaryLog}", "binlog-format=ROW",
-            $"log-{Dialect.Replica}-updates", "sync-binlog=1", "innodb-flush-log-at-trx-commit=1",
+            $"server-id={DatabaseNames.ServerId(Peers.Own)}", $"log-bin={BinaryLog}", $"log-{Dialect.Replica}-updates",
+            .. KeptSettings.Required(Dialect).Select(setting => $"{setting.Name.Replace('_', '-')}={setting.Value}"),
+            $"{Dialect.Replica}-skip-errors=OFF", .. trusts ? ["log-bin-trust-function-creators=1"] : Array.Empty<string>(),
             "sync-relay-log=1", "relay-log-recovery=0", "max-relay-log-size=64M", $"{Dialect.Replica}-net-timeout=10",
             $"{ReadOnlyVariable}=1", $"skip-{Dialect.Replica}-start", "event-scheduler=OFF", $"rpl-semi-sync-{Dialect.Source}-enabled=0",
             .. server.LogMegabytes is { } megabytes ? [$"max-binlog-size={Math.Clamp(megabytes / 8, 1, 1024)}M"] : Array.Empty<string>(),
         ];
-        return [.. UsualArguments(server), .. settings.Select(setting => $"--{setting}")];
+        return
+        [
+            .. UnfilteredOptions.Arguments(Database, options), .. settings.Select(setting => $"--{setting}"),
+            .. ReservePort.Arguments(server, options),
+        ];
     }
 
     protected override ServerFacts Query()
     {
-        var row = Session.Row("SELECT @@read_only AS standby, @@global.server_id AS id, @@require_secure_transport AS tls");
+        var row = Session.Row(
+            "SELECT @@read_only AS standby, @@global.server_id AS id, @@require_secure_transport AS tls, @@event_scheduler AS events");
         var state = row["standby"] is "0" or "OFF" ? ServerState.Writable : ServerState.ReadOnly;
         if (row.Number("id") != DatabaseNames.ServerId(Peers.Own)) return new ServerFacts(state) { IsForeign = true };
         _needsTls = row.IsOn("tls");
         _logLimit.Enforce();
-        return state == ServerState.Writable ? QueryPrimary() : QueryStandby();
+        _chores.OfAnyServer();
+        if (state == ServerState.ReadOnly) return QueryStandby();
+        _filters.Reset();
+        _chores.OfPrimary(row.IsOn("events"), _rule.Connected);
+        return QueryPrimary();
     }
 
     protected override ServerState StateAfter(Exception error) =>
@@ -180,6 +229,23 @@ internal abstract class MySqlFamilyServer : DatabaseServer
     private static bool MayBeCommitting(SqlRow process) =>
         process["State"].Contains("commit", StringComparison.OrdinalIgnoreCase)
         || process["State"].Contains("semi-sync", StringComparison.Ordinal);
+
+    /// <summary>The look fails, because the keeper has already read the note for this round, and could still vote.</summary>
+    private void Hold(Message cause)
+    {
+        if (Database.Note.Read() is not { Stage: CopyStage.Complete } note) return;
+        Database.Note.Write(note with { Stage = CopyStage.Diverged, Cause = cause });
+        throw new DatabaseException(cause);
+    }
+
+    /// <summary>Whether the server replicates as <see cref="Follow"/> would set it up now. If not, the keeper repeats that step.</summary>
+    private bool IsSound(ReplicaStatus status)
+    {
+        // An earlier keeper may have had another password.
+        if (status.Filter is not null || status.IsDelayed || (status.IsLoginRefused && !_hasFollowed)) return false;
+        var settings = KeptSettings.Condition([($"rpl_semi_sync_{Dialect.Replica}_enabled", "1"), .. StandbySettings]);
+        return status.User == DatabaseNames.Standby(Peers.Own) && Session.Row($"SELECT {settings} AS sound").IsOn("sound");
+    }
 
     private void EndClients()
     {
@@ -210,6 +276,13 @@ internal abstract class MySqlFamilyServer : DatabaseServer
     {
         var status = Dialect.StatusOf(Session);
         var applied = Dialect.Applied(Session, isPrimary: false);
+        _filters.Observe(status, applied);
+        if (_chores.OfStandby(status, applied))
+        {
+            status = Dialect.StatusOf(Session);
+            applied = Dialect.Applied(Session, isPrimary: false);
+        }
+
         var facts = new ServerFacts(ServerState.ReadOnly) { Applied = applied, Received = applied };
         facts = facts with { CanHideWrites = true, CanReuseNumbers = Dialect.IsMariaDb };
         if (status is null)
@@ -218,19 +291,17 @@ internal abstract class MySqlFamilyServer : DatabaseServer
             return facts with { HasCommittedSinceStart = HasCommittedSinceStart(), IsUnwrittenSinceStart = isUnwritten };
         }
 
-        var acknowledges = status.User == DatabaseNames.Standby(Peers.Own)
-            && Session.Row($"SELECT @@rpl_semi_sync_{Dialect.Replica}_enabled AND @@sync_relay_log = 1 AS sound").IsOn("sound");
         facts = facts with
         {
             Received = Retrieved(status)?.Union(applied),
-            Source = status.HasReceiver ? new ReplicationSource(Peers.NodeAt(status.Host), acknowledges) : null,
+            Source = status.HasReceiver ? new ReplicationSource(Peers.NodeAt(status.Host), IsSound(status)) : null,
             IsReceiving = status.IsConnected,
             Fault = status.LacksLog ? ReplicationFault.LogGone : ReplicationFault.None,
 
             // MySQL counts its attempts in the text, which would change the report every second.
             Error = DatabaseException.Mask(status.ReceiverError.Split(" Message: ")[^1], Database.Password),
         };
-        var cannotApply = status is { HasApplier: false, ApplierError: > 0 } && !facts.IsDrained;
+        var cannotApply = status is { HasApplier: false, ApplierError: > 0 } && !facts.IsDrained && !_chores.Statements.Explains(status);
         return cannotApply
             ? facts with { Fault = ReplicationFault.CannotApply, Error = $"error {status.ApplierError} in SHOW REPLICA STATUS" }
             : facts;

@@ -1,3 +1,4 @@
+using Mainstay.Databases.Adoption;
 using MySqlConnector;
 
 namespace Mainstay.Databases.Servers.MySql;
@@ -7,38 +8,36 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
 {
     private const string ClonePlugin = "--plugin-load-add=mysql_clone.so";
 
-    /// <summary>The administrator's settings may point these at the real data folder.</summary>
-    private static readonly string[] s_folderOptions = ["data-home-dir", "log-group-home-dir", "undo-directory", "doublewrite-dir"];
-
     protected override string ReadOnlyVariable => "super_read_only";
 
     /// <summary>Only a running server can receive a clone. An empty one does that, so that the old data stays untouched.</summary>
     public override void Fetch(string source, DataFolders folders, CancellationToken cancellation)
     {
+        if (MySqlHostNeeds.AppArmorRule(Database) is { } rule) throw new DatabaseException(rule);
         var folder = folders.Fresh;
         var work = Path.GetDirectoryName(folder)!;
         var socket = Path.Join(work, "socket");
+        var (settings, plugins) = Sessions.Ask(source, donor => CloneRecipient.OptionsFor(donor, Dialect, Database.Server));
         string[] helper =
         [
-            Database.Server.Program, .. UsualArguments(Database.Server), $"--datadir={work}/helper", $"--socket={socket}",
-            $"--pid-file={work}/pid", $"--relay-log={work}/relay", "--skip-log-error", "--skip-log-bin", "--skip-networking",
-            "--loose-mysqlx=OFF", "--read-only=0", "--super-read-only=0", "--innodb-buffer-pool-size=32M",
-            $"--relay-log-index={work}/relay.index",
-            "--loose-innodb-redo-log-capacity=8M", .. s_folderOptions.Select(option => $"--innodb-{option}={work}/helper"),
+            Database.Server.Program, "--no-defaults", .. settings, $"--datadir={work}/helper", $"--socket={socket}",
+            $"--pid-file={work}/pid", "--skip-log-bin", "--skip-networking", "--loose-mysqlx=OFF", "--secure-file-priv=NULL",
+            "--innodb-buffer-pool-size=32M", "--loose-innodb-redo-log-capacity=8M",
         ];
         ServerTool.Run(Database.User.Prepare([.. helper, "--initialize-insecure"]), cancellation: cancellation);
-
-        // A recipient must have all plug-ins of its donor.
-        var running = OwnThread.Run(() => ServerTool.Run(Database.User.Prepare([.. helper, .. Plugins()]), cancellation: cancellation));
+        var running = OwnThread.Run(() => ServerTool.Run(Database.User.Prepare([.. helper, .. plugins]), cancellation: cancellation));
         using var session = Dialect.ConnectToSocket(socket, "root", password: "");
         new Waiter(TimeProvider.System, cancellation).Until(TimeSpan.FromMinutes(5), () => running.IsCompleted || Answers(session));
         if (running.IsCompleted) running.GetAwaiter().GetResult();
         var host = Peers.AddressOf(source);
         var port = Database.Server.Port;
         session.Run($"SET GLOBAL clone_valid_donor_list = {MySqlDialect.Quote($"{host}:{port}")}");
+        var authority = Database.Server.TlsAuthority;
+        if (authority is not null) session.Run($"SET GLOBAL clone_ssl_ca = {MySqlDialect.Quote(authority)}");
         session.Run(
             $"CLONE INSTANCE FROM '{DatabaseNames.ReplicaAccount}'@{MySqlDialect.Quote(host)}:{port} "
-            + $"IDENTIFIED BY {MySqlDialect.Quote(Database.Password)} DATA DIRECTORY = {MySqlDialect.Quote(folder)}",
+            + $"IDENTIFIED BY {MySqlDialect.Quote(Database.Password)} DATA DIRECTORY = {MySqlDialect.Quote(folder)}"
+            + (authority is null ? "" : " REQUIRE SSL"),
             SqlSession.NoLimit);
         ServerProcess.KillAll(Database.User.Jobs);
     }
@@ -61,8 +60,14 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
 
     protected override void ApplyBacklog(ReplicaStatus status)
     {
-        if (!status.HasApplier) Session.Run("START REPLICA SQL_THREAD", SlowSeconds);
+        if (status.HasApplier) return;
+        FilterWatch.RemoveFilters(Session, Dialect);
+        Session.Run("START REPLICA SQL_THREAD", SlowSeconds);
     }
+
+    /// <summary>Without a receiver, this change would drop the relay log.</summary>
+    protected override void RemoveDelay() =>
+        Session.Run("STOP REPLICA SQL_THREAD; CHANGE REPLICATION SOURCE TO SOURCE_DELAY = 0", SlowSeconds);
 
     protected override void ChangeSource(string options) => Session.Run(
         $"CHANGE REPLICATION SOURCE TO {options}, SOURCE_AUTO_POSITION = 1, SOURCE_RETRY_COUNT = 0, GET_SOURCE_PUBLIC_KEY = 1",

@@ -1,0 +1,191 @@
+"""What the administrators of MariaDB and MySQL do before and after the adoption."""
+from labkit import expect, expect_text, wait_for
+
+from .cluster import CREATE, DatabaseCluster
+
+KEYS = "/etc/mysql-keys"
+
+
+def _settings_file(cluster: DatabaseCluster) -> str:
+    return cluster.choose("", "/etc/mysql/mariadb.conf.d/70-site.cnf", "/etc/my.cnf")
+
+
+def _add_settings(cluster: DatabaseCluster, host: str, *lines: str) -> None:
+    cluster.lab.run(host, f"cat >>{_settings_file(cluster)}", stdin="\n".join(["[mysqld]", *lines, ""]))
+
+
+def _report(cluster: DatabaseCluster, host: str) -> str:
+    return cluster.lab.run(host, f"attrd_updater -Q -n mainstay-database-race -N {cluster.names[host]}")
+
+
+def _await_report(cluster: DatabaseCluster, host: str, text: str, is_present: bool = True) -> None:
+    wait_for(f"'{text}' to {'enter' if is_present else 'leave'} the report of {host}",
+             lambda: (text in _report(cluster, host)) == is_present, limit=30, pause=1)
+
+
+def _await_value(cluster: DatabaseCluster, host: str, question: str, value: str) -> None:
+    wait_for(f"'{question}' to be '{value}' on {host}", lambda: cluster.sql(host, question) == value, limit=30, pause=1)
+
+
+def _kill(condition: str) -> str:
+    sessions = f"SELECT CONCAT('KILL ', id, ';') FROM information_schema.processlist WHERE {condition}"
+    return f'sql -e "{sessions}" | sql --force'
+
+
+def _switch_over(cluster: DatabaseCluster, target: str) -> None:
+    cluster.run(f"mainstay database switchover race {cluster.names[target]}")
+
+
+def harden(cluster: DatabaseCluster) -> None:
+    """Gives the source rules for passwords, certificates, and for MariaDB encrypted data with larger pages."""
+    lab = cluster.lab
+    addresses = ",".join(f"IP:{lab.address_of(host)}" for host in cluster.hosts)
+    keys = lab.run("n1", f"""mkdir {KEYS}; cd {KEYS}; echo "1;$(openssl rand -hex 32)" >data.keys
+        openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=authority -keyout ca.key -out ca.pem 2>/dev/null
+        openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=server -keyout key.pem -out cert.pem -CA ca.pem \\
+            -CAkey ca.key -addext subjectAltName={addresses} -addext basicConstraints=CA:FALSE 2>/dev/null
+        chown -R mysql .; tar -cP {KEYS} | base64""")
+    tls = [f"ssl_ca={KEYS}/ca.pem", f"ssl_cert={KEYS}/cert.pem", f"ssl_key={KEYS}/key.pem", "max_connections=30"]
+    if cluster.server.name == "mariadb":
+        cluster.sql("n1", "INSTALL SONAME 'simple_password_check'")
+        _add_settings(cluster, "n1", *tls, "plugin_load_add=file_key_management", "innodb_encrypt_tables=ON",
+                      f"file_key_management_filename={KEYS}/data.keys", "innodb_encrypt_log=ON", "encrypt_binlog=ON",
+                      "slave_skip_errors=1062")
+    else:
+        cluster.sql("n1", """INSTALL COMPONENT 'file://component_validate_password'; SET PERSIST password_history = 5;
+            INSTALL PLUGIN connection_control SONAME 'connection_control.so'; SET PERSIST time_zone = '+02:00';
+            INSTALL PLUGIN rpl_semi_sync_source SONAME 'semisync_source.so'; SET PERSIST sync_binlog = 1""")
+        _add_settings(cluster, "n1", *tls, "validate_password.length=40", "rpl_semi_sync_source_timeout=1000",
+                      "rpl_semi_sync_source_wait_for_replica_count=2", "replica_skip_errors=1062")
+    lab.run("n1", f"systemctl restart {cluster.server.unit}")
+    lab.until("n1", "sql <<<'SELECT 1'")
+    refusal = cluster.refusal("n1", f"{CREATE} --from {cluster.names['n1']} --yes")
+    expect_text(f"{KEYS}/cert.pem, which this host lacks", refusal)
+    for host in cluster.hosts[1:]:
+        lab.run(host, "base64 -d | tar -xP", stdin=keys)
+
+
+def nothing_to_report(cluster: DatabaseCluster) -> None:
+    for host in cluster.await_whole():
+        _await_report(cluster, host, '"concerns":[]')
+        _await_report(cluster, host, "pending_settings", is_present=False)
+        _await_value(cluster, host, "SELECT COUNT(*) FROM mysql.user WHERE User LIKE 'mainstay%' AND Host = '%'", "0")
+
+
+def flush_on_standby(cluster: DatabaseCluster) -> None:
+    _, standby, *_ = cluster.await_whole()
+    upkeep = cluster.choose("", "ANALYZE TABLE numbers; OPTIMIZE TABLE numbers;", "")
+    cluster.sql(standby, f"{upkeep} FLUSH PRIVILEGES; FLUSH TABLES")
+    cluster.lab.until(standby, "journalctl -t mainstay-database-race | grep 'binary log begins anew'", limit=30)
+    cluster.await_whole()
+    _switch_over(cluster, standby)
+
+
+def filters(cluster: DatabaseCluster) -> None:
+    """A filter in a file has no effect. One that is set by hand holds the copy."""
+    _, standby, *_ = cluster.await_whole()
+    _add_settings(cluster, standby, "replicate-wild-ignore-table=race.numbers", "binlog-ignore-db=race")
+    cluster.signal_server(standby, "TERM")
+    cluster.lab.until(standby, "journalctl -t mainstay-database-race | grep 'starts without replicate_wild'", limit=60)
+    cluster.await_whole()
+    cluster.lab.run(standby, f"sed -i /ignore-/d {_settings_file(cluster)}")
+    change = cluster.choose("", "SET GLOBAL replicate_ignore_db = 'race'",
+                            "CHANGE REPLICATION FILTER REPLICATE_IGNORE_DB = (race)")
+    cluster.sql(standby, f"STOP REPLICA SQL_THREAD; {change}; START REPLICA SQL_THREAD")
+    cluster.await_activity(standby, "held")
+    expect_text("under a replication filter", cluster.run("mainstay database status race"))
+    cluster.run(f"mainstay database rebuild race {cluster.names[standby]} --discard --yes")
+
+
+def weakened_settings(cluster: DatabaseCluster) -> None:
+    primary, standby, *_ = cluster.await_whole()
+    source, replica = cluster.choose("", "MASTER", "REPLICATION SOURCE"), cluster.choose("", "slave", "replica")
+    scope = cluster.choose("", "GLOBAL", "PERSIST")
+    cluster.sql(primary, f"SET {scope} sync_binlog = 0; SET GLOBAL binlog_format = MIXED")
+    cluster.sql(standby, f"""SET GLOBAL {replica}_exec_mode = IDEMPOTENT, GLOBAL innodb_flush_log_at_trx_commit = 2;
+        STOP REPLICA; CHANGE {source} TO {source.split()[-1]}_DELAY = 3600; START REPLICA""")
+    _await_value(cluster, primary, "SELECT CONCAT(@@sync_binlog, @@global.binlog_format)", "1ROW")
+    _await_value(cluster, standby, f"SELECT CONCAT(@@innodb_flush_log_at_trx_commit, @@{replica}_exec_mode)", "1STRICT")
+    cluster.sql(primary, "CREATE TABLE weak (n int) ENGINE=MEMORY; SET GLOBAL wait_timeout = 777")
+    _await_report(cluster, primary, "race.weak (MEMORY)")
+    _await_report(cluster, standby, "wait_timeout")
+    cluster.sql(primary, "ALTER TABLE weak ENGINE=InnoDB; SET GLOBAL wait_timeout = DEFAULT")
+    nothing_to_report(cluster)
+
+
+def changed_settings(cluster: DatabaseCluster) -> None:
+    primary, standby, *_ = hosts = cluster.await_whole()
+    for host in hosts:
+        _add_settings(cluster, host, "max_heap_table_size=20M", "back_log=77", "no_such_option=1")
+    _await_report(cluster, primary, '["back_log","max_heap_table_size","no_such_option"]')
+    expect_text("no_such_option", cluster.refusal(primary, "mainstay database reload race"))
+    cluster.lab.run_on(hosts, f"sed -i /no_such_option/d {_settings_file(cluster)}")
+    cluster.run("mainstay database reload race")
+    _await_report(cluster, primary, '["back_log"]')
+    _await_value(cluster, standby, "SELECT @@max_heap_table_size", str(20 << 20))
+    cluster.lab.run_on(hosts, f"sed -i /back_log/d {_settings_file(cluster)}")
+    nothing_to_report(cluster)
+
+
+def persisted_settings(cluster: DatabaseCluster) -> None:
+    primary, standby, *_ = cluster.await_whole()
+    cluster.sql(primary, "SET PERSIST sql_mode = 'ANSI_QUOTES', PERSIST_ONLY ft_min_word_len = 3")
+    _await_value(cluster, standby, "SELECT CONCAT(@@time_zone, @@sql_mode)", "+02:00ANSI_QUOTES")
+    _await_report(cluster, standby, '["ft_min_word_len"]')
+    cluster.sql(primary, "RESET PERSIST ft_min_word_len")
+    nothing_to_report(cluster)
+
+
+def events(cluster: DatabaseCluster) -> None:
+    primary, *_ = cluster.await_whole()
+    cluster.sql(primary, """SET GLOBAL event_scheduler = ON; CREATE TABLE ticks (server int unsigned PRIMARY KEY);
+        CREATE DEFINER = race EVENT tick ON SCHEDULE EVERY 1 SECOND DO REPLACE INTO ticks VALUES (@@server_id);
+        CREATE EVENT paused ON SCHEDULE EVERY 1 DAY DO DO 1; ALTER EVENT paused DISABLE""")
+    _await_value(cluster, primary, "SELECT COUNT(*) FROM ticks", "1")
+    cluster.await_whole()
+    cluster.switch_off(primary)
+    successor = cluster.await_failover(primary)
+    _await_value(cluster, successor, "SELECT COUNT(*) FROM ticks", "2")
+    enabled = cluster.sql(
+        successor, "SELECT EVENT_NAME, DEFINER FROM information_schema.EVENTS WHERE STATUS = 'ENABLED'")
+    expect(enabled == "tick\trace@%", f"the enabled events are {enabled}")
+    cluster.sql(successor, "DROP EVENT tick")
+    cluster.switch_on(primary)
+
+
+def full_server(cluster: DatabaseCluster) -> None:
+    """Root takes all connections, and neither the keeper nor a standby has one left."""
+    primary, *standbys = cluster.await_whole()
+    lab = cluster.lab
+    lab.run(primary, "pkill -STOP -f 'mainstay-database [k]eeper'")
+    for host in standbys:
+        cluster.block_port(host)
+    lab.run(primary, _kill("user LIKE 'mainstay%'"))
+    lab.run(primary, """systemd-run --unit held-many sh -c 'for client in $(seq 36); do
+        until sql -e "DO SLEEP(600)"; do sleep 1; done & done; wait'""")
+    lab.until(primary, "sql -e 'DO 1' 2>&1 | grep 'Too many'")
+    lab.run(primary, "pkill -KILL -f 'mainstay-database [k]eeper'")
+    cluster.await_condition("degraded")
+    for host in standbys:
+        probe = lab.try_run(host, f"timeout 3 bash -c '</dev/tcp/{lab.address_of(primary)}/23306'")
+        expect(not probe.succeeded, "another host reaches the keeper's port")
+        cluster.open_port(host)
+    cluster.await_condition("protected")
+    cluster.end_sessions(primary)
+    lab.until(primary, _kill("info LIKE 'DO SLEEP%'") + "; sql -e 'SELECT @@max_connections' | grep -x 30", limit=30)
+
+
+def verified_tls(cluster: DatabaseCluster) -> None:
+    cluster.await_whole()
+    cluster.run(f"mainstay resource update race tls_ca={KEYS}/ca.pem --wait")
+    cluster.run("mainstay resource restart race-clone")
+    _, standby, *_ = cluster.await_whole()
+    cluster.run(f"mainstay database rebuild race {cluster.names[standby]} --discard --yes")
+    cluster.await_whole()
+    expect_text(f"{KEYS}/ca.pem", cluster.sql(standby, "SHOW REPLICA STATUS"))
+    cluster.lab.run(standby, f"cd {KEYS}; cp -p ca.pem right.pem")
+    cluster.lab.run(standby, f"cd {KEYS}; openssl req -x509 -key ca.key -subj /CN=other -out ca.pem")
+    cluster.sql(standby, "STOP REPLICA IO_THREAD; START REPLICA IO_THREAD")
+    cluster.await_condition("degraded")
+    _await_report(cluster, standby, "mysql-certificate-refused")
+    cluster.lab.run(standby, f"cd {KEYS}; cp -p right.pem ca.pem")

@@ -1,0 +1,71 @@
+using System.Diagnostics;
+using Mainstay.Agents.Processes;
+
+namespace Mainstay.Databases.Servers.MySql;
+
+/// <summary>The upkeep that must not race with a promotion, a demotion or a new commit rule. It runs on the keeper's thread.</summary>
+internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, SqlSession session, PeerDirectory peers)
+{
+    private static readonly TimeSpan s_accountInterval = TimeSpan.FromSeconds(1);
+
+    private readonly MySqlAccounts _accounts = new(session, dialect, peers);
+    private readonly ConnectionRoom _room = new(database, session);
+    private readonly string _promoted = new KeeperFiles(database.Name).Promoted;
+    private readonly Chore _accountChore = new(database, "bring its accounts up to date");
+    private readonly Chore _eventChore = new(database, "look after the events");
+    private readonly Chore _roomChore = new(database, "make room for a standby");
+    private readonly Chore _portChore = new(database, "close its extra port to other hosts");
+    private readonly Chore _statementChore = new(database, "examine the server's own transactions");
+    private ProcessIdentity? _private;
+    private long _lastAccounts;
+
+    public ScheduledEvents Events => field ??= new ScheduledEvents(database, session);
+
+    public HarmlessStatements Statements { get; } = new(database, dialect, session);
+
+    public void OfAnyServer()
+    {
+        if (!dialect.IsMariaDb || database.Process.Main == _private) return;
+        _private = database.Process.Main;
+        _portChore.Try(() => ReservePort.MakePrivate(database));
+    }
+
+    /// <param name="runsEvents">Whether the scheduler runs.</param>
+    /// <param name="connected">The standbys that are logged in.</param>
+    public void OfPrimary(bool runsEvents, IReadOnlyList<string> connected)
+    {
+        Statements.Reset();
+
+        // Somebody may have made a standby writable.
+        if (!File.Exists(_promoted)) return;
+        var isAwaited = peers.Reports.Any(peer =>
+            peer.Report?.Phase is KeeperPhase.Waiting or KeeperPhase.Following or KeeperPhase.Copying && !connected.Contains(peer.Node));
+        _roomChore.Try(() => _room.Tend(isAwaited));
+        _eventChore.Try(() => Events.Lead(runsEvents));
+        TendAccounts(isPrimary: true);
+    }
+
+    /// <summary>Returns whether the server's position has changed.</summary>
+    public bool OfStandby(ReplicaStatus? status, LogPosition applied)
+    {
+        var primary = peers.Reports.Select(peer => peer.Report).FirstOrDefault(report => report?.Phase == KeeperPhase.Primary);
+        if (primary is not null) _eventChore.Try(() => Events.Follow(primary.Events));
+        _roomChore.Try(() => _room.Tend(isNeeded: false));
+
+        // A server that does not replicate may be a former primary, whose data must stay as it is.
+        if (primary is not null && status is { IsConnected: true }) TendAccounts(isPrimary: false);
+        var areDue = false;
+        _statementChore.Try(() => areDue = Statements.AreDue(status, applied));
+
+        // If this fails, so does the look. The keeper would otherwise see these transactions, and hold the copy for good.
+        if (areDue) Statements.TakeBack(status);
+        return areDue;
+    }
+
+    private void TendAccounts(bool isPrimary)
+    {
+        if (Stopwatch.GetElapsedTime(_lastAccounts) < s_accountInterval) return;
+        _lastAccounts = Stopwatch.GetTimestamp();
+        _accountChore.Try(() => _accounts.Tend(isPrimary));
+    }
+}
