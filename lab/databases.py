@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from labkit import Lab, evidence, excuses, scenario
 from labkit.excuses import Excuse
-from scenarios.replicated import administration, failures, mysql_family, rebuilds, replicas, restores
+from scenarios.replicated import administration, failures, mysql_family, postgresql, rebuilds, replicas, restores
 from scenarios.replicated.cluster import SERVERS, DatabaseCluster
 
 Case = Callable[[DatabaseCluster], None]
@@ -51,9 +51,14 @@ LAYOUTS = {
         mysql_family.persisted_settings, mysql_family.events, mysql_family.full_server, mysql_family.verified_tls,
         mysql_family.changed_settings,
     ], before_creation=mysql_family.harden),
+    "archive": Layout({"n1": "n1", "n2": "n2"}, [
+        postgresql.archive_stays_whole, postgresql.limits_follow, postgresql.unfit_setting, postgresql.missing_library,
+        postgresql.slot_survives, postgresql.verified_tls, postgresql.point_in_time,
+    ], before_creation=postgresql.with_archive),
 }
 
 ONLY_SERVER: dict[Case, str] = {
+    postgresql.slot_survives: "postgresql-18", postgresql.point_in_time: "postgresql",
     rebuilds.write_before_rebuild: "mariadb", rebuilds.write_and_crash_before_rebuild: "mariadb",
     rebuilds.write_at_start: "mariadb", rebuilds.write_on_former_primary: "mysql",
     mysql_family.persisted_settings: "mysql",
@@ -80,6 +85,8 @@ def main() -> None:
     parser.add_argument("--resume", choices=names, metavar="CASE", help="go on with this case in a lab that was kept")
     options = parser.parse_args()
     layout = LAYOUTS[options.layout]
+    if options.layout == "archive" and not SERVERS[options.server].is_postgresql:
+        parser.error("the layout 'archive' needs PostgreSQL")
     cases = [case for case in layout.cases if options.only is None or case.__name__ in options.only]
     if not SERVERS[options.server].is_postgresql:
         cases = [case for case in cases if case is not rebuilds.failing_rewind]

@@ -4,7 +4,7 @@
 #   database.sh SERVER install   prepares the server, and adds the command 'sql', which runs statements as its administrator
 #   database.sh SERVER fill      starts it, and creates the database "race" for the user "race" with the password "race"
 #
-# SERVER is postgresql, postgresql-18, mariadb or mysql. eng/install-databases.sh installs the programs.
+# SERVER is postgresql, postgresql-13, postgresql-18, mariadb or mysql. eng/install-databases.sh installs the programs.
 set -eu
 [ -e /run/lab/node ] || { echo "$0: this script runs only inside a lab host; use 'lab exec'" >&2; exit 1; }
 server=$1
@@ -25,7 +25,7 @@ install_server() {
     case $server in
     postgresql*) write_client 'setpriv --reuid=postgres /usr/lib/postgresql/15/bin/psql -XqAt -v ON_ERROR_STOP=1 "$@"' ;;&
     mariadb | mysql) install -d -o mysql /run/mysqld ;;&
-    postgresql-18) write_unit postgres "$programs/postgres -D /var/lib/pgsql/data" ;;
+    postgresql-1?) write_unit postgres "$programs/postgres -D /var/lib/pgsql/data" ;;
     mariadb) write_client 'mariadb -N "$@"' ;;
     mysql)
         rm -rf /etc/mysql /var/lib/mysql
@@ -49,11 +49,16 @@ fill() {
     local access='host race race samenet scram-sha-256'
     case $server in
     postgresql) echo "$access" >>/etc/postgresql/15/main/pg_hba.conf ;;
-    postgresql-18)
+    postgresql-1?)
         # As on Enterprise Linux, the configuration lies in the data folder.
         install -d -o postgres /var/lib/pgsql
-        runuser -u postgres -- "$programs/initdb" --no-sync --auth-local=peer --auth-host=scram-sha-256 \
-            --set unix_socket_directories=/run/postgresql /var/lib/pgsql/data >/dev/null
+        runuser -u postgres -- "$programs/initdb" --no-sync --auth-local=peer --auth-host=scram-sha-256 /var/lib/pgsql/data >/dev/null
+        echo "unix_socket_directories = '/run/postgresql'" >>/var/lib/pgsql/data/postgresql.conf
+        if [ "$server" = postgresql-13 ]; then
+            # Debian keeps the statistics in a folder that each boot removes.
+            install -d -o postgres /run/postgresql/statistics
+            echo "stats_temp_directory = '/run/postgresql/statistics'" >>/var/lib/pgsql/data/postgresql.conf
+        fi
         echo "$access" >>/var/lib/pgsql/data/pg_hba.conf
         ;;
     mariadb) printf '[mysqld]\nskip-name-resolve\n' >/etc/mysql/mariadb.conf.d/70-lab.cnf ;;
@@ -70,7 +75,7 @@ fill() {
     esac
 }
 
-declare -A units=([postgresql]=postgresql@15-main [postgresql-18]=postgresql-18 [mariadb]=mariadb [mysql]=mysql-8)
+declare -A units=([postgresql]=postgresql@15-main [postgresql-13]=postgresql-13 [postgresql-18]=postgresql-18 [mariadb]=mariadb [mysql]=mysql-8)
 unit=${units[$server]}
 case $2 in
 install) install_server ;;

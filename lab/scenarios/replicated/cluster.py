@@ -37,6 +37,7 @@ class Server:
 
 SERVERS = {server.name: server for server in (
     Server("postgresql", "/var/lib/postgresql/15/main", "postgres", "postgresql@15-main"),
+    Server("postgresql-13", "/var/lib/pgsql/data", "postgres", "postgresql-13"),
     Server("postgresql-18", "/var/lib/pgsql/data", "postgres", "postgresql-18"),
     Server("mariadb", "/var/lib/mysql", "mariadbd", "mariadb"),
     Server("mysql", "/var/lib/mysql", "mysqld", "mysql-8"),

@@ -18,6 +18,7 @@ internal sealed class Candidacy
     private long? _electionGeneration;
     private long? _wonGeneration;
     private long _opened;
+    private bool _isPlanned;
     private IReadOnlyList<string> _firstStandbys = [];
 
     public KeeperDecision Decide(KeeperView view, bool ownsRecord)
@@ -25,7 +26,7 @@ internal sealed class Candidacy
         if (view.Record is not { } record) return Stuck(KeeperPhase.Promoting, KeeperProblems.RecordUnknown);
         if (record.Generation == _wonGeneration && record is { Candidate: null } && record.Primary == view.Node && view.Server.IsDrained)
         {
-            return Next(ownsRecord ? new KeeperStep.Promote(FirstRule(view, record)) : new KeeperStep.WriteRecord(record));
+            return Next(ownsRecord ? new KeeperStep.Promote(FirstRule(view, record), _isPlanned) : new KeeperStep.WriteRecord(record));
         }
 
         if (record.Candidate == view.Node && record.Generation == _electionGeneration) return Count(view, record);
@@ -35,6 +36,7 @@ internal sealed class Candidacy
         _electionGeneration = record.Generation + 1;
         _wonGeneration = null;
         _opened = view.Now;
+        _isPlanned = (record.Successor ?? record.Primary) == view.Node;
         return Next(
             new KeeperStep.WriteRecord(record with { Generation = record.Generation + 1, Candidate = view.Node, Successor = null }));
     }

@@ -30,7 +30,7 @@ internal static class KeeperProblems
     public static Message RecordUnknown { get; } = Message.Of("keeper-record-unknown", "it does not know which copy is complete");
 
     public static Message ForeignReplica { get; } =
-        Message.Of("keeper-foreign-replica", "a semi-synchronous replica outside the cluster acknowledges its commits");
+        Message.Of("keeper-foreign-replica", "a replica outside the cluster acknowledges its commits");
 
     public static Message OtherPrimary(string node) => Message.Of("keeper-other-primary", $"{node:node} is the primary");
 

@@ -35,8 +35,8 @@ public abstract record KeeperStep
     /// <summary>Lets a drained server replicate.</summary>
     public sealed record Follow(ReplicationSource Source) : KeeperStep;
 
-    /// <summary>Sets the rule, and then lets a drained server accept writes.</summary>
-    public sealed record Promote(CommitRule Rule) : KeeperStep;
+    /// <summary>Sets the rule, and then lets a drained server accept writes. A switchover or a restart in place is planned.</summary>
+    public sealed record Promote(CommitRule Rule, bool IsPlanned = false) : KeeperStep;
 
     /// <summary>Changes the rule of a primary.</summary>
     public sealed record SetRule(CommitRule Rule) : KeeperStep;

@@ -86,6 +86,9 @@ public sealed record ServerFacts(ServerState State)
     /// <summary>Whether it has ended with an orderly shutdown since the last observation.</summary>
     public bool WasShutDown { get; init; }
 
+    /// <summary>Whether a standby applies nothing more until it is restarted, because the primary has raised a limit.</summary>
+    public bool AwaitsRestart { get; init; }
+
     /// <summary>Whether the disk of its data is full.</summary>
     public bool IsDiskFull { get; init; }
 

@@ -50,6 +50,10 @@ internal sealed class ServerSupervision
                 return Stuck(KeeperPhase.Failing, reason, view.IsPromoted ? new KeeperStep.Fail(reason) : new KeeperStep.Stop());
             case ServerState.Silent or ServerState.Refusing:
                 return isTroubled ? Stuck(KeeperPhase.Failing, KeeperProblems.NoAnswer(server.Error)) : new KeeperDecision(last);
+            case ServerState.ReadOnly when server.AwaitsRestart && !view.IsUnmanaged:
+                // This end is no crash.
+                _shouldRun = false;
+                return Of(KeeperPhase.Starting, new KeeperStep.Stop());
             default:
                 return null;
         }

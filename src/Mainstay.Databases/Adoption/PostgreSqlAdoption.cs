@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using System.Text;
+using Mainstay.Databases.Servers.PostgreSql;
 
 namespace Mainstay.Databases.Adoption;
 
@@ -10,18 +10,17 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
     private const string Replica = DatabaseNames.ReplicaAccount;
     private const uint FirstUserObject = 16384;
 
-    private const string AccessRules = $"""
-        # Mainstay needs these four lines before all others.
-        local postgres {Keeper} scram-sha-256
-        host postgres,replication {Replica} all scram-sha-256
-        host all,replication {Keeper},{Replica} all reject
-        local all,replication {Keeper},{Replica} reject
-
+    /// <summary>The places that would stop the next start. The first query marks the valid settings that wait for it.</summary>
+    private const string BrokenFiles = """
+        SELECT NULL FROM pg_file_settings LIMIT 1;
+        SELECT sourcefile || ':' || sourceline FROM pg_file_settings
+        WHERE error IS NOT NULL AND coalesce(lower(name) NOT IN (SELECT name FROM pg_settings WHERE pending_restart), true)
+        UNION SELECT current_setting('hba_file') || ':' || line_number FROM pg_hba_file_rules WHERE error IS NOT NULL AND type IS NULL
         """;
 
     private readonly SettingsFiles _files = new(database);
 
-    public override string[] Tools => ["psql", "pg_basebackup", "pg_rewind"];
+    public override string[] Tools => ["psql", "pg_basebackup", "pg_controldata", "pg_rewind"];
 
     /// <summary>Adds the port and the socket of a running server.</summary>
     public static ServerInstallation Locate(ServerInstallation server) =>
@@ -47,8 +46,6 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
             .ToDictionary(pair => pair[0], pair => pair[1], StringComparer.Ordinal);
         Check(settings);
         var options = OwnOptions(arguments);
-        if (settings["wal_level"] == "minimal") options.Add("--wal_level=replica");
-        if (int.Parse(settings["max_wal_senders"]) < 10) options.Add("--max_wal_senders=10");
         if (settings["synchronous_commit"] == "remote_apply") options.Add("--synchronous_commit=remote_apply");
         var server = found.Server with
         {
@@ -62,7 +59,7 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
         {
             Server = server,
             Identity = SystemId(),
-            Files = files.ConvertAll(file => file.Path == settings["hba_file"] ? WithRules(file, AccessRules) : file),
+            Files = files.ConvertAll(file => file.Path == settings["hba_file"] ? AccessRules.Change(file, AddRules) : file),
         };
     }
 
@@ -95,14 +92,12 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
         var verifier = ScramVerifier(database.Password, RandomNumberGenerator.GetBytes(16));
         Query($"""
             {string.Concat(missing.Select(role => $"CREATE ROLE {role};"))}
-            ALTER ROLE {Keeper} SUPERUSER LOGIN PASSWORD '{verifier}';
+            ALTER ROLE {Keeper} PASSWORD '{verifier}';
             ALTER ROLE {Keeper} SET log_statement = 'none';
-            ALTER ROLE {Replica} REPLICATION LOGIN PASSWORD '{verifier}';
-            GRANT CONNECT ON DATABASE postgres TO {Replica};
-            GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), pg_read_binary_file(text),
-                pg_read_binary_file(text, bigint, bigint, boolean) TO {Replica}
+            ALTER ROLE {Replica} PASSWORD '{verifier}';
+            {PostgreSqlAccounts.Rights}
             """);
-        SetRules(AccessRules);
+        ChangeRules(AddRules);
     }
 
     public override void AdmitAccounts()
@@ -110,7 +105,7 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
         var configuration = $"--config_file={database.Server.Configuration}";
         var command = database.User.Prepare(
             [database.Server.Program, "-C", "hba_file", "-D", database.Server.DataFolder, configuration, .. database.Server.Options ?? []]);
-        if (_files.Read(ServerTool.Run(command).Trim()) is { } file) _files.Replace(WithRules(file, AccessRules));
+        AccessRules.Enforce(database, ServerTool.Run(command).Trim(), origins: null);
     }
 
     public override void DropAccounts()
@@ -120,21 +115,16 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
             Query($"DROP OWNED BY {role}; DROP ROLE {role}");
         }
 
-        SetRules("");
+        Query($"SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE {FailoverSlots.IsOwn} AND NOT active");
+        ChangeRules(AccessRules.RemoveFrom);
     }
 
     public override List<string> PreparePlainStart()
     {
         var server = database.Server;
-        ServerTool.Run(database.User.Prepare("rm", "-f", database.InData("standby.signal")));
+        string[] leftovers = ["standby.signal", "recovery.signal", PostgreSqlStart.Proven, ArchiveHandover.Note];
+        ServerTool.Run(database.User.Prepare(["rm", "-f", .. leftovers.Select(database.InData)]));
         return ["-D", server.DataFolder, $"--config_file={server.Configuration}", .. server.Options ?? []];
-    }
-
-    private static SettingsFile WithRules(SettingsFile file, string rules)
-    {
-        // Latin-1 keeps every byte of the administrator's lines.
-        var text = Encoding.Latin1.GetString(file.Content).Replace(AccessRules, "", StringComparison.Ordinal);
-        return file with { Content = Encoding.Latin1.GetBytes(rules + text) };
     }
 
     /// <summary>The words of the command line, apart from those that name the data and the configuration.</summary>
@@ -161,6 +151,15 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
     private void Check(Dictionary<string, string> settings)
     {
         if (Query("SELECT pg_is_in_recovery()") is ["t"]) Obstacles.Add(IsStandby());
+
+        // Such data does not start as a standby, whatever the new settings are.
+        if (settings["wal_level"] == "minimal")
+        {
+            Obstacles.Add(Message.Of(
+                "database-minimal-wal", "the server writes no log for standbys: set wal_level to replica, and restart it once"));
+        }
+
+        if (Query(BrokenFiles) is [_, ..] places) Obstacles.Add(PostgreSqlConcerns.FileErrors(places));
         Obstacles.AddRange(LayoutCheck.OfPostgreSql(database));
         foreach (var name in Query("SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2"))
         {
@@ -168,13 +167,14 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
             UnsafeTables.AddRange(tables.Select(table => $"{name}.{table} (unlogged)"));
         }
 
-        if (Query("SELECT 1 FROM pg_db_role_setting WHERE setconfig::text ~ 'synchronous_commit=(off|local|remote_write)'").Count > 0)
+        if (Query($"SELECT 1 FROM pg_db_role_setting WHERE {PostgreSqlSurveyor.LowersCommits}").Count > 0)
         {
             Warnings.Add(Message.Of(
                 "database-weak-commits", "a role or a database lowers synchronous_commit, so a failover can lose its commits"));
         }
 
-        if (Query("SELECT slot_name FROM pg_replication_slots") is [_, ..] slots)
+        const string Stays = "to_jsonb(slot) ->> 'failover' IS DISTINCT FROM 'true'";
+        if (Query($"SELECT slot_name FROM pg_replication_slots AS slot WHERE {Stays}") is [_, ..] slots)
         {
             Warnings.Add(Message.Of(
                 "database-slots-stay",
@@ -187,9 +187,12 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
         }
     }
 
-    private void SetRules(string rules)
+    /// <summary>The keepers narrow the lines to the nodes' addresses when they start the servers.</summary>
+    private string AddRules(string text) => AccessRules.AddTo(text, database.Server, origins: null);
+
+    private void ChangeRules(Func<string, string> change)
     {
-        if (_files.Read(Query("SHOW hba_file")[0]) is { } file) _files.Replace(WithRules(file, rules));
+        if (_files.Read(Query("SHOW hba_file")[0]) is { } file) _files.Replace(AccessRules.Change(file, change));
         Query("SELECT pg_reload_conf()");
     }
 

@@ -253,6 +253,7 @@ internal sealed class KeeperLoop : IDisposable
             case KeeperStep.Stop: _database.Process.Stop(s_stopPatience); break;
             case KeeperStep.Detach detach: _server.Detach(detach.Hurries); break;
             case KeeperStep.Follow follow: _server.Follow(follow.Source); break;
+            case KeeperStep.Promote { IsPlanned: true } planned: _server.PromoteAsPlanned(planned.Rule); break;
             case KeeperStep.Promote promote: _server.Promote(promote.Rule); break;
             case KeeperStep.SetRule set: _server.SetRule(set.Rule); break;
             case KeeperStep.PrepareDemotion: _server.PrepareDemotion(); break;

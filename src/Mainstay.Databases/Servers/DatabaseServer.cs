@@ -63,6 +63,9 @@ internal abstract class DatabaseServer(LocalDatabase database, PeerDirectory pee
 
     public abstract void Promote(CommitRule rule);
 
+    /// <summary>A promotion that is no failover may take longer, if that puts a pending setting into force.</summary>
+    public virtual void PromoteAsPlanned(CommitRule rule) => Promote(rule);
+
     public abstract void SetRule(CommitRule rule);
 
     public virtual void PrepareDemotion()

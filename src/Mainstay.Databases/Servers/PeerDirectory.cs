@@ -6,6 +6,7 @@ namespace Mainstay.Databases.Servers;
 internal sealed class PeerDirectory
 {
     private const long RefreshMs = 60_000;
+    private const long RetryMs = 2000;
 
     private volatile IReadOnlyList<RingNode> _ring = [];
     private long? _refreshed;
@@ -34,7 +35,10 @@ internal sealed class PeerDirectory
         var isSame = peers.Select(peer => peer.Node).SequenceEqual(Others, StringComparer.Ordinal);
         Own = own;
         Reports = [.. peers];
-        if (!isSame || !(now - _refreshed < RefreshMs))
+
+        // A new node can enter the configuration before it enters the ring.
+        var lacksNode = _ring.Count > 0 && peers.Any(peer => _ring.All(entry => entry.Name != peer.Node));
+        if (!isSame || !(now - _refreshed < (lacksNode ? RetryMs : RefreshMs)))
         {
             _refreshed = now;
             ReadRingAsync().GetAwaiter().GetResult();

@@ -18,6 +18,9 @@ internal sealed class SqlSession(Func<DbConnection> create, string? opening = nu
 
     private DbConnection? _connection;
 
+    /// <summary>Another way to run a statement after a failed login. It returns null for a failure that it cannot get around.</summary>
+    public Func<DbException, string, int, List<SqlRow>?>? Detour { get; init; }
+
     public SqlRow Row(string sql) => Rows(sql)[0];
 
     public List<SqlRow> Rows(string sql, int seconds = UsualSeconds)
@@ -44,10 +47,11 @@ internal sealed class SqlSession(Func<DbConnection> create, string? opening = nu
             }
             while (reader.NextResult());
         }
-        catch
+        catch (Exception error)
         {
             Close();
-            throw;
+            if (error is not DbException failure || Detour?.Invoke(failure, sql, seconds) is not { } rows) throw;
+            rows.ForEach(take);
         }
     }
 
@@ -88,9 +92,14 @@ internal sealed class SqlRow
         }
     }
 
+    public SqlRow(IEnumerable<(string Column, string Value)> values)
+    {
+        foreach (var (column, value) in values) _values[column] = value;
+    }
+
     public string this[string column] => _values.GetValueOrDefault(column, "");
 
-    public bool IsOn(string column) => this[column] is "1" or "True" or "ON" or "Yes";
+    public bool IsOn(string column) => this[column] is "1" or "t" or "True" or "ON" or "Yes";
 
     public ulong Number(string column) => ulong.TryParse(this[column], CultureInfo.InvariantCulture, out var number) ? number : 0;
 }

@@ -39,6 +39,9 @@ internal sealed class ServerLaunch(LocalDatabase database)
         return child;
     }
 
+    /// <summary>Creates the folders of a start ahead of it.</summary>
+    public void CreateFolders() => CreateFolders(ReadUnit().Unit);
+
     /// <summary>The script that turns a shell of the server's user into the server.</summary>
     public static string Script(IEnumerable<KeyValuePair<string, string>> variables, string mask)
     {

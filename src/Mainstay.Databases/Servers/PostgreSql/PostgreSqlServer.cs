@@ -6,8 +6,10 @@ namespace Mainstay.Databases.Servers.PostgreSql;
 
 /// <summary>PostgreSQL with streaming replication. It starts as a standby, and a demotion stops it.</summary>
 internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory peers)
-    : DatabaseServer(database, peers, PostgreSqlSettings.Connect(database)), IRewindingServer
+    : DatabaseServer(database, peers, PostgreSqlSessions.Local(database)), IRewindingServer
 {
+    private const int ReloadSignal = 1;
+
     private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(5);
     private static readonly TimeSpan s_shortWait = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_longWait = TimeSpan.FromSeconds(25);
@@ -16,7 +18,15 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
     private static readonly TimeSpan s_replayRest = TimeSpan.FromMilliseconds(1200);
 
     private readonly PostgreSqlSettings _settings = new(database, peers);
-    private readonly PeerSessions _sources = new(peers, address => PostgreSqlSettings.Connect(database, address));
+    private readonly PeerSessions _sources = PostgreSqlSessions.Remote(database, peers);
+    private readonly PostgreSqlFiles _files = new(database);
+    private readonly PostgreSqlStart _start = new(database);
+    private readonly SenderCheck _senders = new(database);
+    private bool _hasPassword;
+    private long? _lastRepair;
+
+    /// <summary>What the last comparison has found out about the slot for this node.</summary>
+    private volatile SlotOffer? _slot;
     private TimelineHistory? _history;
     private (ulong Replayed, ulong Received, long Since, bool IsFinal)? _rest;
 
@@ -28,11 +38,22 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
 
     public override void Detach(bool hurries)
     {
+        _settings.WriteSlots("");
         Configure(connection: "", PostgreSqlSettings.WaitForNobody, hurries);
         Session.Run("SELECT pg_wal_replay_resume()::text");
 
-        // The server itself would end its receiver only after the backlog.
-        foreach (var row in Session.Rows("SELECT pid FROM pg_stat_wal_receiver"))
+        // ALTER SYSTEM overrides the keeper's file, and can let a reader hold up the replay for good.
+        if (hurries) Session.Run("""
+            SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+            WHERE backend_type = 'client backend' AND xact_start IS NOT NULL AND pid <> pg_backend_pid()
+                AND current_setting('max_standby_streaming_delay') || current_setting('max_standby_archive_delay') <> '00'
+                AND EXISTS (SELECT FROM pg_stat_activity WHERE backend_type = 'startup'
+                    AND (wait_event LIKE 'RecoveryConflict%' OR wait_event_type IN ('Lock', 'BufferPin')))
+            """);
+
+        // The server itself would end its receiver only after the backlog. A promotion would wait for the worker's lost primary.
+        foreach (var row in Session.Rows("SELECT pid FROM pg_stat_wal_receiver UNION SELECT pid FROM pg_stat_activity "
+            + "WHERE backend_type = 'slotsync worker'"))
         {
             var pid = (int)row.Number("pid");
             if (ServerProcess.IsServer(pid) && ProcessTable.Identify(pid) is { } receiver)
@@ -42,7 +63,11 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
         }
     }
 
-    public override void Follow(ReplicationSource source) => Configure(_settings.ConnectionTo(source), PostgreSqlSettings.WaitForNobody);
+    public override void Follow(ReplicationSource source)
+    {
+        _settings.WriteSlots(SlotSettingsFor(source) ?? "");
+        Configure(_settings.ConnectionTo(source), PostgreSqlSettings.WaitForNobody);
+    }
 
     public override void Promote(CommitRule rule)
     {
@@ -52,23 +77,59 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
         _checkpoint = Task.CompletedTask;
     }
 
+    /// <summary>A standby cannot have lower limits than the last primary, so those need a start as the primary.</summary>
+    public override void PromoteAsPlanned(CommitRule rule)
+    {
+        var row = Session.Row($"""
+            SELECT current_setting('{PostgreSqlStart.HeldMark}', true) = 'on'
+                AND current_setting('{PostgreSqlStart.RevertedMark}', true) IS NULL AS held,
+                (SELECT count(*) FROM pg_prepared_xacts) AS prepared
+            """);
+        var configured = row.IsOn("held") ? _start.ReadConfigured() : [];
+        var limits = PostgreSqlStart.WantedLimits(configured);
+        if (!limits.TryGetValue("max_prepared_transactions", out var room) || (ulong)room < row.Number("prepared"))
+        {
+            Promote(rule);
+            return;
+        }
+
+        Database.Process.Stop(s_longWait);
+        PrepareFiles("recovery.signal", rule);
+        Launch(_start.AsPrimary(configured));
+        _checkpoint = Task.CompletedTask;
+        Waiter.Uninterrupted.Until(s_longWait, () => Observe().State != ServerState.Starting, s_poll);
+    }
+
     public override void SetRule(CommitRule rule)
     {
         if (Session.Row("SHOW synchronous_standby_names")["synchronous_standby_names"].Length == 0) _checkpoint = null;
         Configure(connection: "", rule);
     }
 
-    public override void PrepareDemotion() => _checkpoint = BeginCheckpoint();
+    /// <summary>The next start needs the settings, and reading them then would take the processor while clients wait.</summary>
+    public override void PrepareDemotion() => _checkpoint = Task.WhenAll(BeginCheckpoint(), OwnThread.Run(_start.ReadAhead));
 
     /// <summary>A shutdown sends the rest of the log. A frozen standby or an archiver could hold it up for good.</summary>
-    public override void Demote(bool awaitsStandbys) => Database.Process.Stop(awaitsStandbys ? s_longWait : s_shortWait);
+    public override void Demote(bool awaitsStandbys)
+    {
+        _start.EndAttempt();
+        Database.Process.Stop(awaitsStandbys ? s_longWait : s_shortWait);
+    }
 
-    public override CopyRelation Compare(string source, LogPosition own) => _sources.Ask(source, PostgreSqlSource.Read).RelationOf(own);
+    public override CopyRelation Compare(string source, LogPosition own) => _sources.Ask(source, session =>
+    {
+        var offered = _files.Version >= FailoverSlots.FirstVersion ? FailoverSlots.Offered(session) : [];
+        _slot = new SlotOffer(source, offered.Contains(DatabaseNames.Standby(Peers.Own), StringComparer.Ordinal));
+        return PostgreSqlSource.Read(session).RelationOf(own);
+    });
 
     /// <summary>Before version 16, a rewind sees a promotion only after the next checkpoint.</summary>
     public override IDisposable? OfferCopy()
     {
         _ = BeginCheckpoint();
+
+        // The node that asks may have joined since the last survey.
+        if (TryEnforceRules(Session.Row("SHOW hba_file")["hba_file"])) Session.Run("SELECT pg_reload_conf()");
         return null;
     }
 
@@ -80,6 +141,7 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
     /// <summary>Only a promotion lets a client write, and that removes the signal file.</summary>
     public override KeeperStep.Rebuild StopFor(KeeperStep.Rebuild order, TimeSpan patience)
     {
+        RescueLog(order.Source);
         Database.Process.Stop(patience);
         return File.Exists(Database.InData("standby.signal")) ? order : order.AfterStop(final: null);
     }
@@ -109,63 +171,165 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
     /// <summary>Rewound data becomes consistent only with log from the source.</summary>
     public override void FinishRebuild(string source, CancellationToken cancellation)
     {
+        _start.EndAttempt();
+        try
+        {
+            StartFrom(source, cancellation);
+        }
+        catch (DatabaseException)
+        {
+            // The log may have raised a limit, or the primary's ALTER SYSTEM may not suit this host. The next start allows for both.
+            StartFrom(source, cancellation);
+        }
+    }
+
+    protected override List<string> PrepareStart(bool dropsWaitingCommits)
+    {
+        PrepareFiles("standby.signal", PostgreSqlSettings.WaitForNobody);
+        var configured = _start.ReadConfigured();
+        if (configured.TryGetValue("hba_file", out var rules)) TryEnforceRules(rules);
+        return _start.AsStandby(configured);
+    }
+
+    protected override ServerFacts Query()
+    {
+        // A new keeper may have a new password, and the server needs it for its next connection.
+        if (!_hasPassword) _settings.WritePassword();
+        _hasPassword = true;
+        var row = Session.Row("""
+            SELECT pg_is_in_recovery() AS standby, current_setting('config_file') AS file,
+                current_setting('synchronous_standby_names') AS names, current_setting('primary_conninfo') AS source,
+                current_setting('synchronized_standby_slots', true) IS NOT NULL AS has_slots,
+                CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() END AS paused,
+                (SELECT status FROM pg_stat_wal_receiver) AS receiver
+            """);
+        _start.EndAttempt();
+        var facts = row.IsOn("standby") ? QueryStandby(row) : QueryPrimary(_settings.RuleOf(row["names"]));
+        if (row["file"] != PostgreSqlSettings.FileOf(Database)) return facts with { IsForeign = true };
+        if (row.IsOn("has_slots")) TendSlots(facts);
+        return facts;
+    }
+
+    /// <summary>The server would log each early login as a fatal error.</summary>
+    protected override bool SaysItStarts() => File.ReadLines(Database.InData("postmaster.pid")).ElementAtOrDefault(7) is null or "starting";
+
+    protected override ServerState StateAfter(Exception error)
+    {
+        if (error is PostgresException { SqlState: ['2', '8', ..] }) RegainAccess();
+        return error switch
+        {
+            PostgresException { SqlState: ['5', '7', 'P', ..] } => ServerState.Starting,
+            PostgresException => ServerState.Refusing,
+            _ => ServerState.Silent,
+        };
+    }
+
+    private void RescueLog(string source)
+    {
+        try
+        {
+            if (Database.Process.Main is null || new ArchiveQueue(Database).Waiting() is []) return;
+            ArchiveHandover.Rescue(Database, Session, _sources.Ask(source, PostgreSqlSource.Read));
+        }
+        catch (Exception error) when (DatabaseException.IsExpected(error))
+        {
+            // The primary reports a hole in the archive, and the database needs its standby.
+        }
+    }
+
+    private void StartFrom(string source, CancellationToken cancellation)
+    {
         var arguments = PrepareStart(dropsWaitingCommits: false);
         _settings.Write(ForCopy(source), PostgreSqlSettings.NamesOf(PostgreSqlSettings.WaitForNobody));
         Launch(arguments);
         AwaitStart(cancellation);
     }
 
-    protected override List<string> PrepareStart(bool dropsWaitingCommits)
+    private void PrepareFiles(string signal, CommitRule rule)
     {
-        const string Script = """
+        const string Script = $"""
             cd "$1"
-            : >standby.signal
-            rm -f postmaster.pid promote
-            ours='^ *(primary_conninfo|synchronous_standby_names)\b'
+            : >"$2"
+            for file in standby.signal recovery.signal postmaster.pid promote; do [ $file = "$2" ] || rm -f $file; done
+            ours='^ *{PostgreSqlSettings.KeepersNames}\b'
             if grep -qsiE "$ours" postgresql.auto.conf; then sed -i -E "/$ours/Id" postgresql.auto.conf; sync postgresql.auto.conf; fi
             """;
         Database.Process.Kill();
-        ServerTool.Run(Database.User.Script(Script, Database.Server.DataFolder));
-        _settings.Write(connection: "", PostgreSqlSettings.NamesOf(PostgreSqlSettings.WaitForNobody));
+        ServerTool.Run(Database.User.Script(Script, Database.Server.DataFolder, signal));
+        _settings.WriteSlots("");
+        _settings.Write(connection: "", PostgreSqlSettings.NamesOf(rule));
         _history = null;
         _rest = null;
-        return _settings.Arguments();
     }
 
-    protected override ServerFacts Query()
+    /// <summary>Returns whether the file has changed. The survey reports a failure.</summary>
+    private bool TryEnforceRules(string path)
     {
-        var row = Session.Row("""
-            SELECT pg_is_in_recovery() AS standby, current_setting('config_file') AS file,
-                current_setting('synchronous_standby_names') AS names, current_setting('primary_conninfo') AS source,
-                (SELECT status FROM pg_stat_wal_receiver) AS receiver
-            """);
-        var facts = row.IsOn("standby") ? QueryStandby(row) : QueryPrimary(_settings.RuleOf(row["names"]));
-        return facts with { IsForeign = row["file"] != _settings.File };
+        try
+        {
+            return AccessRules.Enforce(Database, path, Peers.Origins.All());
+        }
+        catch (Exception error) when (DatabaseException.IsExpected(error))
+        {
+            return false;
+        }
     }
 
-    /// <summary>The server would log each early login as a fatal error.</summary>
-    protected override bool SaysItStarts() => File.ReadLines(Database.InData("postmaster.pid")).ElementAtOrDefault(7) is null or "starting";
-
-    protected override ServerState StateAfter(Exception error) => error switch
+    /// <summary>Somebody may have replaced pg_hba.conf. Without a session, only a signal makes the server read it again.</summary>
+    private void RegainAccess()
     {
-        PostgresException { SqlState: ['5', '7', 'P', ..] } => ServerState.Starting,
-        PostgresException => ServerState.Refusing,
-        _ => ServerState.Silent,
-    };
+        _start.EndAttempt();
+        if (_lastRepair is { } time && Stopwatch.GetElapsedTime(time) < s_shortWait) return;
+        _lastRepair = Stopwatch.GetTimestamp();
+        try
+        {
+            var hasChanged = _files.Configured("hba_file").TryGetValue("hba_file", out var path) && TryEnforceRules(path);
+            if (hasChanged && Database.Process.Main is { } main) ProcessTable.Signal(main, ReloadSignal);
+        }
+        catch (Exception error) when (DatabaseException.IsExpected(error))
+        {
+            // The report has the refusal.
+        }
+    }
+
+    /// <summary>Returns null before a comparison with the source. A standby that names a missing slot receives nothing.</summary>
+    private string? SlotSettingsFor(ReplicationSource source)
+    {
+        if (_slot is not { } slot || slot.Source != source.Node) return null;
+        return slot.Exists && source.Acknowledges ? FailoverSlots.StandbySettings(Peers.Own) : "";
+    }
+
+    private void TendSlots(ServerFacts facts)
+    {
+        var wanted = facts switch
+        {
+            { State: ServerState.Writable } => FailoverSlots.PrimarySettings(Session),
+            { Source: { } source } => SlotSettingsFor(source),
+            _ => null,
+        };
+        if (wanted is not null && _settings.WriteSlots(wanted)) Session.Run("SELECT pg_reload_conf()");
+    }
+
+    /// <summary>The server pauses when the primary has raised a limit above its own, and it would end if it was told to resume.</summary>
+    private bool LacksRoom()
+    {
+        var stored = _files.StoredLimits();
+        return Session.Rows("SELECT name, setting FROM pg_settings WHERE starts_with(name, 'max_')")
+            .Exists(row => stored.TryGetValue(row["name"], out var needed) && (ulong)needed > row.Number("setting"));
+    }
 
     private ServerFacts QueryPrimary(CommitRule rule)
     {
         if (rule.Waits && _checkpoint is null or { IsFaulted: true }) _checkpoint = BeginCheckpoint();
         var hasCheckpoint = _checkpoint is null or { IsCompleted: true };
-        var senders = Session.Rows("""
-            SELECT application_name, sync_priority, flush_lsn::text, replay_lsn::text FROM pg_stat_replication ORDER BY backend_start
-            """).ConvertAll(sender => (Node: Peers.NodeOfStandby(sender["application_name"]), Row: sender));
+        var senders = Sender.ReadAll(Session, Peers);
+        var hasStranger = _senders.Look(Session, senders);
         var row = Session.Row("SELECT pg_current_wal_flush_lsn()::text AS flushed, pg_walfile_name(pg_current_wal_flush_lsn()) AS segment");
         var history = HistoryOf(TimelineHistory.TimelineOfSegment(row["segment"]));
         var links =
             from sender in senders
             let stored = TimelineHistory.ParseLocation(sender.Row["flush_lsn"])
-            where stored > 0 && Peers.Others.Contains(sender.Node, StringComparer.Ordinal)
+            where stored > 0 && !sender.IsStranger && Peers.Others.Contains(sender.Node, StringComparer.Ordinal)
             select new StandbyLink(
                 sender.Node, history.At(stored), history.At(TimelineHistory.ParseLocation(sender.Row["replay_lsn"])), stored);
         var acknowledgers = senders.Where(sender => sender.Row.Number("sync_priority") > 0).Select(sender => sender.Node);
@@ -173,6 +337,7 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
         {
             Applied = history.At(TimelineHistory.ParseLocation(row["flushed"])),
             Rule = rule,
+            HasForeignAcknowledger = hasStranger && rule.Waits,
             IsSettled = hasCheckpoint && !acknowledgers.Except(rule.Standbys ?? [], StringComparer.Ordinal).Any(),
 
             // A standby that has rebooted is listed twice until its old connection times out.
@@ -197,6 +362,7 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
             Received = end is { } location ? history.At(location) : null,
             Source = isAttached ? _settings.SourceOf(settings["source"]) : null,
             IsReceiving = settings["receiver"] == "streaming",
+            AwaitsRestart = settings.IsOn("paused") && LacksRoom(),
         };
     }
 
@@ -231,7 +397,7 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
 
     private Task BeginCheckpoint() => OwnThread.Run(() =>
     {
-        using var session = PostgreSqlSettings.Connect(Database);
+        using var session = PostgreSqlSessions.Local(Database);
         session.Run("CHECKPOINT", SqlSession.NoLimit);
     });
 
@@ -248,9 +414,9 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
         var names = PostgreSqlSettings.NamesOf(rule);
         var hasChanged = _settings.Write(connection, names, hurries);
         if (!hasChanged && IsInForce()) return;
-        var overridden = Session.Rows("""
+        var overridden = Session.Rows($"""
             SELECT DISTINCT name FROM pg_file_settings
-            WHERE name IN ('primary_conninfo', 'synchronous_standby_names') AND sourcefile LIKE '%/postgresql.auto.conf'
+            WHERE name ~ '^{PostgreSqlSettings.KeepersNames}$' AND sourcefile LIKE '%/postgresql.auto.conf'
             """);
         foreach (var setting in overridden) Session.Run($"ALTER SYSTEM RESET {setting["name"]}");
         Session.Run("SELECT pg_reload_conf()");
@@ -265,4 +431,6 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
             return row["names"] == names && row["source"] == connection;
         }
     }
+
+    private sealed record SlotOffer(string Source, bool Exists);
 }

@@ -1,19 +1,19 @@
 using System.Text.RegularExpressions;
-using Npgsql;
 
 namespace Mainstay.Databases.Servers.PostgreSql;
 
-/// <summary>The settings of the server. A file in the run folder includes the administrator's file, and then overrides it.</summary>
+/// <summary>The settings that change at run time. A file in the run folder includes the administrator's, and overrides it.</summary>
 internal sealed partial class PostgreSqlSettings(LocalDatabase database, PeerDirectory peers)
 {
     /// <summary>No standby has this name. A server with it waits from its first commit on, before any reload.</summary>
-    private const string Nobody = "mainstay_nobody";
+    public const string Nobody = "mainstay_nobody";
 
-    private const int UsualLogMegabytes = 1024;
+    /// <summary>The settings of that file, as a regular expression. The keeper resets what ALTER SYSTEM gives them.</summary>
+    public const string KeepersNames = "(primary_conninfo|primary_slot_name|synchronous_standby_names)";
+
+    private const string SlotsFile = "slots.conf";
 
     public static CommitRule WaitForNobody { get; } = new(Waits: true, []);
-
-    public string File => database.InRun("postgresql.conf");
 
     [GeneratedRegex(DatabaseNames.StandbyPrefix + "[a-z0-9_]+")]
     private static partial Regex StandbyName { get; }
@@ -21,33 +21,13 @@ internal sealed partial class PostgreSqlSettings(LocalDatabase database, PeerDir
     [GeneratedRegex("^host='(?<host>[^']*)'")]
     private static partial Regex Host { get; }
 
+    public static string FileOf(LocalDatabase database) => database.InRun("postgresql.conf");
+
     /// <summary>Quotes a text for a configuration file or a connection string.</summary>
     public static string Quote(string text) =>
         $"'{text.Replace(@"\", @"\\", StringComparison.Ordinal).Replace("'", @"\'", StringComparison.Ordinal)}'";
 
     public static string NamesOf(CommitRule rule) => rule.Waits ? AnyOf((rule.Standbys ?? []).Select(DatabaseNames.Standby)) : "";
-
-    /// <summary>A session with this host's server, or with the server at an address.</summary>
-    public static SqlSession Connect(LocalDatabase database, string? address = null)
-    {
-        var builder = new NpgsqlSlimDataSourceBuilder();
-        builder.ConfigureTypeLoading(options => options.EnableTypeLoading(false));
-        var settings = builder.ConnectionStringBuilder;
-        settings.Host = address ?? database.Server.Socket;
-        settings.Port = database.Server.Port;
-        settings.Database = "postgres";
-        settings.Username = address is null ? DatabaseNames.KeeperAccount : DatabaseNames.ReplicaAccount;
-        settings.Password = database.Password;
-        settings.Options = "-c search_path=pg_catalog -c statement_timeout=0";
-        settings.Pooling = false;
-        settings.Enlist = false;
-        settings.SslMode = SslMode.Disable;
-        settings.GssEncryptionMode = GssEncryptionMode.Disable;
-        settings.Timeout = SqlSession.UsualSeconds;
-        settings.CancellationTimeout = -1;
-        var source = builder.Build();
-        return new SqlSession(source.CreateConnection, owner: source);
-    }
 
     /// <summary>Reads <c>synchronous_standby_names</c>. A value of somebody else gives a rule that the keeper never wants.</summary>
     public CommitRule RuleOf(string names)
@@ -65,13 +45,19 @@ internal sealed partial class PostgreSqlSettings(LocalDatabase database, PeerDir
     /// <summary>The connection string for a source. The password is in a file, because the server logs this string.</summary>
     public string ConnectionTo(ReplicationSource source)
     {
-        var password = database.Password.Replace(@"\", @"\\", StringComparison.Ordinal).Replace(":", @"\:", StringComparison.Ordinal);
-        var file = database.WriteForServer("pgpass", $"*:*:*:{DatabaseNames.ReplicaAccount}:{password}\n");
         var name = source.Acknowledges ? DatabaseNames.Standby(peers.Own) : "mainstay_copy";
-        return $"host={Quote(peers.AddressOf(source.Node))} port={database.Server.Port} "
+        return $"{PostgreSqlSessions.Target(database.Server, source.Node, peers.AddressOf(source.Node))} port={database.Server.Port} "
             + $"dbname=postgres user={DatabaseNames.ReplicaAccount} "
-            + $"passfile={Quote(file)} application_name={name} gssencmode=disable connect_timeout=5 "
+            + $"passfile={Quote(WritePassword())} application_name={name} gssencmode=disable connect_timeout=5 "
             + "keepalives_idle=5 keepalives_interval=2 keepalives_count=3 tcp_user_timeout=11000";
+    }
+
+    /// <summary>Returns the path of the file. The server reads it for each connection, so a new password needs no reload.</summary>
+    public string WritePassword()
+    {
+        var password = database.Password.Replace(@"\", @"\\", StringComparison.Ordinal).Replace(":", @"\:", StringComparison.Ordinal);
+        Replace("pgpass", $"*:*:*:{DatabaseNames.ReplicaAccount}:{password}\n");
+        return database.InRun("pgpass");
     }
 
     /// <summary>
@@ -79,41 +65,31 @@ internal sealed partial class PostgreSqlSettings(LocalDatabase database, PeerDir
     /// </summary>
     public bool Write(string connection, string names, bool hurries = false)
     {
+        if (!File.Exists(database.InRun(SlotsFile))) WriteSlots("");
         var folder = Path.GetDirectoryName(database.Server.Configuration);
-        var text = $"""
+        return Replace(Path.GetFileName(FileOf(database)), $"""
             # Mainstay rewrites this file. Make your changes in the file that it includes.
             hba_file = {Quote(Path.Join(folder, "pg_hba.conf"))}
             ident_file = {Quote(Path.Join(folder, "pg_ident.conf"))}
             include {Quote(database.Server.Configuration!)}
             primary_conninfo = {Quote(connection)}
+            primary_slot_name = ''
             synchronous_standby_names = {Quote(names)}
+            include {Quote(database.InRun(SlotsFile))}
             {(hurries ? "max_standby_streaming_delay = 0\nmax_standby_archive_delay = 0" : "")}
 
-            """;
-        if (Path.Exists(File) && System.IO.File.ReadAllText(File) == text) return false;
-        database.WriteForServer(Path.GetFileName(File), text);
-        return true;
+            """);
     }
 
-    /// <summary>The command line. ALTER SYSTEM cannot override it.</summary>
-    public List<string> Arguments()
-    {
-        var server = database.Server;
-        string[] fixedSettings =
-        [
-            $"config_file={File}", $"data_directory={server.DataFolder}", $"port={server.Port}", "listen_addresses=*",
-            "hot_standby=on", "wal_log_hints=on", "fsync=on", "full_page_writes=on",
-            $"wal_keep_size={server.LogMegabytes ?? UsualLogMegabytes}MB", "wal_retrieve_retry_interval=500ms",
-            "wal_receiver_status_interval=1s", "recovery_target_timeline=latest", "recovery_min_apply_delay=0",
-
-            // A standby that reads the archive could take changes that the election has not seen.
-            "restore_command=", "primary_slot_name=",
-        ];
-
-        // The options may raise synchronous_commit to remote_apply.
-        var fixedOptions = fixedSettings.Select(setting => $"--{setting}");
-        return ["-D", server.DataFolder, "--synchronous_commit=on", .. server.Options ?? [], .. fixedOptions];
-    }
+    /// <summary>Writes the settings of <see cref="FailoverSlots"/>, and returns whether they have changed.</summary>
+    public bool WriteSlots(string lines) => Replace(SlotsFile, lines);
 
     private static string AnyOf(IEnumerable<string> names) => $"ANY 1 ({string.Join(", ", names.DefaultIfEmpty(Nobody))})";
+
+    private bool Replace(string file, string text)
+    {
+        if (File.Exists(database.InRun(file)) && File.ReadAllText(database.InRun(file)) == text) return false;
+        database.WriteForServer(file, text);
+        return true;
+    }
 }

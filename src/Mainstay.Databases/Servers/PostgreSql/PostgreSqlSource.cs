@@ -20,7 +20,7 @@ internal sealed record PostgreSqlSource(TimelineHistory History, ulong Flushed, 
             """);
         var timeline = TimelineHistory.TimelineOfSegment(row["segment"]);
         var file = TimelineHistory.FileName(timeline);
-        var text = session.Row($"SELECT pg_read_binary_file('{file}', 0, 16000000, true) AS history")["history"];
+        var text = session.Row($"SELECT encode(pg_read_binary_file('{file}', 0, 16000000, true), 'escape') AS history")["history"];
         return new PostgreSqlSource(
             new TimelineHistory(row["system"], timeline, text),
             TimelineHistory.ParseLocation(row["flushed"]),
@@ -28,6 +28,9 @@ internal sealed record PostgreSqlSource(TimelineHistory History, ulong Flushed, 
             row.Number("bytes"),
             HasCheckpoint: row.Number("checkpointed") == timeline);
     }
+
+    /// <summary>Whether a file of pg_wal from its history is recent enough to be there.</summary>
+    public bool Holds(string file) => !TimelineHistory.IsSegment(file) || TimelineHistory.StartOfSegment(file, SegmentBytes) >= Oldest;
 
     public CopyRelation RelationOf(LogPosition own)
     {

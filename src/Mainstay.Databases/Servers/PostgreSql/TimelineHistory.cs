@@ -44,7 +44,12 @@ internal sealed class TimelineHistory
     public LogPosition At(ulong location) => new(_spans.Select(span => span with { Last = Math.Min(span.Last, location) }));
 
     /// <summary>The location at which this history has left a timeline, or 0 if it never was on it.</summary>
-    public ulong EndOf(uint timeline) => _spans.Find(span => span.Origin.StartsWith($"{timeline}@", StringComparison.Ordinal)).Last;
+    public ulong EndOf(uint timeline) => SpanOf(timeline).Last;
+
+    /// <summary>The first location of a timeline, or 0 if this history never was on it.</summary>
+    public ulong StartOf(uint timeline) => SpanOf(timeline).First;
+
+    private LogRange SpanOf(uint timeline) => _spans.Find(span => span.Origin.StartsWith($"{timeline}@", StringComparison.Ordinal));
 
     private static ulong Hex(string text) => ulong.Parse(text, NumberStyles.HexNumber, CultureInfo.InvariantCulture);
 }
