@@ -50,6 +50,15 @@ public sealed class UnitTextTests
     }
 
     [Theory]
+    [InlineData("/etc/systemd/system/postgresql@15-main.service.d/site.conf", true)]
+    [InlineData("/etc/systemd/system/postgresql@.service.d/site.conf", true)]
+    [InlineData("/etc/systemd/system/postgresql@15-main.service.d/mainstay-database.conf", false)]
+    [InlineData("/etc/systemd/system/service.d/site.conf", false)]
+    [InlineData("/run/systemd/system/postgresql@15-main.service.d/site.conf", false)]
+    public void A_standby_gets_only_the_administrators_files_for_the_unit(string path, bool isCopied) =>
+        Assert.Equal(isCopied, UnitFiles.IsOwnDropIn(path, "postgresql@15-main.service"));
+
+    [Theory]
     [InlineData("systemctl restart mysql", true)]
     [InlineData("/bin/systemctl --quiet try-restart mariadb.service", true)]
     [InlineData("systemctl stop maria*", true)]

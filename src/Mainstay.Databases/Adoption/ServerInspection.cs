@@ -28,6 +28,8 @@ internal static partial class ServerInspection
         var found = new SourceDescription(server, $"{version}", Identity: "", FolderFacts.DataBytes(data), Files: []);
         var source = adoption.Describe(found, ProcessTable.CommandLine(pid)[1..]);
         source = source with { Layout = DataParts.Measure(new LocalDatabase(request.Database, source.Server, password: "")) };
+        var unitFiles = Systemd.UnitFiles.Read(new LocalDatabase(request.Database, source.Server, password: ""));
+        source = source with { Files = [.. source.Files.UnionBy(unitFiles, file => file.Path, StringComparer.Ordinal)] };
         adoption.Obstacles.AddRange(PortInspection.Obstacles(source.Server, request.Peers));
         return new DatabaseHostAnswer(adoption.Obstacles, adoption.Warnings) { Source = source, UnsafeTables = adoption.UnsafeTables };
     }

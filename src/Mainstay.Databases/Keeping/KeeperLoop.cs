@@ -222,6 +222,9 @@ internal sealed class KeeperLoop : IDisposable
         var failure = FailureOf(() => CarryOut(step));
         if (failure is not null) _journal.Write($"The step {step.GetType().Name} has failed: {failure}");
         if (failure is null) _succession.NoteStep(step);
+
+        // A server that the keeper stops itself is no sign of an administrator, and a question would prolong a switchover.
+        if (step is KeeperStep.Demote or KeeperStep.Stop) _wasOwnServerUp = false;
         _keeper.NoteStep(Now, step, failure);
         return failure is null;
     }

@@ -5,7 +5,9 @@ namespace Mainstay.Databases.Local;
 /// <summary>The systemd unit that has run a server before the cluster did.</summary>
 internal sealed class DistributionUnit(string name)
 {
-    private string DropIn => $"/etc/systemd/system/{name}.d/mainstay-database.conf";
+    public const string BlockFile = "mainstay-database.conf";
+
+    private string DropIn => $"/etc/systemd/system/{name}.d/{BlockFile}";
 
     public bool IsBlocked => File.Exists(DropIn);
 

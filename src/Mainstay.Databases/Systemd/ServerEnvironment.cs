@@ -5,6 +5,11 @@ internal static class ServerEnvironment
 {
     public static IEnumerable<string> Properties => ["Environment", "EnvironmentFiles", "UnsetEnvironment"];
 
+    /// <summary>The path in a line of <c>EnvironmentFiles</c>.</summary>
+    public static string PathOf(string entry) => entry.Split(" (ignore_errors=")[0];
+
+    public static string DebianFile(ServerInstallation server) => Path.Join(Path.GetDirectoryName(server.Configuration), "environment");
+
     public static SortedDictionary<string, string> Read(LocalDatabase database, UnitProperties unit, Action<string> warn)
     {
         var variables = new SortedDictionary<string, string>(StringComparer.Ordinal);
@@ -12,7 +17,7 @@ internal static class ServerEnvironment
         Add(from word in unit.Words("Environment") let parts = word.Split('=', 2) where parts.Length == 2 select (parts[0], parts[1]));
         foreach (var entry in unit.All("EnvironmentFiles"))
         {
-            var path = entry.Split(" (ignore_errors=")[0];
+            var path = PathOf(entry);
             var files = Matching(path);
             if (files.Count == 0 && entry.EndsWith("=no)", StringComparison.Ordinal)) warn($"The environment file {path} is missing.");
             foreach (var file in files) Add(UnitText.Variables(TextOf(file, File.ReadAllText)));
@@ -22,7 +27,7 @@ internal static class ServerEnvironment
         if (database.Server.Engine != DatabaseEngine.PostgreSQL) return variables;
 
         // On Debian, pg_ctlcluster reads this file. It belongs to the server's user, so it may be a link to a file of root.
-        var own = Path.Join(Path.GetDirectoryName(database.Server.Configuration), "environment");
+        var own = DebianFile(database.Server);
         if (File.Exists(own)) Add(UnitText.DebianVariables(TextOf(own, database.User.ReadFile)));
 
         // Only the main process is to be spared when the host runs out of memory.

@@ -19,7 +19,7 @@ internal sealed class UnitHook(string database, string unit)
         try
         {
             var hook = new UnitHook(database, unit);
-            if (!File.Exists(hook._files.Started)) return 0;
+            if (!File.Exists(hook._files.Started) || !new DistributionUnit(unit).IsBlocked) return 0;
             return action == "reload" ? hook.Reload() : hook.Refuse();
         }
         catch (Exception error) when (DatabaseException.IsExpected(error))
