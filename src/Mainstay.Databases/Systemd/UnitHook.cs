@@ -10,7 +10,7 @@ namespace Mainstay.Databases.Systemd;
 /// </summary>
 internal sealed class UnitHook(string database, string unit)
 {
-    private static readonly string[] s_packageManagers = ["dpkg", "rpm", "dnf", "yum", "microdnf", "zypp", "Zypp", "packagekitd"];
+    private static readonly string[] s_packageManagers = ["rpm", "dnf", "yum", "microdnf", "zypp", "Zypp", "packagekitd"];
 
     private readonly KeeperFiles _files = new(database);
 
@@ -40,6 +40,10 @@ internal sealed class UnitHook(string database, string unit)
 
     private static bool BelongsToPackage(int pid)
     {
+        var variables = ProcessTable.StartEnvironment(pid);
+        if (variables.Any(variable => variable.StartsWith("DPKG_MAINTSCRIPT_", StringComparison.Ordinal))) return true;
+
+        // RPM gives its scripts no such variable.
         for (var parent = ProcessTable.Read(pid)?.Parent ?? 0; parent > 1; parent = ProcessTable.Read(parent)?.Parent ?? 0)
         {
             // An interpreter comes before the name of dnf.
