@@ -9,7 +9,7 @@ from dataclasses import dataclass
 
 from labkit import Lab, evidence, excuses, scenario
 from labkit.excuses import Excuse
-from scenarios.replicated import administration, failures, mysql_family, postgresql, rebuilds, replicas, restores
+from scenarios.replicated import administration, disks, failures, mysql_family, postgresql, rebuilds, replicas, restores
 from scenarios.replicated.cluster import SERVERS, DatabaseCluster
 
 Case = Callable[[DatabaseCluster], None]
@@ -33,7 +33,7 @@ LAYOUTS = {
         rebuilds.full_disk, administration.hindered_switchover, administration.write_on_standby,
         administration.meddling, administration.maintenance, administration.outdated_orders,
         administration.other_modes, administration.rolling_work, failures.ten_failovers, rebuilds.log_is_gone,
-        rebuilds.write_before_rebuild, rebuilds.write_and_crash_before_rebuild, rebuilds.write_on_former_primary,
+        rebuilds.hidden_write_on_standby, rebuilds.hidden_write_on_former_primary, rebuilds.write_on_former_primary,
         rebuilds.write_at_start, administration.release_and_refusals,
     ]),
     "two": Layout({"n1": "n1", "n2": "n2"}, [
@@ -44,7 +44,8 @@ LAYOUTS = {
     "replica": Layout({"n1": "n1", "n2": "n2", "n3": "n3"}, [
         replicas.replica_has_kept_its_data, administration.switchover, failures.power_cut, restores.restored_primary,
         restores.restored_primary_starts_alone, restores.restored_primary_is_cut_off, restores.restored_former_primary,
-        restores.only_copy_is_missing, rebuilds.failing_rewind, rebuilds.without_auto_rebuild,
+        restores.only_copy_is_missing, restores.primary_served_outside, rebuilds.failing_rewind,
+        rebuilds.without_auto_rebuild,
     ], before_creation=replicas.replicate_by_hand),
     "hardened-mysql": Layout({"n1": "n1", "n2": "n2"}, [
         mysql_family.nothing_to_report, mysql_family.flush_on_standby, mysql_family.filters, mysql_family.weakened_settings,
@@ -55,11 +56,17 @@ LAYOUTS = {
         postgresql.archive_stays_whole, postgresql.limits_follow, postgresql.unfit_setting, postgresql.missing_library,
         postgresql.slot_survives, postgresql.verified_tls, postgresql.point_in_time,
     ], before_creation=postgresql.with_archive),
+    "disks": Layout({"n1": "n1", "n2": "n2"}, [
+        disks.copies_have_the_layout, disks.old_data_stays_whole, rebuilds.ordinary_rejoin,
+        rebuilds.hidden_write_on_former_primary, restores.restored_primary, disks.interrupted_move,
+        disks.late_tablespace, disks.release_and_return,
+    ], before_creation=disks.spread_data),
 }
 
+ONLY_POSTGRESQL: list[Case] = [rebuilds.failing_rewind, disks.late_tablespace, restores.primary_served_outside]
+NOT_POSTGRESQL: list[Case] = [rebuilds.hidden_write_on_standby, rebuilds.hidden_write_on_former_primary]
 ONLY_SERVER: dict[Case, str] = {
     postgresql.slot_survives: "postgresql-18", postgresql.point_in_time: "postgresql",
-    rebuilds.write_before_rebuild: "mariadb", rebuilds.write_and_crash_before_rebuild: "mariadb",
     rebuilds.write_at_start: "mariadb", rebuilds.write_on_former_primary: "mysql",
     mysql_family.persisted_settings: "mysql",
 }
@@ -88,8 +95,8 @@ def main() -> None:
     if options.layout == "archive" and not SERVERS[options.server].is_postgresql:
         parser.error("the layout 'archive' needs PostgreSQL")
     cases = [case for case in layout.cases if options.only is None or case.__name__ in options.only]
-    if not SERVERS[options.server].is_postgresql:
-        cases = [case for case in cases if case is not rebuilds.failing_rewind]
+    unfit = NOT_POSTGRESQL if SERVERS[options.server].is_postgresql else ONLY_POSTGRESQL
+    cases = [case for case in cases if case not in unfit]
     cases = [case for case in cases if ONLY_SERVER.get(case, options.server) == options.server]
     if options.only and len(cases) < len(options.only):
         parser.error(f"the layout '{options.layout}' does not have all these cases for {options.server}")

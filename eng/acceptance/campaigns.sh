@@ -141,8 +141,8 @@ run_campaigns() {
         # Only Debian's Python has the drivers.
         need_database_server "${1#nemesis-}" &&
             PATH=/usr/bin:$PATH play_nemesis "$1" --database "${1#nemesis-}" --minutes 10 ;;
-    database-m*-layouts) play_database "$1" two arbiter replica hardened-mysql ;;
-    database-*-layouts) play_database "$1" two arbiter replica ;;
+    database-m*-layouts) play_database "$1" two arbiter replica disks hardened-mysql ;;
+    database-*-layouts) play_database "$1" two arbiter replica disks ;;
     database-*) play_database "$1" three ;;
     live-*) play_live_part "$1" ;;
     agents) compare_agents ;;

@@ -26,6 +26,9 @@ public enum ConcernKind
 
     /// <summary>An account can write on a standby, which holds that copy.</summary>
     Access,
+
+    /// <summary>A tablespace lies where a new copy cannot have it. It hinders no failover.</summary>
+    Layout,
 }
 
 /// <summary>Something that an administrator should know about one server.</summary>

@@ -107,7 +107,7 @@ public sealed class UniqueDataTests
     [InlineData(15, false)]
     public void A_host_that_was_turned_back_as_a_whole_does_not_serve_older_data(int found, bool serves)
     {
-        var host = new KeeperHost(s_ofN1, new KeeperPeer("n2", new KeeperReport(KeeperPhase.Following), IsDown: false)) { IsPromoted = true };
+        var host = new KeeperHost(s_ofN1, s_primary with { Report = new KeeperReport(KeeperPhase.Following) }) { IsPromoted = true };
         var serving = new ServerFacts(ServerState.Writable)
         {
             Applied = Position(20),

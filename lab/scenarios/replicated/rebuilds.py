@@ -123,7 +123,7 @@ def _last_old_data(cluster: DatabaseCluster, host: str) -> str:
 def log_is_gone(cluster: DatabaseCluster) -> None:
     standby = _return_after_log_is_gone(cluster)
     cluster.await_activity(standby, "copying")
-    expect_text("/previous", _last_old_data(cluster, standby))
+    expect_text(cluster.choose("/previous", "/kept-"), _last_old_data(cluster, standby))
 
 
 def _await_divergence(cluster: DatabaseCluster, host: str) -> None:
@@ -163,29 +163,48 @@ def write_at_start(cluster: DatabaseCluster) -> None:
     _rebuild_held(cluster, primary, own_row="6")
 
 
-def write_and_crash_before_rebuild(cluster: DatabaseCluster) -> None:
-    write_before_rebuild(cluster, crashes=True)
+def _kept(cluster: DatabaseCluster, host: str) -> list[str]:
+    return cluster.lab.try_run(host, f"ls {cluster.server.data}.mainstay/kept-*/mainstay.kept").output.split()
 
 
-def write_before_rebuild(cluster: DatabaseCluster, crashes: bool = False) -> None:
-    """Root writes on a standby of MariaDB after the keeper's last look, while strace holds the signal to stop."""
+def ordinary_rejoin(cluster: DatabaseCluster) -> None:
+    """A former primary with a commit that nobody has seen returns by itself, and keeps nothing."""
+    primary, *_ = cluster.await_whole()
+    cluster.lab.until(primary, "grep -q 'starts_since_role.:0' /var/lib/mainstay/databases/race.seal")
+    before = _kept(cluster, primary)
+    cluster.lose_with_surplus(primary)
+    cluster.switch_on(primary)
+    cluster.await_whole()
+    expect(_kept(cluster, primary) == before, f"{primary} has kept its old data")
+    if cluster.server.is_postgresql:
+        cluster.lab.run(primary, f"ls {cluster.server.data}.mainstay/rewound-log/0*")
+
+
+def _hide_write_from_copy(cluster: DatabaseCluster, host: str) -> None:
+    """The host is held until auto_rebuild is on again."""
+    cluster.await_activity(host, "held")
+    write = "SET sql_log_bin = 0; CREATE TABLE hidden (number int)"
+    unlocked = f"SET GLOBAL super_read_only = 0; {write}; SET GLOBAL super_read_only = 1"
+    cluster.sql(host, cluster.choose("", write, unlocked))
+    cluster.run("mainstay resource update race auto_rebuild= --wait")
+    cluster.await_whole()
+    cluster.lab.until(host, "mainstay health | grep 'MiB of old data.*/kept-'")
+    cluster.lab.run(host, f"cd {cluster.server.data}.mainstay; ls kept-*/race/hidden.ibd; rm -r kept-*")
+    cluster.lab.until(host, f"! mainstay health | grep -i '{cluster.names[host]}.*MiB of old data'")
+
+
+def hidden_write_on_standby(cluster: DatabaseCluster) -> None:
     cluster.await_whole()
     cluster.run("mainstay resource update race auto_rebuild=false --wait")
-    standby = _return_after_log_is_gone(cluster)
-    cluster.await_activity(standby, "held")
-    calls = "kill,pidfd_send_signal"
-    cluster.lab.run(standby, f"""pid=$(pgrep --oldest mainstay-datab)
-        systemd-run --unit hold strace -f -o /run/trace -e trace={calls} -e inject={calls}:delay_enter=20s -p $pid""")
-    cluster.lab.until(standby, "grep 'TracerPid:.[1-9]' /proc/$(pgrep --oldest mainstay-datab)/status")
-    cluster.run("mainstay resource update race auto_rebuild=")
-    cluster.lab.until(standby, "grep SIGTERM /run/trace")
-    cluster.sql(standby, "INSERT INTO numbers VALUES (4)")
-    if crashes:
-        cluster.signal_server(standby, "KILL")
-    cluster.lab.run(standby, "systemctl stop hold")
-    if crashes:
-        _rebuild_held(cluster, standby, own_row="4")
-    expect_text("/kept-", _last_old_data(cluster, standby))
+    _hide_write_from_copy(cluster, _return_after_log_is_gone(cluster))
+
+
+def hidden_write_on_former_primary(cluster: DatabaseCluster) -> None:
+    primary, *_ = cluster.await_whole()
+    cluster.run("mainstay resource update race auto_rebuild=false --wait")
+    cluster.lose_with_surplus(primary)
+    cluster.switch_on(primary)
+    _hide_write_from_copy(cluster, primary)
 
 
 def full_disk(cluster: DatabaseCluster) -> None:

@@ -32,22 +32,48 @@ def _restore(cluster: DatabaseCluster, host: str) -> None:
         cluster.lab.run(host, f"rm -r {data}; mv {data}.snapshot {data}")
 
 
+def _accept_restore(cluster: DatabaseCluster, primary: str) -> None:
+    cluster.await_activity(primary, "held")
+    cluster.await_condition("waiting")
+    expect_text("replaced by older or other data", cluster.run("mainstay database status || true"))
+    cluster.run(f"mainstay database promote race {cluster.names[primary]} --accept-data-loss --yes")
+    cluster.await_condition("degraded")
+
+
 def restored_primary(cluster: DatabaseCluster) -> None:
-    """The primary has to fetch its own commits from a standby during its election."""
+    """A standby takes over, and the restored data stays beside a new copy."""
     primary, *_ = _snapshot_primary(cluster)
     _restore(cluster, primary)
-    expect(cluster.await_whole()[0] == primary, "the restored node has not won its election")
+    expect(cluster.await_whole()[0] != primary, "the restored node has won an election")
+    cluster.lab.until(primary, "mainstay health | grep 'MiB of old data'")
+
+
+def primary_served_outside(cluster: DatabaseCluster) -> None:
+    """PostgreSQL takes a commit while somebody runs it by hand. A standby then takes over, and no rewind may follow."""
+    primary, *_ = cluster.await_whole()
+    with _disabled(cluster):
+        cluster.run(f"mainstay node standby {cluster.names[primary]} --wait")
+        cluster.lab.run(primary, f"""rm -f {cluster.server.data}/standby.signal
+            program=$(crm_resource -r race -g program); settings=$(crm_resource -r race -g config)
+            control="runuser -u postgres -- $(dirname $program)/pg_ctl -D {cluster.server.data}"
+            $control -o --config_file=$settings -l /dev/null start; sql race -c 'INSERT INTO numbers VALUES (8)'
+            $control stop""")
+    cluster.await_failover(primary)
+    cluster.run(f"mainstay node unstandby {cluster.names[primary]}")
+    cluster.lab.until(primary, "mainstay database status | grep 'changes that the primary lacks'")
+    expect("8" in cluster.rows(primary), f"{primary} has not kept its own row")
+    cluster.run(f"mainstay database rebuild race {cluster.names[primary]} --discard --yes")
 
 
 def restored_primary_starts_alone(cluster: DatabaseCluster) -> None:
-    """The primary reuses the numbers of its lost commits. The standbys must notice that, and keep their rows."""
+    """The primary waits for an order, and then reuses the numbers of its lost commits. The standbys keep their rows."""
     primary, *standbys = _snapshot_primary(cluster)
     data = cluster.server.data
     names = " ".join(cluster.names[host] for host in standbys)
     with _disabled(cluster):
         cluster.run(f"mainstay node standby {names} --wait")
         cluster.lab.run(primary, f"rm -r {data}; mv {data}.snapshot {data}")
-    cluster.await_condition("degraded")
+    _accept_restore(cluster, primary)
     lost = cluster.lost_rows(primary)
     expect(bool(lost), "the snapshot has all rows")
     cluster.await_writes(len(lost) + 100)
@@ -70,7 +96,7 @@ def restored_primary_is_cut_off(cluster: DatabaseCluster) -> None:
     cluster.run(f"mainstay node standby {cluster.names[primary]} --wait")
     cluster.lab.run(primary, f"rm -r {data}; mv {data}.snapshot {data}")
     cluster.run(f"mainstay node unstandby {cluster.names[primary]}")
-    cluster.await_condition("degraded")
+    _accept_restore(cluster, primary)
     lost = cluster.lost_rows(primary)
     expect(bool(lost & replicated), "the snapshot has all rows of the standby")
     cluster.await_writes(len(lost) + 100)

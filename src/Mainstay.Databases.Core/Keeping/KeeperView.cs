@@ -60,6 +60,6 @@ public enum CopyState
     /// <summary>The copy has changes that the primary lacks, and no failover explains them.</summary>
     Diverged,
 
-    /// <summary>The data is not what the keeper has left there. Its changes may have the numbers of others, so they prove nothing.</summary>
+    /// <summary>The data is not what the keeper has left there, so the numbers of its changes prove nothing.</summary>
     Replaced,
 }

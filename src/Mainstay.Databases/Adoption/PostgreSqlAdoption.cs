@@ -160,7 +160,7 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
         }
 
         if (Query(BrokenFiles) is [_, ..] places) Obstacles.Add(PostgreSqlConcerns.FileErrors(places));
-        Obstacles.AddRange(LayoutCheck.OfPostgreSql(database));
+        Obstacles.AddRange(new StrayTablespaces(database).Find());
         foreach (var name in Query("SELECT datname FROM pg_database WHERE datallowconn AND datconnlimit <> -2"))
         {
             var tables = Query("SELECT oid::regclass FROM pg_class WHERE relpersistence = 'u' AND relkind = 'r'", name);

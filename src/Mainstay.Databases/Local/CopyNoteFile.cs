@@ -32,11 +32,11 @@ internal sealed record CopyNote(int Format, ServerInstallation Server, CopyStage
 }
 
 /// <summary>Stores the <see cref="CopyNote"/> of a database.</summary>
-internal sealed class CopyNoteFile(string database)
+internal sealed class CopyNoteFile(string database, string folder = CopyNoteFile.UsualFolder)
 {
-    private const string Folder = "/var/lib/mainstay/databases";
+    private const string UsualFolder = "/var/lib/mainstay/databases";
 
-    private readonly string _path = Path.Join(Folder, $"{database}.json");
+    private readonly string _path = Path.Join(folder, $"{database}.json");
 
     /// <summary>The file of the <see cref="SealNote"/>.</summary>
     public string SealPath => Path.ChangeExtension(_path, "seal");
@@ -63,7 +63,7 @@ internal sealed class CopyNoteFile(string database)
 
     public void Write(CopyNote note)
     {
-        DurableFile.CreateDirectory(Folder);
+        DurableFile.CreateDirectory(folder);
         DurableFile.Write(_path, JsonSerializer.SerializeToUtf8Bytes(note, LocalJson.Default.CopyNote));
     }
 

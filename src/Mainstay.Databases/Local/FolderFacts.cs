@@ -33,7 +33,7 @@ internal static partial class FolderFacts
     /// <summary>Whether a move between two folders needs no room.</summary>
     public static bool AreOnOneMount(string first, string second) => MountOf(first) == MountOf(second);
 
-    /// <summary>The mount point of the file system on which a folder is or would be. It starts no program, so a keeper can ask often.</summary>
+    /// <summary>The mount point of the file system on which a folder is or would be.</summary>
     public static string MountOf(string path)
     {
         const int MountPointField = 4;

@@ -17,7 +17,7 @@ internal sealed class LocalDatabase(string name, ServerInstallation server, stri
 
     public ServerProcess Process => field ??= new ServerProcess(this);
 
-    public CopyNoteFile Note { get; } = new(name);
+    public CopyNoteFile Note { get; init; } = new(name);
 
     /// <summary>The tag of the server's and the keeper's lines in the journal.</summary>
     public string LogTag => $"mainstay-database-{name}";

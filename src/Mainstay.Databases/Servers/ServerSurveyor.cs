@@ -21,6 +21,7 @@ internal sealed record SurveyOrder(DatabasePolicy Policy)
 internal abstract class ServerSurveyor(LocalDatabase database) : IDisposable
 {
     private readonly KeptData _kept = new(database);
+    private readonly StrayTablespaces _strays = new(database);
 
     protected LocalDatabase Database => database;
 
@@ -34,7 +35,8 @@ internal abstract class ServerSurveyor(LocalDatabase database) : IDisposable
         try
         {
             var survey = Query(order);
-            return survey with { Concerns = [.. survey.Concerns, .. _kept.Concerns()], RunsOldProgram = RunsOldProgram() };
+            var strays = _strays.Find().Select(text => new ServerConcern(ConcernKind.Layout, text));
+            return survey with { Concerns = [.. survey.Concerns, .. strays, .. _kept.Concerns()], RunsOldProgram = RunsOldProgram() };
         }
         catch (Exception error) when (DatabaseException.IsExpected(error))
         {

@@ -43,5 +43,6 @@ internal sealed class CopyRoom
             .FirstOrDefault();
     }
 
-    private static long OldBytesAt(DataFolders folders, DataPart part) => folders.OldParts.Find(part.IsSameAs)?.Size(FolderFacts.Bytes) ?? 0;
+    private static long OldBytesAt(DataFolders folders, DataPart part) =>
+        folders.OldParts.Find(part.IsSameAs)?.Size(FolderFacts.Bytes) ?? 0;
 }

@@ -47,7 +47,7 @@ internal sealed class DataFolders
 
     public static Message IsOccupied(DataPart part) => Message.Of(
         "database-folder-occupied",
-        $"a copy needs {part.Folder:path}, but {Path.GetFileName(part.Entries()[0]):name} there may belong to another server: move it away");
+        $"a copy needs {part.Folder:path}, but {Path.GetFileName(part.Entries()[0]):name} there may belong to another server: move it");
 
     /// <summary>The options that tell pg_basebackup where to put a copy.</summary>
     public string[] BaseBackupPlaces()
@@ -109,7 +109,7 @@ internal sealed class DataFolders
         foreach (var part in OldParts)
         {
             if (part.IsTablespace() && part.Entries().Count > 0) _database.User.CreateFolder(SpareOf(part));
-            Move(part.Entries(), part.IsTablespace() ? AsideOf(part, aside) : Path.Join(aside, part.Inner));
+            Move(part.Entries(), AsideOf(part, aside));
         }
 
         Move(OwnEntries(), aside);
@@ -120,23 +120,31 @@ internal sealed class DataFolders
             if (!isDone) Link(AsideOf(new DataPart(folder, [], inner), aside), Path.Join(aside, inner));
         }
 
+        const string Relink = """cd "$1"; to=$2; shift 2; for file; do printf %s "$to/$file" >"${file%.ibd}.isl"; done""";
+        foreach (var part in DataParts.LinkedTablesOf(aside))
+        {
+            var schema = Path.Join(aside, part.Inner);
+            foreach (var some in part.Names.Chunk(ArgumentsMax)) Shell(Relink, [schema, AsideOf(part, aside), .. some]);
+        }
+
         Shell("""sync -f "$1"; rmdir --ignore-fail-on-non-empty "$1" """, aside);
     }
 
     /// <summary>Puts a copy into the empty places.</summary>
     public void Install()
     {
-        new DataSeal(_database).Claim(NewParts.Select(part => part.Folder));
-        foreach (var part in NewParts)
+        List<DataPart> parts = [.. NewParts.Where(part => !part.IsLinkedTables()), .. DataParts.LinkedTablesOf(Fresh)];
+        new DataSeal(_database).Claim(parts.Select(part => part.Folder));
+        foreach (var part in parts)
         {
             Move(part.Entries(FreshOf(part)), part.Folder);
             if (part.IsTablespace()) Link(part.Folder, Path.Join(Fresh, part.Inner));
-            else if (part.Inner.Length > 0 && !Path.Exists(_database.InData(part.Inner))) Link(part.Folder, _database.InData(part.Inner));
+            else if (part.IsWal() && !Path.Exists(_database.InData(part.Inner))) Link(part.Folder, _database.InData(part.Inner));
         }
 
         Move(TopEntries(Fresh, NewParts), _data);
         Shell("""chmod "$2" "$1"; sync -f "$1" """, _data, _source is null ? "go-w,o-rx" : Convert.ToString(_source.Mode & 0x1FF, 8));
-        Relabel([_data, .. NewParts.Select(part => part.Folder)]);
+        Relabel([_data, .. parts.Select(part => part.Folder)]);
     }
 
     /// <summary>A moved file keeps the label of the spare folder, which SELinux would not let the distribution's unit use.</summary>
@@ -159,7 +167,8 @@ internal sealed class DataFolders
         var name = Path.GetFileName(entry);
         var isFlag = name.StartsWith("debian-", StringComparison.Ordinal) && name.EndsWith(".flag", StringComparison.Ordinal);
         var place = _database.InData(name);
-        var leadsToPart = parts.Exists(part => part.Inner == name) && (folder != _data || new FileInfo(entry).LinkTarget is not null);
+        var isWal = name == DataParts.Wal && parts.Exists(DataParts.IsWal);
+        var leadsToPart = isWal && (folder != _data || new FileInfo(entry).LinkTarget is not null);
         return !isFlag && !leadsToPart && !parts.Exists(part => !part.IsTablespace() && FolderFacts.IsBelow(part.Folder, place));
     });
 
@@ -168,7 +177,9 @@ internal sealed class DataFolders
 
     private string FreshOf(DataPart part) => part.IsTablespace() ? Path.Join(SpareOf(part), Work) : Path.Join(Fresh, part.Inner);
 
-    private string AsideOf(DataPart part, string aside) => Path.Join(SpareOf(part), Path.GetFileName(aside));
+    private string AsideOf(DataPart part, string aside) => part.IsTablespace()
+        ? Path.Join(SpareOf(part), Path.GetFileName(aside))
+        : Path.Join(aside, part.IsLinkedTables() ? "#linked" : "", part.Inner);
 
     /// <summary>A move between file systems may have been interrupted. Numbered backups keep both parts of such a folder.</summary>
     private void Move(List<string> entries, string folder)

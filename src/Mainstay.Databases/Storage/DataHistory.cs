@@ -8,6 +8,9 @@ internal sealed class DataHistory(LocalDatabase database)
 {
     private const long RenewalPauseMs = 10_000;
 
+    /// <summary>In a maintenance, the server can stop for a restore without the agent, which would renew the seal.</summary>
+    private const long UnmanagedPauseMs = 500;
+
     private readonly DataSeal _seal = new(database);
     private readonly PromotionLog _promotions = new(database);
     private Task _renewal = Task.CompletedTask;
@@ -29,7 +32,12 @@ internal sealed class DataHistory(LocalDatabase database)
         {
             // An administrator may be in the middle of some work on the files.
             _trusted = null;
-            if (view.IsUnmanaged) return view;
+            if (view.IsUnmanaged)
+            {
+                _runs = _runs is { } earlier ? earlier with { MayHaveRunOutside = true } : null;
+                return view;
+            }
+
             if (Judge(view.Server) is var state and not CopyState.Complete) return view with { Copy = state };
             _trusted = main;
         }
@@ -111,7 +119,7 @@ internal sealed class DataHistory(LocalDatabase database)
         }
         catch (Exception error) when (DatabaseException.IsExpected(error))
         {
-            // The server has to start anyway. It makes its temporary file anew, so the next keeper does not trust the old count.
+            // The server has to start anyway. This keeper has the right count, and the next renewal stores it.
             new DatabaseJournal(database).Write($"The start of the server was not noted: {error.Message}");
         }
     }
@@ -121,9 +129,10 @@ internal sealed class DataHistory(LocalDatabase database)
 
     private void RenewIfDue(KeeperView view, ProcessIdentity server, Runs runs)
     {
+        var pause = view.IsUnmanaged ? UnmanagedPauseMs : RenewalPauseMs;
         var isDue = _renewed is not var (position, earlier, time)
             || earlier != runs
-            || (view.Now - time >= RenewalPauseMs && (_renewal.IsFaulted || !position.Contains(view.Server.Applied)));
+            || (view.Now - time >= pause && (_renewal.IsFaulted || !position.Contains(view.Server.Applied)));
 
         // An election needs the processor and the disk more.
         if (!isDue || !_renewal.IsCompleted || view.Record?.Candidate is not null) return;
@@ -137,7 +146,8 @@ internal sealed class DataHistory(LocalDatabase database)
         if (IsPostgreSql || _files?.Server != server)
         {
             var files = IsPostgreSql ? null : new MySqlFiles(database);
-            var parts = files?.Parts() ?? DataParts.Of(database);
+            var data = database.Server.DataFolder;
+            var parts = files is null ? DataParts.Of(database) : [.. files.Parts(), .. DataParts.LinkedTablesOf(data)];
             _files = (server, parts.ConvertAll(part => part.Folder), files is null ? null : MarkOf(files.TemporaryFile));
         }
 
@@ -153,7 +163,7 @@ internal sealed class DataHistory(LocalDatabase database)
         public static Runs AsPrimary { get; } = new(Starts: 0, MayHaveRunOutside: false);
     }
 
-    /// <summary>Keeps the failed promotions until the next boot. A stop of the resource removes the run folder, so they lie beside it.</summary>
+    /// <summary>Keeps the failed promotions until the next boot. A stop removes the run folder, so they lie beside it.</summary>
     private sealed class PromotionLog
     {
         private readonly string _path;

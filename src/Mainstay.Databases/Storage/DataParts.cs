@@ -10,27 +10,34 @@ internal static class DataParts
     private const long NewWalBytes = 32 << 20;
 
     /// <summary>The parts of this host's data, without their sizes.</summary>
-    public static List<DataPart> Of(LocalDatabase database) =>
-        database.Server.Engine == DatabaseEngine.PostgreSQL ? OfPostgreSql(database.Server.DataFolder) : new MySqlFiles(database).Parts();
+    public static List<DataPart> Of(LocalDatabase database) => database.Server.Engine == DatabaseEngine.PostgreSQL
+        ? OfPostgreSql(database.Server.DataFolder)
+        : [.. new MySqlFiles(database).Parts(), .. LinkedTablesOf(database.Server.DataFolder)];
 
     /// <summary>The layout of a server that is to be copied.</summary>
     public static DataLayout Measure(LocalDatabase database)
     {
-        var parts = Of(database).Select(part => part with { Bytes = part.Inner == Wal ? NewWalBytes : part.Size(FolderFacts.DataBytes) });
+        // The layout travels in a report, which has no room for the name of each table.
+        var parts = Of(database).Select(part => part with
+        {
+            Names = part.IsLinkedTables() ? ["*.ibd"] : part.Names,
+            Bytes = part.IsWal() ? NewWalBytes : part.Size(FolderFacts.DataBytes),
+        });
         return new DataLayout((int)File.GetUnixFileMode(database.Server.DataFolder), [.. parts]);
     }
 
-    /// <summary>The parts that a copy of a source gets on this host. Its own place for PostgreSQL's log comes before the source's.</summary>
+    /// <summary>The parts that a copy gets on this host. Its own place for PostgreSQL's log comes before the source's.</summary>
     public static List<DataPart> ForCopy(LocalDatabase database, IReadOnlyList<DataPart> own, DataLayout? source)
     {
         var offered = source?.Parts ?? [];
         if (database.Server.Engine != DatabaseEngine.PostgreSQL)
         {
-            return [.. own.Select(part => part with { Bytes = offered.FirstOrDefault(part.IsSameAs)?.Bytes ?? 0 })];
+            var named = own.Where(part => !part.IsLinkedTables())
+                .Select(part => part with { Bytes = offered.FirstOrDefault(part.IsSameAs)?.Bytes ?? 0 });
+            return [.. named, .. offered.Where(IsLinkedTables)];
         }
 
-        var wal = own.FirstOrDefault(part => part.Inner == Wal)
-            ?? offered.FirstOrDefault(part => part.Inner == Wal && part.Folder != database.InData(Wal));
+        var wal = own.FirstOrDefault(IsWal) ?? offered.FirstOrDefault(part => part.IsWal() && part.Folder != database.InData(Wal));
         var tablespaces = offered.Where(IsTablespace);
         return wal is null ? [.. tablespaces] : [wal with { Bytes = NewWalBytes }, .. tablespaces];
     }
@@ -41,6 +48,23 @@ internal static class DataParts
         let target = new FileInfo(entry).LinkTarget
         where target is not null
         select ($"{Tablespaces}/{Path.GetFileName(entry)}", Path.GetFullPath(target, Path.GetDirectoryName(entry)!).TrimEnd('/'));
+
+    /// <summary>MariaDB's tables with a DATA DIRECTORY. The folder of their schema has a text file with the path of each.</summary>
+    public static List<DataPart> LinkedTablesOf(string data) =>
+    [
+        .. from schema in EntriesOf(data)
+           where Directory.Exists(schema) && Path.GetFileName(schema) != "lost+found"
+           from link in Directory.EnumerateFiles(schema, "*.isl").Order(StringComparer.Ordinal)
+           let file = Path.GetFullPath(File.ReadAllText(link).Trim(), data)
+           where file.EndsWith(".ibd", StringComparison.Ordinal)
+           group Path.GetFileName(file) by (Folder: Path.GetDirectoryName(file)!, Schema: Path.GetFileName(schema)) into tables
+           select new DataPart(tables.Key.Folder, [.. tables], tables.Key.Schema),
+    ];
+
+    public static bool IsLinkedTables(this DataPart part) =>
+        part.Inner.Length > 0 && part.Names[0].EndsWith(".ibd", StringComparison.Ordinal);
+
+    public static bool IsWal(this DataPart part) => part.Inner == Wal && !part.IsLinkedTables();
 
     public static bool IsTablespace(this DataPart part) => part.Inner.StartsWith($"{Tablespaces}/", StringComparison.Ordinal);
 

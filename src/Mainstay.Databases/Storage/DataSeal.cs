@@ -4,7 +4,7 @@ using System.Text.Json;
 namespace Mainstay.Databases.Storage;
 
 /// <summary>What a host remembers of the data that it has run.</summary>
-/// <param name="Note">The time of the <see cref="CopyNote"/>. Whoever changes that note has decided about the data, and ends the seal.</param>
+/// <param name="Note">The time of the <see cref="CopyNote"/>. Its change is a decision about the data, and ends the seal.</param>
 /// <param name="Id">Tells this copy from those of other hosts.</param>
 /// <param name="Serial">The least number that the data must have.</param>
 internal sealed record SealNote(long Note, string Id, long Serial)
@@ -100,7 +100,9 @@ internal sealed class DataSeal(LocalDatabase database)
     {
         var path = database.InData(FileName);
         var text = FileStatus.FindLink(path) is { IsRegular: true, Size: < 4096 } ? TextOf(path) : null;
-        return text?.Split(' ', '\n') is [var found, var number, ..] && found == id && long.TryParse(number, out var serial) ? serial : null;
+        return text?.Split(' ', '\n') is [var found, var number, ..] && found == id && long.TryParse(number, out var serial)
+            ? serial
+            : null;
     }
 
     private SealNote? ReadAny() => DatabaseJson.TryRead(TextOf(database.Note.SealPath), LocalJson.Default.SealNote);

@@ -7,13 +7,6 @@ internal static class LayoutCheck
     private static readonly string[] s_folderVariables =
         ["innodb_data_home_dir", "innodb_log_group_home_dir", "innodb_undo_directory", "innodb_directories", "aria_log_dir_path"];
 
-    /// <summary>A tablespace in the data folder would be copied twice, and moved with it.</summary>
-    public static IEnumerable<Message> OfPostgreSql(LocalDatabase database) =>
-        from link in DataParts.TablespacesOf(database.Server.DataFolder)
-        where FolderFacts.IsBelow(FolderFacts.RealPath(link.Folder), FolderFacts.RealPath(database.Server.DataFolder))
-        select Message.Of(
-            "database-tablespace-in-data", $"the tablespace {link.Folder:path} lies in the data folder, which no copy allows: move it out");
-
     /// <summary>A copy takes its places from the settings, so those must name all that the running server uses.</summary>
     public static IEnumerable<Message> OfMySql(LocalDatabase database, IReadOnlyDictionary<string, string> variables)
     {
@@ -27,7 +20,8 @@ internal static class LayoutCheck
             .Select(path => Message.Of(
                 "database-files-outside",
                 $"a copy would miss {path:path}: move it into the data folder, or into a folder that a setting such as "
-                + $"innodb_data_home_dir names"));
+                + $"innodb_data_home_dir names"))
+            .Concat(new StrayTablespaces(database).Find());
     }
 
     /// <summary>Checks the places that the source's parts would get on this host.</summary>
@@ -40,8 +34,8 @@ internal static class LayoutCheck
         if (isReplica)
         {
             // It keeps its data, but gets the source's settings.
-            var missing = offered.Where(part => IsLog(part) ? !Directory.Exists(part.Folder) : !own.Exists(part.IsSameAs));
-            var differing = isPostgreSql ? [] : missing.Concat(own.Where(part => !IsLog(part) && !offered.Any(part.IsSameAs)));
+            var missing = offered.Where(part => MayDiffer(part) ? !Directory.Exists(part.Folder) : !own.Exists(part.IsSameAs));
+            var differing = isPostgreSql ? [] : missing.Concat(own.Where(part => !MayDiffer(part) && !offered.Any(part.IsSameAs)));
             findings.Obstacles.AddRange(differing.Select(part => part.Folder).Distinct(StringComparer.Ordinal).Select(Differs));
             return;
         }
@@ -62,7 +56,8 @@ internal static class LayoutCheck
             else if (!Directory.Exists(folder.Key))
             {
                 findings.Warnings.Add(Message.Of(
-                    "database-folder-created", $"Mainstay creates {folder.Key:path}: if it belongs on a disk of its own, mount that first"));
+                    "database-folder-created",
+                    $"Mainstay creates {folder.Key:path}: if it belongs on a disk of its own, mount that first"));
             }
             else if (!CanWrite(database, folder.Key))
             {
@@ -78,8 +73,9 @@ internal static class LayoutCheck
             ? []
             : DataParts.Of(new LocalDatabase(database.Name, database.Server with { BinaryLog = null }, password: ""));
 
-    /// <summary>A server begins a binary log or a relay log anew if it finds none.</summary>
-    private static bool IsLog(DataPart part) => part.Names.Any(name => name.EndsWith(".index", StringComparison.Ordinal));
+    /// <summary>A server begins a binary log or a relay log anew if it finds none, and no setting names a table's folder.</summary>
+    private static bool MayDiffer(DataPart part) =>
+        part.IsLinkedTables() || part.Names.Any(name => name.EndsWith(".index", StringComparison.Ordinal));
 
     private static bool CanWrite(LocalDatabase database, string folder) =>
         ServerTool.Run(database.User.Script("""[ ! -w "$1" ] || echo yes""", folder)).Length > 0;

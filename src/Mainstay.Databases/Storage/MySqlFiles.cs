@@ -24,6 +24,10 @@ internal sealed class MySqlFiles(ServerInstallation server, IEnumerable<string> 
     /// <summary>The files of InnoDB's system tablespace, as the settings name them.</summary>
     public string[] SystemFiles => [.. (Value("innodb-data-file-path") ?? "ibdata1").Split(';').Select(file => file.Split(':')[0])];
 
+    /// <summary>The folders in which MySQL lets a client create a table.</summary>
+    public List<string> TablespaceFolders() =>
+        [Folder("innodb-data-home-dir"), Folder("innodb-undo-directory"), .. (Value("innodb-directories") ?? "").Split(';').Select(InData)];
+
     public List<DataPart> Parts()
     {
         // MySQL marks a plain name, so that the folder does not pass for a schema.
@@ -78,8 +82,10 @@ internal sealed class MySqlFiles(ServerInstallation server, IEnumerable<string> 
 
     private string InData(string path) => Path.GetFullPath(path, server.DataFolder).TrimEnd('/');
 
+    private static string NameOf(string word) => word.Replace('_', '-').Replace("--loose-", "--", StringComparison.Ordinal);
+
     private string? Value(string option) =>
-        _options.FindLast(pair => pair[0].Replace('_', '-').Replace("--loose-", "--", StringComparison.Ordinal) == $"--{option}") is { } last
+        _options.FindLast(pair => NameOf(pair[0]) == $"--{option}") is { } last
             ? last.ElementAtOrDefault(1) ?? ""
             : null;
 }

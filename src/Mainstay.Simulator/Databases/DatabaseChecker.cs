@@ -100,7 +100,9 @@ internal sealed class DatabaseChecker(DatabaseWorld world)
         }
 
         if (world.Record is not { Members.Count: > 0, IsAsynchronous: false } record) return;
-        if (record.Members.Any(node => world[node].Server.Received.Contains(_promised))) return;
+
+        // A member whose data was replaced never votes, so an election then needs the primary.
+        if (record.Members.Any(node => world[node].Copy == CopyState.Replaced || world[node].Server.Received.Contains(_promised))) return;
         NoteLoss($"clients have seen {_promised} succeed, but none of the members {string.Join(", ", record.Members)} has that");
     }
 

@@ -14,12 +14,13 @@ internal sealed class DatabaseFaults(DatabaseWorld world)
         Fault.Standby, Fault.Switchover, Fault.Blackout, Fault.RecordDisk, Fault.LogGone,
     ];
 
-    private static readonly Fault[] s_ofAdministrators = [Fault.ErrantWrite, Fault.HiddenWrite, Fault.Tampering, Fault.Order, Fault.Force];
+    private static readonly Fault[] s_ofAdministrators =
+        [Fault.ErrantWrite, Fault.HiddenWrite, Fault.Tampering, Fault.Order, Fault.Force, Fault.StandbyRestore];
 
     private enum Fault
     {
         Power, Keeper, Server, Manager, Isolation, Freeze, Port, Backlog, Standby, Switchover, Blackout, RecordDisk, LogGone,
-        ErrantWrite, HiddenWrite, Tampering, Order, Force,
+        ErrantWrite, HiddenWrite, Tampering, Order, Force, StandbyRestore,
     }
 
     /// <summary>The crashes so far, such as "Power after Promote".</summary>
@@ -145,9 +146,15 @@ internal sealed class DatabaseFaults(DatabaseWorld world)
             case Fault.HiddenWrite when world.CanHideWrites && server.State == ServerState.ReadOnly && !host.IsPromoted:
                 server.WriteHidden();
                 break;
+            case Fault.StandbyRestore when world.IsWhole && world.Hosts.Find(IsIntactStandby) is { } standby:
+                standby.StopInstance();
+                Restore(standby, world.Record.Base, isWholeHost: false);
+                break;
             case Fault.Force: Force(host); break;
         }
     }
+
+    private bool IsIntactStandby(ModelHost host) => host != world.Primary && world.Hosts.TrueForAll(one => one.Copy == CopyState.Complete);
 
     private void Force(ModelHost host)
     {

@@ -168,7 +168,7 @@ internal sealed class ModelServer(ModelHost host, DatabaseWorld world)
         _isWrittenSinceStart = true;
     }
 
-    /// <summary>Writes on a former primary under its next number, if a start has dropped the commit that a later primary has there.</summary>
+    /// <summary>Writes on a former primary under its next number, if a start has dropped the commit with that number.</summary>
     public void ReuseNumber(LogPosition fork)
     {
         var next = Applied.Ranges.FirstOrDefault(range => range.Origin == _origin).Last + 1;

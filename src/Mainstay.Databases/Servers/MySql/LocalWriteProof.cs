@@ -15,7 +15,8 @@ internal static class LocalWriteProof
         WHERE VARIABLE_NAME IN ('read_only', 'super_read_only') AND VARIABLE_SOURCE <> 'DYNAMIC'
         """;
 
-    public static bool Holds(SqlSession session, MySqlDialect dialect) => session.Row(dialect.IsMariaDb ? MariaDb : MySql).IsOn("unwritten");
+    public static bool Holds(SqlSession session, MySqlDialect dialect) =>
+        session.Row(dialect.IsMariaDb ? MariaDb : MySql).IsOn("unwritten");
 
     /// <summary>Ends a server whose data is expendable while a lock keeps all writers out, so that the proof holds to the end.</summary>
     public static KeeperStep.Rebuild Stop(LocalDatabase database, MySqlDialect dialect, KeeperStep.Rebuild order, TimeSpan patience)

@@ -48,6 +48,7 @@ internal static class DatabaseRules
         ConcernKind.ServesDifferently => ServesDifferently,
         ConcernKind.Archive => "database-archive",
         ConcernKind.Slot => Slot,
+        ConcernKind.Layout => "database-layout",
         ConcernKind.KeptData => "database-kept-data",
         _ => "database-may-lose-commits",
     };
