@@ -1,4 +1,7 @@
+using System.Text.Json;
 using Mainstay.Databases.Core.Keeping;
+using Mainstay.Databases.Local;
+using Mainstay.Reports;
 using static Mainstay.Databases.Tests.KeeperHost;
 
 namespace Mainstay.Databases.Tests;
@@ -53,6 +56,17 @@ public sealed class FailingServerTests
         _host.Observe(new ServerFacts(ServerState.Writable));
 
         Assert.Null(_host.Observe(s_ended).OfType<KeeperStep.Fail>().First().Promotions);
+    }
+
+    [Fact]
+    public void The_next_keeper_reads_what_the_last_one_has_noted()
+    {
+        var noted = new FailedPromotions(Count: 3, Time: 7, Message.Verbatim(Reason)) { IsOfServer = true };
+        var text = JsonSerializer.Serialize(noted, LocalJson.Default.FailedPromotions);
+
+        var read = DatabaseJson.TryRead(text, LocalJson.Default.FailedPromotions);
+
+        Assert.Equal((3, 7L, Reason, true), (read?.Count, read?.Time, read?.Reason.Text, read?.IsOfServer));
     }
 
     private void FailPromotion()

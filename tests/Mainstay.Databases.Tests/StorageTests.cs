@@ -121,6 +121,21 @@ public sealed class StorageTests : IDisposable
         Assert.EndsWith($"delete {Kept}, {In("space.mainstay-shop/kept-1")}", advice, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void The_reason_for_a_servers_end_comes_from_its_own_log_file()
+    {
+        Put("data/current_logfiles", "stderr log/today\n");
+        Put("data/log/today", """
+            10:00 FATAL:  password authentication failed for user "shop"
+            10:01 FATAL:  recovery ended before configured recovery target was reached
+            10:01 FATAL:  the database system is shutting down
+            """);
+        var written = File.GetLastWriteTimeUtc(In("data/log/today"));
+
+        Assert.Equal("recovery ended before configured recovery target was reached", LastWords.Since(_database, written));
+        Assert.Empty(LastWords.Since(_database, written.AddHours(1)));
+    }
+
     private DataFolders Folders(DataLayout? source) => new(_database, source, TestContext.Current.CancellationToken);
 
     /// <summary>Does what pg_basebackup does.</summary>
