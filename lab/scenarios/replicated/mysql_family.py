@@ -37,7 +37,7 @@ def _switch_over(cluster: DatabaseCluster, target: str) -> None:
 
 
 def harden(cluster: DatabaseCluster) -> None:
-    """Gives the source rules for passwords, certificates, and for MariaDB encrypted data with larger pages."""
+    """Gives the source certificates, rules for passwords, settings of plug-ins, and for MariaDB encrypted data."""
     lab = cluster.lab
     addresses = ",".join(f"IP:{lab.address_of(host)}" for host in cluster.hosts)
     keys = lab.run("n1", f"""mkdir {KEYS}; cd {KEYS}; echo "1;$(openssl rand -hex 32)" >data.keys
@@ -173,6 +173,15 @@ def full_server(cluster: DatabaseCluster) -> None:
     cluster.await_condition("protected")
     cluster.end_sessions(primary)
     lab.until(primary, _kill("info LIKE 'DO SLEEP%'") + "; sql -e 'SELECT @@max_connections' | grep -x 30", limit=30)
+
+
+def new_password(cluster: DatabaseCluster) -> None:
+    """The standbys have to log in again afterwards."""
+    primary, standby, *_ = cluster.await_whole()
+    cluster.run("mainstay database password race --yes")
+    cluster.lab.run(primary, _kill("command LIKE 'Binlog Dump%'"))
+    cluster.await_whole()
+    _switch_over(cluster, standby)
 
 
 def verified_tls(cluster: DatabaseCluster) -> None:

@@ -47,19 +47,20 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
             RunsEvents = variables["event_scheduler"] == "ON",
         };
         Obstacles.AddRange(LayoutCheck.OfMySql(new LocalDatabase(database.Name, server, password: ""), variables.Values));
-        Obstacles.AddRange(MySqlHostNeeds.OfSource(database, ServerOptions.Read(server, variables["version"])));
         var files = ServerOptions.Roots(server).SelectMany(file => MySqlOptionFiles.WithIncluded(file));
-        return found with
+        var source = found with
         {
             Server = server,
             Identity = _dialect.Applied(session, isPrimary: true).ToString(),
             Files = new SettingsFiles(database)
                 .ReadOutsideData([.. files, .. MySqlHostNeeds.KeyringSettings(server, variables["plugin_dir"])]),
         };
+        Obstacles.AddRange(MySqlHostNeeds.OfSource(database, source));
+        return source;
     }
 
     public override IEnumerable<Message> LacksFor(SourceDescription source) =>
-        MySqlHostNeeds.OfStandby(source).Append(MySqlHostNeeds.AppArmorRule(database)).OfType<Message>();
+        MySqlHostNeeds.OfStandby(database, source).Append(MySqlHostNeeds.AppArmorRule(database)).OfType<Message>();
 
     public override StandbyContent ContentFor(SourceDescription source)
     {

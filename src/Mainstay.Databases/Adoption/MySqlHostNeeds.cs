@@ -1,10 +1,11 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using Mainstay.Databases.Servers.MySql;
 
 namespace Mainstay.Databases.Adoption;
 
 /// <summary>What MariaDB or MySQL needs from a host beside its data and its option files.</summary>
-internal static class MySqlHostNeeds
+internal static partial class MySqlHostNeeds
 {
     private const string Profiles = "/etc/apparmor.d";
 
@@ -15,6 +16,12 @@ internal static class MySqlHostNeeds
     private static readonly string[] s_logs = ["log_error", "relay_log", "relay_log_index", "log_bin", "log_bin_index"];
     private static readonly string[] s_folders = ["tmpdir", "secure_file_priv"];
 
+    [GeneratedRegex(@"""path""\s*:\s*""(?<path>[^""]+)""")]
+    private static partial Regex KeyringPath { get; }
+
+    [GeneratedRegex(@"^plugin-dir +(?<path>/.*)$", RegexOptions.Multiline)]
+    private static partial Regex PluginFolder { get; }
+
     /// <summary>The files with which MySQL loads a keyring. They lie beside the program and its plug-ins.</summary>
     public static IEnumerable<string> KeyringSettings(ServerInstallation server, string pluginFolder) =>
         server.Engine == DatabaseEngine.MySQL && Directory.Exists(pluginFolder)
@@ -22,11 +29,11 @@ internal static class MySqlHostNeeds
             : [];
 
     /// <summary>A copy replaces the data folder, and carries only data.</summary>
-    public static IEnumerable<Message> OfSource(LocalDatabase database, IEnumerable<ServerOption> options)
+    public static IEnumerable<Message> OfSource(LocalDatabase database, SourceDescription source)
     {
         var data = database.Server.DataFolder;
         string[] manifests = [database.InData("mysqld.my"), database.InData("component_keyring_file.cnf")];
-        return options.Where(option => s_files.Contains(option.Name) || s_keyrings.Contains(option.Name))
+        return OptionsOf(source).Where(option => s_files.Contains(option.Name) || s_keyrings.Contains(option.Name))
             .Select(option => PathIn(option, data)).Concat(manifests)
             .Where(path => File.Exists(path) && FolderFacts.IsBelow(path, data))
             .Distinct(StringComparer.Ordinal)
@@ -35,11 +42,10 @@ internal static class MySqlHostNeeds
     }
 
     /// <summary>Mainstay copies no keys, and the server would not start without them.</summary>
-    public static IEnumerable<Message> OfStandby(SourceDescription source)
+    public static IEnumerable<Message> OfStandby(LocalDatabase database, SourceDescription source)
     {
         var server = source.Server;
-        var lines = source.Files.SelectMany(file => Encoding.UTF8.GetString(file.Content).Split('\n').Prepend("[]"));
-        var options = ServerOptions.In(lines, server, source.Version).Concat((server.Options ?? []).Select(ServerOption.Parse)).ToList();
+        var options = OptionsOf(source);
         var paths = options.Select(option => option.Name switch
         {
             _ when option.Value?.StartsWith('/') != true && option.Value?.StartsWith("FILE:", StringComparison.Ordinal) != true => null,
@@ -48,7 +54,7 @@ internal static class MySqlHostNeeds
             var name when s_logs.Contains(name) || s_keyrings.Contains(name) => Path.GetDirectoryName(option.Value),
             _ => null,
         });
-        var missing = paths.OfType<string>().Distinct(StringComparer.Ordinal)
+        var missing = paths.OfType<string>().Concat(Libraries(database, options)).Distinct(StringComparer.Ordinal)
             .Where(path => !Path.Exists(path) && !FolderFacts.IsBelow(path, server.DataFolder))
             .Where(path => path != Path.GetDirectoryName(server.Socket));
         return missing.Select(path => Message.Of(
@@ -72,6 +78,37 @@ internal static class MySqlHostNeeds
         return Message.Of(
             "mysql-apparmor",
             $"AppArmor forbids a copy: on each node, add '{wanted:rule}' to {local:path}, and run 'apparmor_parser -r {profile:profile}'");
+    }
+
+    /// <summary>The place of the keyring component's file counts as an option too.</summary>
+    private static List<ServerOption> OptionsOf(SourceDescription source)
+    {
+        var texts = source.Files.Select(file => Encoding.UTF8.GetString(file.Content)).ToList();
+        var keyrings = texts.Where(text => text.TrimStart().StartsWith('{')).SelectMany(text => KeyringPath.Matches(text));
+        return
+        [
+            .. texts.SelectMany(text => ServerOptions.In(text.Split('\n'), source.Server, source.Version)),
+            .. (source.Server.Options ?? []).Select(ServerOption.Parse),
+            .. keyrings.Select(match => new ServerOption("keyring_file_data", match.Groups["path"].Value)),
+        ];
+    }
+
+    /// <summary>The libraries of the plug-ins that the options load. Distributions have many in packages of their own.</summary>
+    private static IEnumerable<string> Libraries(LocalDatabase database, List<ServerOption> options)
+    {
+        var names = options.Where(option => option.Name is "plugin_load" or "plugin_load_add" or "early_plugin_load")
+            .SelectMany(option => (option.Value ?? "").Split([';', ':'], StringSplitOptions.RemoveEmptyEntries))
+            .Select(entry => Path.ChangeExtension(entry.Split('=')[^1].Trim(), "so"))
+            .ToList();
+        if (names.Count == 0) return [];
+        var folder = options.FindLast(option => option.Name == "plugin_dir")?.Value ?? UsualPluginFolder(database);
+        return folder is ['/', ..] ? names.Select(name => Path.Join(folder, name)) : [];
+    }
+
+    private static string UsualPluginFolder(LocalDatabase database)
+    {
+        var help = database.User.Prepare(database.Server.Program, "--no-defaults", "--help", "--verbose", "--datadir=/nonexistent");
+        return PluginFolder.Match(ServerTool.Run(help)).Groups["path"].Value;
     }
 
     private static string PathIn(ServerOption option, string data)

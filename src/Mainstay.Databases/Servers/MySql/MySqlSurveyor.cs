@@ -1,3 +1,4 @@
+using Mainstay.Agents.Processes;
 using MySqlConnector;
 
 namespace Mainstay.Databases.Servers.MySql;
@@ -14,8 +15,12 @@ internal sealed class MySqlSurveyor : ServerSurveyor
     private readonly OptionChanges _options;
     private readonly UnsafeTableScan _tables;
     private (string Source, List<Message> Texts)? _differences;
-    private (Mainstay.Agents.Processes.ProcessIdentity? Process, bool IsFiltered)? _log;
+    private (ProcessIdentity? Process, bool IsFiltered)? _log;
     private bool _needsTls;
+
+    /// <summary>A standby drops only what it has seen its primary drop. A new primary may merely have missed the value.</summary>
+    private List<string> _seenPersisted = [];
+    private string? _source;
 
     public MySqlSurveyor(LocalDatabase database, PeerDirectory peers)
         : base(database)
@@ -45,6 +50,8 @@ internal sealed class MySqlSurveyor : ServerSurveyor
         Reconnect();
         var variables = ServerVariables.Read(_session, _dialect);
         _needsTls = variables["require_secure_transport"] == "ON";
+        if (order.Source != _source) _seenPersisted = [];
+        _source = order.Source;
         var primary = order.Source is { } source && !variables.IsPrimary ? TryAsk(source, ProfileOf) : null;
         if (order.MayRepair && Repair(variables, primary?.Variables)) variables = ServerVariables.Read(_session, _dialect);
         var sources = ServerChecks.Sources(_session, _dialect);
@@ -102,7 +109,9 @@ internal sealed class MySqlSurveyor : ServerSurveyor
         }
 
         var mirrored = primary is { IsPrimary: true } ? PersistedVariables.Differences(variables, primary) : [];
+        mirrored.RemoveAll(name => !primary!.Persisted.ContainsKey(name) && !_seenPersisted.Contains(name));
         foreach (var name in mirrored) PersistedVariables.Mirror(_session, name, primary!);
+        if (primary is not null) _seenPersisted = [.. primary.Persisted.Keys];
 
         // The keeper's thread does this for a standby, which has to stop its applier first.
         var isWeak = variables.IsPrimary && WeakSettings(variables).Count > 0;
@@ -179,7 +188,7 @@ internal sealed class MySqlSurveyor : ServerSurveyor
         {
             texts.Add(Message.Of(
                 "mysql-settings-differ",
-                $"the server differs from the primary in {ServerChecks.Some(names):settings}: put the same values into each node's files"));
+                $"the server differs from the primary in {ServerChecks.Some(names):settings}: set the same values on each node"));
         }
 
         if (own.DifferentPlugins(primary) is [_, ..] plugins)
