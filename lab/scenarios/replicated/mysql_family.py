@@ -178,7 +178,7 @@ def full_server(cluster: DatabaseCluster) -> None:
 def new_password(cluster: DatabaseCluster) -> None:
     """The standbys have to log in again afterwards."""
     primary, standby, *_ = cluster.await_whole()
-    cluster.run("mainstay database password race --yes")
+    cluster.run("mainstay database rotate-password race --yes")
     cluster.lab.run(primary, _kill("command LIKE 'Binlog Dump%'"))
     cluster.await_whole()
     _switch_over(cluster, standby)

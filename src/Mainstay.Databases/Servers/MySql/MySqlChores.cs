@@ -8,6 +8,9 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
 {
     private static readonly TimeSpan s_accountInterval = TimeSpan.FromSeconds(1);
 
+    /// <summary>Clients wait until a new primary has reported, so its upkeep begins later.</summary>
+    private static readonly TimeSpan s_restAfterPromotion = TimeSpan.FromSeconds(1);
+
     private readonly MySqlAccounts _accounts = new(session, dialect, peers);
     private readonly ConnectionRoom _room = new(database, session);
     private readonly string _promoted = new KeeperFiles(database.Name).Promoted;
@@ -18,10 +21,17 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
     private readonly Chore _statementChore = new(database, "examine the server's own transactions");
     private ProcessIdentity? _private;
     private long _lastAccounts;
+    private long _lastPromotion;
 
     public ScheduledEvents Events => field ??= new ScheduledEvents(database, session);
 
     public HarmlessStatements Statements { get; } = new(database, dialect, session);
+
+    public void NotePromotion()
+    {
+        _lastPromotion = Stopwatch.GetTimestamp();
+        Statements.Reset();
+    }
 
     public void OfAnyServer()
     {
@@ -37,9 +47,10 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
         Statements.Reset();
 
         // Somebody may have made a standby writable.
-        if (!File.Exists(_promoted)) return;
+        if (!File.Exists(_promoted) || Stopwatch.GetElapsedTime(_lastPromotion) < s_restAfterPromotion) return;
         var isAwaited = peers.Reports.Any(peer =>
-            peer.Report?.Phase is KeeperPhase.Waiting or KeeperPhase.Following or KeeperPhase.Copying && !connected.Contains(peer.Node));
+            peer.Report?.Phase is KeeperPhase.Waiting or KeeperPhase.Following or KeeperPhase.Copying
+            && !connected.Contains(peer.Node, StringComparer.Ordinal));
         _roomChore.Try(() => _room.Tend(isAwaited));
         _eventChore.Try(() => Events.Lead(runsEvents));
         TendAccounts(isPrimary: true);
@@ -49,11 +60,15 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
     public bool OfStandby(ReplicaStatus? status, LogPosition applied)
     {
         var primary = peers.Reports.Select(peer => peer.Report).FirstOrDefault(report => report?.Phase == KeeperPhase.Primary);
-        if (primary is not null) _eventChore.Try(() => Events.Follow(primary.Events));
         _roomChore.Try(() => _room.Tend(isNeeded: false));
 
-        // A server that does not replicate may be a former primary, whose data must stay as it is.
-        if (primary is not null && status is { IsConnected: true }) TendAccounts(isPrimary: false);
+        // A server that does not replicate may be a former primary whose data must stay as it is, and commits may wait for it.
+        if (primary is not null && status is { IsConnected: true })
+        {
+            _eventChore.Try(() => Events.Follow(primary.Events));
+            TendAccounts(isPrimary: false);
+        }
+
         var areDue = false;
         _statementChore.Try(() => areDue = Statements.AreDue(status, applied));
 

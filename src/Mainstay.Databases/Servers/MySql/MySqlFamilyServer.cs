@@ -100,7 +100,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         ForgetSource();
         if (!Dialect.IsMariaDb) Session.Run("SET GLOBAL super_read_only = 0");
         _rule.Set(rule);
-        _chores.Statements.Reset();
+        _chores.NotePromotion();
         Session.Run("SET GLOBAL read_only = 0");
         if (_chores.Events.ShouldRun) Session.Run("SET GLOBAL event_scheduler = ON");
     }
