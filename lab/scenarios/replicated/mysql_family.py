@@ -39,7 +39,7 @@ def _switch_over(cluster: DatabaseCluster, target: str) -> None:
 def harden(cluster: DatabaseCluster) -> None:
     """Gives the source certificates, rules for passwords, settings of plug-ins, and for MariaDB encrypted data."""
     lab = cluster.lab
-    addresses = ",".join(f"IP:{lab.address_of(host)}" for host in cluster.hosts)
+    addresses = ",".join(f"IP:{lab.address_of(host)},DNS:{cluster.names[host]}" for host in cluster.hosts)
     keys = lab.run("n1", f"""mkdir {KEYS}; cd {KEYS}; echo "1;$(openssl rand -hex 32)" >data.keys
         openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=authority -keyout ca.key -out ca.pem 2>/dev/null
         openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=server -keyout key.pem -out cert.pem -CA ca.pem \\
