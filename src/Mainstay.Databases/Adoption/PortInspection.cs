@@ -23,13 +23,12 @@ internal static class PortInspection
         return [.. Task.WhenAll(tries).GetAwaiter().GetResult().OfType<Message>()];
     }
 
-    public static async Task<Message?> TryAsync(string node, string address, int port)
+    private static async Task<Message?> TryAsync(string node, string address, int port)
     {
         try
         {
             using var limit = new CancellationTokenSource(s_limit);
-            using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
-            await socket.ConnectAsync(address, port, limit.Token);
+            using var socket = await TcpDialer.ConnectAsync(address, port, AddressFamily.Unspecified, limit.Token);
             return null;
         }
         catch (SocketException refusal) when (refusal.SocketErrorCode == SocketError.ConnectionRefused)
