@@ -16,6 +16,8 @@ internal sealed class MySqlDialect(LocalDatabase database)
         "Replicate_Ignore_Domain_Ids",
     ];
 
+    private readonly VerifiedConnections _verified = new();
+
     public bool IsMariaDb { get; } = database.Server.Engine == DatabaseEngine.MariaDB;
 
     /// <summary>The server's word for a primary in the names of variables and columns.</summary>
@@ -79,7 +81,7 @@ internal sealed class MySqlDialect(LocalDatabase database)
         settings.Port = (uint)database.Server.Port;
         var authorities = database.Server.TlsAuthority;
         if (needsTls || authorities is not null) settings.SslMode = MySqlSslMode.Required;
-        return new SqlSession(() => authorities is null ? OpenPeer(settings) : OpenVerified(settings, authorities));
+        return new SqlSession(() => authorities is null ? OpenPeer(settings) : _verified.Open(settings, authorities));
     }
 
     /// <summary>The changes in a server's data. On a primary, the commits that wait for a replica count too.</summary>
@@ -147,31 +149,6 @@ internal sealed class MySqlDialect(LocalDatabase database)
             connection.Dispose();
             settings.SslMode = MySqlSslMode.Required;
             return new MySqlConnection(settings.ConnectionString);
-        }
-    }
-
-    private static MySqlConnection OpenVerified(MySqlConnectionStringBuilder settings, string authorities)
-    {
-        var isRefused = false;
-        var connection = new MySqlConnection(settings.ConnectionString)
-        {
-            RemoteCertificateValidationCallback = (_, certificate, chain, _) =>
-            {
-                isRefused = !PeerCertificate.IsValid(certificate, chain, authorities, settings.Server);
-                return !isRefused;
-            },
-        };
-        try
-        {
-            connection.Open();
-            return connection;
-        }
-        catch (MySqlException) when (isRefused)
-        {
-            connection.Dispose();
-            throw new DatabaseException(Message.Of(
-                "mysql-certificate-refused",
-                $"the certificate of {settings.Server:address} is out of date, lacks that address, or is not from {authorities:path}"));
         }
     }
 
