@@ -90,6 +90,16 @@ public sealed class UniqueDataTests
     }
 
     [Fact]
+    public void A_primary_that_has_served_outside_the_cluster_keeps_its_role_and_loses_its_members()
+    {
+        var host = new KeeperHost(s_ofN1, s_down) { Copy = CopyState.Diverged, IsPromoted = true };
+
+        Assert.IsType<KeeperStep.Start>(host.Observe(Stopped, rounds: 3)[^1]);
+
+        Assert.Equal((CopyState.Complete, 0), (host.Copy, host.Record.Members.Count));
+    }
+
+    [Fact]
     public void No_copy_fits_replaced_data_that_an_administrator_has_promoted()
     {
         var host = new KeeperHost(s_ofN1.Force("n1", ["n1", "n2"]), s_down) { Copy = CopyState.Replaced };

@@ -78,6 +78,7 @@ public sealed class Keeper(bool wasPromoted)
         var state = view.Server.State;
         if (state is ServerState.Stopped or ServerState.ReadOnly) _primary = null;
         if (!view.IsPromoted || state is ServerState.Stopped or ServerState.Writable) _candidacy = null;
+        if (view is { Copy: CopyState.Diverged, Record: { } record } && record.Primary == view.Node) return AcceptOwnChanges(view, record);
         if (view.IsPromoted && ReasonAgainstRole(view) is { } reason) return Of(KeeperPhase.Stopped, new KeeperStep.Fail(reason));
         if (view.Copy == CopyState.Unprepared) return Stuck(KeeperPhase.Held, KeeperProblems.Unprepared);
         if (_rebuilder.Continue(view) is { } rebuilding) return rebuilding;
@@ -97,6 +98,15 @@ public sealed class Keeper(bool wasPromoted)
         var decision = AsStandby(view);
         decision = decision.WithScore(decision.Report.CanVote() ? _score.Of(view) : null);
         return view.FailedPromotions?.Restrain(view, decision) ?? decision;
+    }
+
+    /// <summary>The primary's changes count. If its server has run outside the cluster, no member may have some of its commits.</summary>
+    private static KeeperDecision AcceptOwnChanges(KeeperView view, DatabaseRecord record)
+    {
+        KeeperStep step = record.Members.Count > 0
+            ? new KeeperStep.WriteRecord(record with { Members = [] })
+            : new KeeperStep.NoteCopy(CopyState.Complete);
+        return Of(KeeperPhase.Starting, step).WithScore(view.IsPromoted ? KeeperScores.Promoted : null);
     }
 
     private static Message? ReasonAgainstRole(KeeperView view)
@@ -134,14 +144,6 @@ public sealed class Keeper(bool wasPromoted)
         if (view.ServingPrimary is not null && record!.OrderOf(view.Node) is not null) return _rebuilder.Request(view, RebuildNeed.Order);
         if (view.Copy == CopyState.Missing) return _rebuilder.Request(view, RebuildNeed.NoData);
         if (view.Copy == CopyState.Replaced) return ReplacedData.Decide(view, _rebuilder);
-        if (view.Copy == CopyState.Diverged && record?.Primary == view.Node)
-        {
-            // Its server has run outside the cluster, so it may have acknowledged commits that no member has.
-            return record.Members.Count > 0
-                ? Of(KeeperPhase.Starting, new KeeperStep.WriteRecord(record with { Members = [] }))
-                : Of(KeeperPhase.Starting, new KeeperStep.NoteCopy(CopyState.Complete));
-        }
-
         if (_supervision.Decide(view, _report) is { } trouble) return trouble;
         if (view.Copy == CopyState.Diverged)
         {

@@ -16,6 +16,7 @@ internal sealed class DataHistory(LocalDatabase database)
     private Task _renewal = Task.CompletedTask;
     private (LogPosition Position, Runs Runs, long Time)? _renewed;
     private ProcessIdentity? _trusted;
+    private bool _hasNotedDivergence;
     private (ProcessIdentity Server, List<string> Folders, RunMark? Run)? _files;
     private volatile IReadOnlyList<string> _folders = [];
     private volatile Runs? _runs;
@@ -27,6 +28,9 @@ internal sealed class DataHistory(LocalDatabase database)
     {
         view = view with { FailedPromotions = _promotions.Last };
         if (view.Copy != CopyState.Complete) return view;
+
+        // A promoted keeper does not read the note again.
+        if (_hasNotedDivergence) return view with { Copy = CopyState.Diverged };
         var main = database.Process.Main;
         if (main is null || main != _trusted)
         {
@@ -70,7 +74,9 @@ internal sealed class DataHistory(LocalDatabase database)
         {
             case KeeperStep.Start: NoteStart(); break;
             case KeeperStep.Promote: _runs = Runs.AsPrimary; break;
+            case KeeperStep.NoteCopy: _hasNotedDivergence = false; break;
             case KeeperStep.Rebuild:
+                _hasNotedDivergence = false;
                 _runs = Runs.Unknown;
                 _renewed = null;
                 break;
@@ -92,6 +98,7 @@ internal sealed class DataHistory(LocalDatabase database)
 
             // The next start would remove the evidence.
             database.Note.Write(database.Server, CopyStage.Diverged);
+            _hasNotedDivergence = true;
             return CopyState.Diverged;
         }
         catch (Exception error) when (DatabaseException.IsExpected(error))
