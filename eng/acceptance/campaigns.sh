@@ -20,7 +20,7 @@ play_nemesis_scripts() {
 
 need_database_server() {
     case $1 in
-    mysql | postgresql-18) need_databases debian "$1" ;;
+    mysql | postgresql-1[38]) need_databases debian "$1" ;;
     *) need_databases debian ;;
     esac
 }
@@ -29,6 +29,7 @@ need_database_server() {
 play_database() {
     local server=${1#database-} layout failed=0
     server=${server%-layouts}
+    server=${server%-archive}
     server=${server%-15}
     need_database_server "$server" || return 1
     for layout in "${@:2}"; do
@@ -141,6 +142,7 @@ run_campaigns() {
         # Only Debian's Python has the drivers.
         need_database_server "${1#nemesis-}" &&
             PATH=/usr/bin:$PATH play_nemesis "$1" --database "${1#nemesis-}" --minutes 10 ;;
+    database-*-archive) play_database "$1" archive ;;
     database-m*-layouts) play_database "$1" two arbiter replica disks hardened-mysql ;;
     database-*-layouts) play_database "$1" two arbiter replica disks ;;
     database-*) play_database "$1" three ;;

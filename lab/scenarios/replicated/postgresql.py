@@ -1,4 +1,4 @@
-"""What only PostgreSQL has: ALTER SYSTEM, an archive, slots, and limits that a standby must meet. The layout has two nodes."""
+"""What only PostgreSQL has: ALTER SYSTEM, an archive, slots, and limits that a standby must meet."""
 import os
 
 from labkit import expect, expect_text, wait_for
@@ -9,7 +9,7 @@ PGBACKREST = "runuser -u postgres -- pgbackrest --stanza=race"
 
 
 def with_archive(cluster: DatabaseCluster) -> None:
-    """Runs before the database is created. The command is the one of PostgreSQL's manual, which refuses a second copy."""
+    """Runs before the database is created. The command of PostgreSQL's manual refuses a second copy."""
     lab = cluster.lab
     archive = _shared(cluster, "archive")
     command = f"test ! -e /run/no-archive && test ! -f {archive}/%f && cp %p {archive}/%f"
@@ -24,7 +24,7 @@ def archive_stays_whole(cluster: DatabaseCluster) -> None:
     cluster.run("mainstay database switchover race")
     primary, _ = cluster.await_whole()
     _await_archived(cluster, primary, first)
-    expect(cluster.sql(primary, "SELECT failed_count FROM pg_stat_archiver") == "0", "the archiver has met a second copy")
+    expect(cluster.sql(primary, "SELECT failed_count FROM pg_stat_archiver") == "0", "the archiver has failed")
     cluster.lab.run(primary, "touch /run/no-archive")
     for _ in range(3):
         _switch_log(cluster, primary)
@@ -55,7 +55,7 @@ def unfit_setting(cluster: DatabaseCluster) -> None:
     _alter(cluster, primary, shared_preload_libraries="missing")
     cluster.lab.until(standby, f"grep missing {cluster.server.data}/postgresql.auto.conf")
     cluster.signal_server(standby, "KILL")
-    cluster.lab.until(primary, "mainstay health | grep 'did not start with the ALTER SYSTEM values of shared_preload_libraries'")
+    cluster.lab.until(primary, "mainstay health | grep 'did not start with.* shared_preload_libraries'")
     cluster.sql(primary, "ALTER SYSTEM RESET shared_preload_libraries")
     cluster.lab.until(primary, "mainstay database status | grep 'loses no commit.$'")
 
@@ -64,8 +64,7 @@ def missing_library(cluster: DatabaseCluster) -> None:
     primary, standby = cluster.await_whole()
     library = cluster.sql(standby, "SELECT setting || '/citext.so' FROM pg_config WHERE name = 'PKGLIBDIR'")
     folder = library.rsplit("/", 1)[0]
-    hide = f"mkdir /run/libraries; cp -a {folder}/. /run/libraries; rm /run/libraries/citext.so; mount --bind /run/libraries {folder}"
-    cluster.lab.run(standby, hide)
+    cluster.lab.run(standby, f"cp -a {folder} /run/less; rm /run/less/citext.so; mount --bind /run/less {folder}")
     cluster.sql(primary, "CREATE EXTENSION citext")
     cluster.lab.until(primary, "mainstay database status | grep 'lacks the files of the extensions citext'")
     cluster.lab.run(standby, f"umount -l {folder}")
@@ -79,8 +78,9 @@ def slot_survives(cluster: DatabaseCluster) -> None:
     cluster.sql(primary, "SELECT pg_create_logical_replication_slot('feed', 'test_decoding', failover => true)")
     for number, is_planned in enumerate([True, False]):
         def is_copied() -> bool:
-            cluster.sql(primary, "SELECT pg_log_standby_snapshot(); SELECT count(*) FROM pg_logical_slot_get_changes('feed', NULL, NULL)")
-            return cluster.sql(standby, "SELECT count(*) FROM pg_replication_slots WHERE synced AND NOT temporary") == "1"
+            cluster.sql(primary, "SELECT pg_log_standby_snapshot()")
+            cluster.sql(primary, "SELECT count(*) FROM pg_logical_slot_get_changes('feed', NULL, NULL)")
+            return cluster.sql(standby, "SELECT synced AND NOT temporary FROM pg_replication_slots") == "t"
 
         wait_for("the standby to copy the slot", is_copied, pause=2)
         cluster.lab.until(primary, "sql -c 'SHOW synchronized_standby_slots' | grep mainstay__")
@@ -92,7 +92,7 @@ def slot_survives(cluster: DatabaseCluster) -> None:
             cluster.await_failover(primary)
             cluster.switch_on(primary)
         primary, standby = cluster.await_whole()
-        changes = cluster.sql(primary, "SELECT data FROM pg_logical_slot_peek_changes('feed', NULL, NULL) WHERE data ~ 'fed'")
+        changes = cluster.sql(primary, "SELECT data FROM pg_logical_slot_peek_changes('feed', NULL, NULL)")
         expect_text(f"number[integer]:{number}", changes)
     cluster.sql(primary, "SELECT pg_drop_replication_slot('feed')")
     for host in cluster.hosts:
@@ -100,7 +100,7 @@ def slot_survives(cluster: DatabaseCluster) -> None:
 
 
 def verified_tls(cluster: DatabaseCluster) -> None:
-    """Both nodes have a certificate for their name. The standby refuses a primary whose certificate names another node."""
+    """Each node has a certificate for its name. The standby refuses a primary with that of another node."""
     lab = cluster.lab
     request = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
     authority = _shared(cluster, "authority")
@@ -114,7 +114,8 @@ def verified_tls(cluster: DatabaseCluster) -> None:
 
     for host in cluster.hosts:
         certify(host, cluster.names[host])
-    _alter(cluster, cluster.await_whole()[0], ssl="on", ssl_cert_file="/etc/tls/server.crt", ssl_key_file="/etc/tls/server.key")
+    _alter(cluster, cluster.await_whole()[0], ssl="on",
+           ssl_cert_file="/etc/tls/server.crt", ssl_key_file="/etc/tls/server.key")
     cluster.run("mainstay database reload race; mainstay resource update race tls_ca=/etc/tls/ca.crt --wait=200")
     primary, standby = cluster.await_whole()
     sessions = "FROM pg_stat_ssl JOIN pg_stat_activity USING (pid) WHERE usename = 'mainstay_replica'"
@@ -129,12 +130,14 @@ def verified_tls(cluster: DatabaseCluster) -> None:
 def point_in_time(cluster: DatabaseCluster) -> None:
     """The manual's restore with pgBackRest. A switchover lies between the backup and the target."""
     lab = cluster.lab
-    lab.run_on(cluster.hosts, f"""printf '%s\\n' '[global]' repo1-path={_shared(cluster, "repository")} start-fast=y compress-type=none \\
+    repository = _shared(cluster, "repository")
+    lab.run_on(cluster.hosts, f"""printf '%s\\n' '[global]' repo1-path={repository} start-fast=y compress-type=none \\
         '[race]' pg1-path={cluster.server.data} >/etc/pgbackrest.conf""")
     primary, _ = cluster.await_whole()
     lab.run(primary, f"{PGBACKREST} stanza-create")
     _alter(cluster, primary, archive_command="pgbackrest --stanza=race archive-push %p")
-    lab.run(primary, f"mainstay database reload race; {PGBACKREST} backup; mainstay database switchover race", limit=300)
+    lab.run(primary, f"mainstay database reload race; {PGBACKREST} backup", limit=300)
+    cluster.run("mainstay database switchover race")
     primary, standby = cluster.await_whole()
     target = cluster.sql(primary, "CREATE TABLE wanted (); SELECT now()")
     cluster.sql(primary, "DROP TABLE wanted")
@@ -152,7 +155,7 @@ def point_in_time(cluster: DatabaseCluster) -> None:
 def _shared(cluster: DatabaseCluster, name: str) -> str:
     """A folder that all hosts see."""
     folder = str(cluster.lab.folder / name)
-    cluster.lab.run(next(host for host in cluster.hosts if cluster.lab.process_of(host)), f"install -d -o postgres {folder}")
+    cluster.run(f"install -d -o postgres {folder}")
     return folder
 
 

@@ -98,6 +98,9 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
             {PostgreSqlAccounts.Rights}
             """);
         ChangeRules(AddRules);
+
+        // A restored backup can bring the note of an earlier cluster.
+        new PostgreSqlFiles(database).Delete(ArchiveHandover.Note);
     }
 
     public override void AdmitAccounts()

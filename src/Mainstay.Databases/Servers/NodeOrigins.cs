@@ -71,7 +71,7 @@ internal sealed class NodeOrigins(Func<string, string> addressOf)
         {
             try
             {
-                foreach (var address in await Dns.GetHostAddressesAsync(target))
+                foreach (var address in await NameResolution.ResolveAsync(target, CancellationToken.None))
                 {
                     using var socket = new Socket(address.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
                     await socket.ConnectAsync(address, AnyPort);

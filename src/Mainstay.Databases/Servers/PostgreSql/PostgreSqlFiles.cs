@@ -23,9 +23,8 @@ internal sealed class PostgreSqlFiles(LocalDatabase database)
     public Dictionary<string, int> StoredLimits()
     {
         var limits = new Dictionary<string, int>(StringComparer.Ordinal);
-        var output = ServerTool.Run(database.User.Script("""
-            "$1" -D "$2" || true
-            """, database.Tool("pg_controldata"), database.Server.DataFolder));
+        var tool = Path.Join(Path.GetDirectoryName(database.Server.Program), "pg_controldata");
+        var output = ServerTool.Run(database.User.Script(""" "$1" -D "$2" || true""", tool, database.Server.DataFolder));
         foreach (var line in output.Split('\n'))
         {
             if (line.Split(" setting:") is not [var stored, var value] || !int.TryParse(value, out var number)) continue;

@@ -23,9 +23,9 @@ internal sealed class SettingsCheck(LocalDatabase database)
     public FileState Read(SqlSession session)
     {
         var fingerprint = session.Row("""
-            SELECT pg_postmaster_start_time()::text || coalesce(encode(sha256(convert_to(string_agg(entry::text, ','), 'UTF8')), 'hex'), '')
-                AS fingerprint
-            FROM pg_file_settings AS entry WHERE name IS NULL OR name !~ '^(primary_|synchronous_standby|max_standby)' OR error IS NOT NULL
+            SELECT concat(pg_postmaster_start_time(),
+                sha256(convert_to(string_agg((sourcefile, sourceline, name, setting, error)::text, ','), 'UTF8'))) AS fingerprint
+            FROM pg_file_settings WHERE name IS NULL OR name !~ '^(primary_|synchronous_standby|max_standby)' OR error IS NOT NULL
             """)["fingerprint"];
         if (_last?.Fingerprint != fingerprint) _last = (fingerprint, Examine(session));
         return _last.Value.State;
@@ -38,6 +38,11 @@ internal sealed class SettingsCheck(LocalDatabase database)
             SELECT entry.name, entry.sourcefile || ':' || entry.sourceline AS place, error, context, source
             FROM pg_file_settings AS entry LEFT JOIN pg_settings ON lower(pg_settings.name) = lower(entry.name) WHERE error IS NOT NULL
             """);
+        var marks = session.Row($"""
+            SELECT current_setting('{PostgreSqlStart.HeldMark}', true) AS held,
+                current_setting('{PostgreSqlStart.RevertedMark}', true) AS reverted
+            """);
+        if (entries.Count == 0 && marks["held"].Length + marks["reverted"].Length == 0) return new FileState([], [], []);
         var wanted = PostgreSqlStart.WantedLimits(new PostgreSqlFiles(database).Configured(PostgreSqlFiles.LimitNames));
         var running = session.Rows("SELECT name, setting, pending_restart FROM pg_settings WHERE context = 'postmaster'");
         if (wanted.Count == 0)
@@ -50,7 +55,7 @@ internal sealed class SettingsCheck(LocalDatabase database)
         }
 
         var changed = entries.FindAll(entry => entry["context"] == "postmaster");
-        var reverted = session.Row($"SELECT current_setting('{PostgreSqlStart.RevertedMark}', true) AS names")["names"].Split(',')
+        var reverted = marks["reverted"].Split(',')
             .Where(name => name.StartsWith("ssl", StringComparison.Ordinal) || changed.Exists(entry => entry["name"] == name));
 
         // The error about a setting that has left the files has its name only in the text.
