@@ -117,6 +117,7 @@ def verified_tls(cluster: DatabaseCluster) -> None:
     _alter(cluster, cluster.await_whole()[0], ssl="on",
            ssl_cert_file="/etc/tls/server.crt", ssl_key_file="/etc/tls/server.key")
     cluster.run("mainstay database reload race; mainstay resource update race tls_ca=/etc/tls/ca.crt --wait=200")
+    cluster.run("mainstay resource restart race-clone")
     primary, standby = cluster.await_whole()
     sessions = "FROM pg_stat_ssl JOIN pg_stat_activity USING (pid) WHERE usename = 'mainstay_replica'"
     lab.until(primary, f"""sql -c "SELECT bool_and(ssl) AND count(*) > 1 {sessions}" | grep -x t""")
