@@ -8,6 +8,7 @@ namespace Mainstay.Databases.Core.Hosting;
 [JsonDerivedType(typeof(InspectStandby), "inspect-standby")]
 [JsonDerivedType(typeof(Prepare), "prepare")]
 [JsonDerivedType(typeof(Release), "release")]
+[JsonDerivedType(typeof(ChangePassword), "change-password")]
 public abstract record DatabaseHostRequest(string Database)
 {
     /// <summary>An option file on the host with the login of MySQL's or MariaDB's administrator.</summary>
@@ -36,8 +37,28 @@ public abstract record DatabaseHostRequest(string Database)
         public bool KeepsAdopted { get; init; }
     }
 
+    /// <summary>Takes one step of giving Mainstay's accounts a new password.</summary>
+    public sealed record ChangePassword(string Database, ServerInstallation Server, string NewPassword) : DatabaseHostRequest(Database)
+    {
+        /// <summary>What the host does.</summary>
+        public PasswordStep Step { get; init; }
+    }
+
     /// <summary>Takes a stopped server out of the cluster. The primary starts as a plain server.</summary>
     public sealed record Release(string Database, ServerInstallation? Server, bool IsPrimary) : DatabaseHostRequest(Database);
+}
+
+/// <summary>The steps of <see cref="DatabaseHostRequest.ChangePassword"/>.</summary>
+public enum PasswordStep
+{
+    /// <summary>The host only shows that it knows the request.</summary>
+    Check,
+
+    /// <summary>The primary changes the accounts.</summary>
+    Apply,
+
+    /// <summary>The host waits until its server takes the new password.</summary>
+    Await,
 }
 
 /// <summary>What a host's data is to the cluster.</summary>

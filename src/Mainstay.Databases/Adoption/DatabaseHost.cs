@@ -19,6 +19,7 @@ internal static class DatabaseHost
                 DatabaseHostRequest.InspectStandby inspect => ServerInspection.OfStandby(inspect),
                 DatabaseHostRequest.Prepare prepare => Prepare(prepare),
                 DatabaseHostRequest.Release release => Release(release),
+                DatabaseHostRequest.ChangePassword change => ChangePassword(change),
                 _ =>
                     throw new DatabaseException(Message.Of("database-request-unknown", "the host runs another release: upgrade all nodes")),
             };
@@ -63,6 +64,15 @@ internal static class DatabaseHost
         if (request.Role == PreparedRole.Copy) ServerAdoption.Of(database, request).AdmitAccounts();
         var stage = request.Role == PreparedRole.Empty ? CopyStage.Outgoing : CopyStage.Complete;
         database.Note.Write(new CopyNote(CopyNote.CurrentFormat, request.Server, stage) { AwaitsAdoption = true });
+        return s_done;
+    }
+
+    private static DatabaseHostAnswer ChangePassword(DatabaseHostRequest.ChangePassword request)
+    {
+        var old = new LocalDatabase(request.Database, request.Server, request.Password ?? "");
+        var change = new PasswordChange(old, new LocalDatabase(request.Database, request.Server, request.NewPassword));
+        if (request.Step == PasswordStep.Apply) change.Apply();
+        if (request.Step == PasswordStep.Await) change.Await();
         return s_done;
     }
 

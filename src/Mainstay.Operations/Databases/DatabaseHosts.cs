@@ -13,6 +13,7 @@ namespace Mainstay.Operations.Databases;
 internal sealed class DatabaseHosts(HostSession session, string database, string? loginFile = null)
 {
     private const int NoSuchSecret = 105;
+    private const string NextPassword = "next_password";
 
     /// <summary>Asks all hosts at once, and passes their warnings on.</summary>
     /// <exception cref="CommandFailure">A host does not answer, or has an obstacle.</exception>
@@ -41,27 +42,34 @@ internal sealed class DatabaseHosts(HostSession session, string database, string
         return (answer.Source ?? throw new CommandFailure(On(node, answer.Obstacles[0]))) with { Server = server };
     }
 
-    /// <summary>
-    /// Makes a password unless there is one. Its form meets the servers' usual policies and MySQL's limit of 32 characters.
-    /// </summary>
-    public void EnsurePassword()
+    /// <summary>Makes a password. Its form meets the servers' usual policies and MySQL's limit of 32 characters.</summary>
+    public static string NewPassword()
     {
         const string Letters = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
-        SetPassword(ReadPassword() ?? $"Ms4_{RandomNumberGenerator.GetString(Letters, 28)}");
+        return $"Ms4_{RandomNumberGenerator.GetString(Letters, 28)}";
     }
 
-    public void SetPassword(string? password) => LocalManager.Ask(
-        session.Context, (client, token) =>
-            client.SetSecretAsync(new SecretUpdate(database, DatabaseParameters.Password, password), token));
+    public void EnsurePassword() => SetPassword(ReadPassword() ?? NewPassword());
+
+    public void SetPassword(string? password) => SetSecret(DatabaseParameters.Password, password);
+
+    /// <summary>The password that an unfinished change may have given to the servers, or null.</summary>
+    public string? ReadNextPassword() => ReadSecret(NextPassword);
+
+    public void SetNextPassword(string? password) => SetSecret(NextPassword, password);
 
     private static Report On(string node, Message problem) => Report.Error("host-problem", $"{node:host}: {problem:problem}");
 
-    private string? ReadPassword()
+    private void SetSecret(string name, string? value) =>
+        LocalManager.Ask(session.Context, (client, token) => client.SetSecretAsync(new SecretUpdate(database, name, value), token));
+
+    private string? ReadPassword() => ReadSecret(DatabaseParameters.Password);
+
+    private string? ReadSecret(string name)
     {
         try
         {
-            return LocalManager.Ask(
-                session.Context, (client, token) => client.GetSecretAsync(database, DatabaseParameters.Password, token)).Value;
+            return LocalManager.Ask(session.Context, (client, token) => client.GetSecretAsync(database, name, token)).Value;
         }
         catch (CommandFailure failure) when (failure.ExitCode == NoSuchSecret)
         {

@@ -54,6 +54,7 @@ public sealed class DatabaseRelease(HostSession session, string name)
         hosts.Ask(others, _ => new DatabaseHostRequest.Release(name, facts?.Database.Server, IsPrimary: false));
         if (facts is not null) source.Rewrite(cib => new DatabaseResources(_context, cib, name).Remove());
         hosts.SetPassword(null);
+        if (hosts.ReadNextPassword() is not null) hosts.SetNextPassword(null);
         store.Change(_ => null);
     }
 }

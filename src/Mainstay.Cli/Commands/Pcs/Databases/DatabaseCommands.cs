@@ -79,6 +79,14 @@ internal static class DatabaseCommands
         });
     }
 
+    /// <summary><c>database rotate-password NAME</c>.</summary>
+    public static int RotatePassword(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args is not [var name]) throw new UsageFailure();
+        var password = new DatabasePassword(session.Hosts, name);
+        return Follow(session, name, wait => password.Rotate(warning => Confirmation.Require(session, warning), wait));
+    }
+
     /// <summary><c>database rebuild NAME NODE</c>.</summary>
     public static int Rebuild(PcsSession session, IReadOnlyList<string> args)
     {

@@ -91,6 +91,20 @@ internal static class DatabaseDeclarations
         Examples = [new("database restart shop")],
     };
 
+    private static PcsCommand RotatePassword => new("database rotate-password", "NAME [--yes]", DatabaseCommands.RotatePassword)
+    {
+        Summary = "Give Mainstay's accounts in a database a new password",
+        Permission = CommandPermission.Hosts,
+        Effect = CommandEffect.ChangesHosts,
+        Plan = PreviewPlans.UntilQuestion(DatabaseCommands.RotatePassword),
+        Description = """
+            Makes a random password, and gives it to the servers and the keepers. No server restarts, and no client notices.
+            All standbys must have caught up. If the command is interrupted, run it again.
+            """,
+        Options = [Yes],
+        Examples = [new("database rotate-password shop")],
+    };
+
     private static PcsCommand Rebuild => new("database rebuild", "NAME NODE [--discard] [--yes]", DatabaseCommands.Rebuild)
     {
         Summary = "Give a standby or a new node a fresh copy of the primary",
@@ -139,5 +153,5 @@ internal static class DatabaseDeclarations
     };
 
     /// <summary>The commands, in the order of the manual.</summary>
-    public static PcsCommand[] All() => [Create, Status, Switchover, Reload, Restart, Rebuild, Promote, Release];
+    public static PcsCommand[] All() => [Create, Status, Switchover, Reload, Restart, RotatePassword, Rebuild, Promote, Release];
 }
