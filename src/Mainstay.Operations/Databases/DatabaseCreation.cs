@@ -96,7 +96,7 @@ public sealed class DatabaseCreation(HostSession session, DatabaseRequest reques
                 "database-address-down", $"the database runs, but {down.Id:resource} does not: 'mainstay explain {down.Id:_}' says why");
         }
 
-        return new DatabaseInquiry(_context, request.Name).Run(reloading: []).View();
+        return new DatabaseInquiry(_context, request.Name).OfAll().View();
     }
 
     /// <summary>Strict replication begins only when the standbys are built, because all commits would wait until then.</summary>

@@ -7,13 +7,22 @@ internal sealed class DatabaseInquiry(OperationContext context, string name)
 {
     private static readonly TimeSpan s_limit = TimeSpan.FromSeconds(30);
 
-    /// <summary>Returns the facts with new surveys. A keeper that has not answered has a failed one.</summary>
-    /// <param name="reloading">The nodes whose servers read their files first.</param>
+    /// <summary>Returns the facts with new surveys of all servers that serve or replicate.</summary>
+    public DatabaseFacts OfAll()
+    {
+        var nodes = DatabaseFacts.Read(context, name).Nodes;
+        var answering = nodes.Where(node => node.Report?.Phase is KeeperPhase.Primary or KeeperPhase.Following);
+        return Of([.. answering.Select(node => node.Name)], reloads: false);
+    }
+
+    /// <summary>Returns the facts with new surveys of some nodes. A keeper that has not answered has a failed one.</summary>
+    /// <param name="nodes">The nodes whose answers count.</param>
+    /// <param name="reloads">Whether their servers read their files first.</param>
     /// <exception cref="CommandFailure">The record cannot be changed.</exception>
-    public DatabaseFacts Run(IReadOnlyList<string> reloading)
+    public DatabaseFacts Of(List<string> nodes, bool reloads)
     {
         var facts = DatabaseFacts.Read(context, name);
-        var asked = facts.Nodes.Where(node => node.Report?.Survey is not null).Select(node => node.Name).ToList();
+        var asked = nodes.FindAll(node => facts.ReportOf(node)?.Survey is not null);
 
         // A keeper of 0.4.0 makes no survey.
         if (asked.Count == 0) return facts;
@@ -21,7 +30,7 @@ internal sealed class DatabaseInquiry(OperationContext context, string name)
         new DatabaseRecordStore(context, name).Change(record =>
         {
             round = Math.Max(context.Now.ToUnixTimeMilliseconds(), (record?.Inquiry?.Round ?? 0) + 1);
-            return (record ?? throw ConfiguredDatabase.NotFound(name)) with { Inquiry = new Inquiry(round, reloading) };
+            return (record ?? throw ConfiguredDatabase.NotFound(name)) with { Inquiry = new Inquiry(round, reloads ? nodes : []) };
         });
         context.Waiter.Until(s_limit, () => Late(facts = DatabaseFacts.Read(context, name)).Count == 0);
         context.Cancellation.ThrowIfCancellationRequested();

@@ -32,7 +32,7 @@ public sealed class DatabasePassword(HostSession session, string name)
 
         // A host of an earlier release refuses the request here, before anything has changed.
         _hosts.Ask(nodes, _ => request with { Step = PasswordStep.Check });
-        new DatabaseInquiry(_context, name).Run(reloading: []);
+        new DatabaseInquiry(_context, name).OfAll();
         var steps = new RepeatableSteps(session, Message.Of(
             "database-password-unfinished", $"the new password is not in force everywhere: run the command again at once"));
         using (session.HoldSignals())

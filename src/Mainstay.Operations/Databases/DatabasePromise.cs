@@ -2,9 +2,12 @@ using Mainstay.Databases.Core;
 
 namespace Mainstay.Operations.Databases;
 
-/// <summary>What the keepers' surveys say about "loses no commit". It rests on the primary and on each standby that may acknowledge.</summary>
+/// <summary>What the surveys say about "loses no commit", which rests on the primary and on each standby that may acknowledge.</summary>
 internal sealed class DatabasePromise(DatabaseFacts facts)
 {
+    /// <summary>The nodes that count. A switchover needs only two of them.</summary>
+    public List<string> Pillars { get; init; } = facts.Record is { } record ? [record.Primary, .. record.Members] : [];
+
     /// <summary>The sentences about what can lose commits.</summary>
     public List<Message> Breaches => Sentences(ConcernKind.LosesCommits, ConcernKind.UnsafeTables);
 
@@ -24,8 +27,6 @@ internal sealed class DatabasePromise(DatabaseFacts facts)
 
     /// <summary>The sentences about what a failover would change or leave behind, apart from commits.</summary>
     public List<Message> Reservations => Sentences(ConcernKind.ServesDifferently, ConcernKind.Slot);
-
-    private List<string> Pillars => field ??= facts.Record is { } record ? [record.Primary, .. record.Members] : [];
 
     public static Message Describe(string node, ServerConcern concern) => concern.Kind == ConcernKind.Unwatched
         ? Message.Of("database-survey-failed", $"The server on {node:node} could not be checked: {concern.Text:reason}.")

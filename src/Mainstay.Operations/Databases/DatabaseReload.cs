@@ -27,7 +27,7 @@ public sealed class DatabaseReload(OperationContext context, string name)
     {
         var reloading = Running(DatabaseFacts.Read(context, name)).Intersect(nodes, StringComparer.Ordinal).ToList();
         if (reloading.Count == 0) return;
-        var facts = new DatabaseInquiry(context, name).Run(reloading);
+        var facts = new DatabaseInquiry(context, name).Of(reloading, reloads: true);
         List<Report> errors =
         [
             .. from node in reloading

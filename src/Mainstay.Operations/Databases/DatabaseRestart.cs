@@ -47,10 +47,10 @@ public sealed class DatabaseRestart(OperationContext context, string name, Datab
         List<string> nodes = only is null ? [.. standbys, primary] : [only];
         new DatabaseReload(context, name).On(nodes);
         var switchover = new DatabaseSwitchover(context, name) { IsForced = IsForced };
-        if (nodes.Contains(primary)) switchover.RequirePromise();
+        if (nodes.Contains(primary)) switchover.RequirePromise([primary]);
         foreach (var node in nodes.Where(node => node != primary)) RestartStandby(facts.Database.Service, node);
         if (nodes.Contains(primary)) RestartPrimary(facts.Database, primary, switchover);
-        return new DatabaseInquiry(context, name).Run(reloading: []).View();
+        return new DatabaseInquiry(context, name).OfAll().View();
     }
 
     // A copy would begin again.

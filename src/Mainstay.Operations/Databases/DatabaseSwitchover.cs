@@ -33,7 +33,7 @@ public sealed class DatabaseSwitchover(OperationContext context, string name)
         context.Waiter.Until(s_lagPatience, () => !IsAlmostFit(node));
         var (view, target) = Plan(node);
         if (target == view.Primary) return view;
-        RequirePromise();
+        RequirePromise([view.Primary!, target]);
         var store = new DatabaseRecordStore(context, name);
         store.Change(record => record is { Candidate: null, Successor: null } && record.Primary == view.Primary
             ? record with { Successor = target }
@@ -56,11 +56,11 @@ public sealed class DatabaseSwitchover(OperationContext context, string name)
             now.Copies.Count(DatabaseWait.IsReady) >= ready && (now.LosesNoCommit is not null || view.LosesNoCommit is null);
     }
 
-    /// <summary>Has all servers checked again, because the last survey may be older than a change.</summary>
+    /// <summary>Has the servers of a move checked again, because their last survey may be older than a change.</summary>
     /// <exception cref="CommandFailure">A move of the primary can lose commits, and is not forced.</exception>
-    internal void RequirePromise()
+    internal void RequirePromise(List<string> nodes)
     {
-        var promise = new DatabasePromise(new DatabaseInquiry(context, name).Run(reloading: []));
+        var promise = new DatabasePromise(new DatabaseInquiry(context, name).Of(nodes, reloads: false)) { Pillars = nodes };
         if (promise.Breaches.Concat(promise.FailedSurveys).ToList() is not [_, ..] reasons) return;
         var report = Report.Error(
             "database-switch-unsafe", $"{Message.Join(ListStyle.Sentences, reasons):reason} So a move of the primary can lose commits");

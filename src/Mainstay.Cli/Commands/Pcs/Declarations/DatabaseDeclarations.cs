@@ -56,7 +56,7 @@ internal static class DatabaseDeclarations
         Plan = DatabaseCommands.PlanSwitchover,
         Description = """
             Ends the sessions of all clients, and promotes a standby that has no lag. The former primary becomes a standby.
-            The command checks all servers first, and leaves no constraint.
+            The command checks both servers first, and leaves no constraint.
             """,
         Options = [Valued("to", "NODE", "Another way to name the standby."), MayLoseCommits],
         Examples = [new("database switchover shop node2")],
