@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
 # Installs the database servers for lab/databases.py and bench/databases. It needs root on Debian, and starts nothing.
 #
-# Usage: eng/install-databases.sh [debian] [mysql] [postgresql-13] [postgresql-18] [patroni]   (without a name, it installs all)
+# Usage: eng/install-databases.sh [NAME]...   (without a name, it installs all)
 #
-# "debian" means PostgreSQL and MariaDB from Debian. MySQL 8.4 and PostgreSQL 13 and 18 come from conda-forge, and need
-# micromamba. They go to /srv/mainstay-databases, which lab hosts share with the machine.
+# "debian" means PostgreSQL and MariaDB from Debian, and "patroni" is the rival of the benchmarks. postgresql-13,
+# postgresql-18, mysql (8.4), mysql-8.0 and mysql-9 come from conda-forge, and need micromamba.
+# They go to /srv/mainstay-databases, which lab hosts share with the machine.
 set -eu
 [ "$(id -u)" = 0 ] || { echo 'eng/install-databases.sh: needs root' >&2; exit 1; }
 export DEBIAN_FRONTEND=noninteractive
@@ -28,13 +29,15 @@ from_conda() {
     micromamba create --yes --quiet --prefix "$folder" --channel conda-forge "${@:3}"
 }
 
-[ $# -gt 0 ] || set -- debian mysql postgresql-13 postgresql-18 patroni
+[ $# -gt 0 ] || set -- debian mysql mysql-8.0 mysql-9 postgresql-13 postgresql-18 patroni
 for name in "$@"; do
     case $name in
     debian) from_debian postgresql mariadb-server mariadb-backup pgbackrest python3-psycopg2 python3-pymysql ;;
     patroni) from_debian patroni etcd-server python3-etcd ;;
     mysql) from_conda mysql mysqld mysql-server=8.4 mysql-client=8.4 ;;
-    postgresql-13 | postgresql-18) from_conda "$name" postgres "${name/-/=}" ;;
+    mysql-8.0) from_conda "$name" mysqld mysql-server=8.0.26 mysql-client=8.0.26 ;;
+    mysql-9) from_conda "$name" mysqld mysql-server=9 mysql-client=9 ;;
+    postgresql-13 | postgresql-18) from_conda "$name" postgres "postgresql=${name#*-}" ;;
     *) sed -n '2,/^set /s/^# \?//p' "$0" >&2; exit 64 ;;
     esac
 done

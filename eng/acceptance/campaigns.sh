@@ -143,6 +143,9 @@ run_campaigns() {
         need_database_server "${1#nemesis-}" &&
             PATH=/usr/bin:$PATH play_nemesis "$1" --database "${1#nemesis-}" --minutes 10 ;;
     database-*-archive) play_database "$1" archive ;;
+    database-collection)
+        need_databases debian mysql mysql-8.0 mysql-9 postgresql-13 postgresql-18 &&
+            LAB_DIR=$labs/$1 "$root/lab/database_collection.py" ;;
     database-m*-layouts) play_database "$1" two arbiter replica disks hardened-mysql ;;
     database-*-layouts) play_database "$1" two arbiter replica disks ;;
     database-*) play_database "$1" three ;;

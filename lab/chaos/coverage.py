@@ -29,7 +29,8 @@ EXCUSES = {
         "The nemesis types the guided commands. The host script wizard-forms.long answers them in a browser.",
     "mainstay health accept, mainstay health unaccept":
         "They would hide the findings that the nemesis judges. The host script health.txt runs them.",
-    "mainstay database create, mainstay database switchover, mainstay database rebuild":
+    "mainstay database create, mainstay database switchover, mainstay database rebuild, mainstay database reload, "
+    "mainstay database restart, mainstay database rotate-password":
         "Only runs with --database play them.",
     "mainstay database promote, mainstay database release":
         "They lose rows or end the service on purpose. lab/databases.py plays them.",

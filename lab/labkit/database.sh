@@ -4,7 +4,8 @@
 #   database.sh SERVER install   prepares the server, and adds the command 'sql', which runs statements as its administrator
 #   database.sh SERVER fill      starts it, and creates the database "race" for the user "race" with the password "race"
 #
-# SERVER is postgresql, postgresql-13, postgresql-18, mariadb or mysql. eng/install-databases.sh installs the programs.
+# SERVER is postgresql, postgresql-13, postgresql-18, mariadb, mysql, mysql-8.0 or mysql-9.
+# eng/install-databases.sh installs the programs.
 set -eu
 [ -e /run/lab/node ] || { echo "$0: this script runs only inside a lab host; use 'lab exec'" >&2; exit 1; }
 server=$1
@@ -24,17 +25,17 @@ install_server() {
     install -d -o postgres /run/postgresql
     case $server in
     postgresql*) write_client 'setpriv --reuid=postgres /usr/lib/postgresql/15/bin/psql -XqAt -v ON_ERROR_STOP=1 "$@"' ;;&
-    mariadb | mysql) install -d -o mysql /run/mysqld ;;&
-    postgresql-1?) write_unit postgres "$programs/postgres -D /var/lib/pgsql/data" ;;
+    mariadb | mysql*) install -d -o mysql /run/mysqld ;;&
+    postgresql-*) write_unit postgres "$programs/postgres -D /var/lib/pgsql/data" ;;
     mariadb) write_client 'mariadb -N "$@"' ;;
-    mysql)
+    mysql*)
         rm -rf /etc/mysql /var/lib/mysql
         cat >/etc/my.cnf <<END
 [mysqld]
 datadir=/var/lib/mysql
 socket=/run/mysqld/mysqld.sock
 skip-name-resolve
-innodb_redo_log_capacity=16M
+loose_innodb_redo_log_capacity=16M
 # The empty server that receives a copy must not follow these settings into the real data.
 innodb_data_home_dir=/var/lib/mysql/
 innodb_log_group_home_dir=/var/lib/mysql
@@ -49,7 +50,7 @@ fill() {
     local access='host race race samenet scram-sha-256'
     case $server in
     postgresql) echo "$access" >>/etc/postgresql/15/main/pg_hba.conf ;;
-    postgresql-1?)
+    postgresql-*)
         # As on Enterprise Linux, the configuration lies in the data folder.
         install -d -o postgres /var/lib/pgsql
         runuser -u postgres -- "$programs/initdb" --no-sync --auth-local=peer --auth-host=scram-sha-256 /var/lib/pgsql/data >/dev/null
@@ -62,7 +63,7 @@ fill() {
         echo "$access" >>/var/lib/pgsql/data/pg_hba.conf
         ;;
     mariadb) printf '[mysqld]\nskip-name-resolve\n' >/etc/mysql/mariadb.conf.d/70-lab.cnf ;;
-    mysql)
+    mysql*)
         install -d -o mysql /var/lib/mysql
         "$programs/mysqld" --user=mysql --initialize-insecure
         ;;
@@ -75,8 +76,11 @@ fill() {
     esac
 }
 
-declare -A units=([postgresql]=postgresql@15-main [postgresql-13]=postgresql-13 [postgresql-18]=postgresql-18 [mariadb]=mariadb [mysql]=mysql-8)
-unit=${units[$server]}
+case $server in
+postgresql) unit=postgresql@15-main ;;
+mysql*) unit=mysql-8 ;;
+*) unit=$server ;;
+esac
 case $2 in
 install) install_server ;;
 fill) fill ;;

@@ -25,6 +25,7 @@ class Server:
     data: str
     process: str
     unit: str
+    settings: str       # The file to which an administrator adds settings.
 
     @property
     def is_postgresql(self) -> bool:
@@ -36,11 +37,12 @@ class Server:
 
 
 SERVERS = {server.name: server for server in (
-    Server("postgresql", "/var/lib/postgresql/15/main", "postgres", "postgresql@15-main"),
-    Server("postgresql-13", "/var/lib/pgsql/data", "postgres", "postgresql-13"),
-    Server("postgresql-18", "/var/lib/pgsql/data", "postgres", "postgresql-18"),
-    Server("mariadb", "/var/lib/mysql", "mariadbd", "mariadb"),
-    Server("mysql", "/var/lib/mysql", "mysqld", "mysql-8"),
+    Server("postgresql", "/var/lib/postgresql/15/main", "postgres", "postgresql@15-main",
+           "/etc/postgresql/15/main/conf.d/site.conf"),
+    *(Server(name, "/var/lib/pgsql/data", "postgres", name, "/var/lib/pgsql/data/postgresql.conf")
+      for name in ("postgresql-13", "postgresql-18")),
+    Server("mariadb", "/var/lib/mysql", "mariadbd", "mariadb", "/etc/mysql/mariadb.conf.d/70-lab.cnf"),
+    *(Server(name, "/var/lib/mysql", "mysqld", "mysql-8", "/etc/my.cnf") for name in ("mysql", "mysql-8.0", "mysql-9")),
 )}
 
 
@@ -94,7 +96,7 @@ class DatabaseCluster:
     def choose(self, postgresql: str, mariadb: str, mysql: str | None = None) -> str:
         if self.server.is_postgresql:
             return postgresql
-        return mysql if mysql is not None and self.server.name == "mysql" else mariadb
+        return mysql if mysql is not None and self.server.process == "mysqld" else mariadb
 
     def sql(self, host: str, statements: str) -> str:
         return self.lab.run(host, "sql race", stdin=statements, limit=120).strip()
