@@ -15,7 +15,7 @@ public static class ResourceOptionTable
     [
         "description", "provides", "restart-type", "interval-origin", "remote-node", "remote-addr", "remote-port",
         "remote-connect-timeout", "remote-allow-migrate", "notify", "container", ProtectedUnits.HeldMeta,
-        "mainstay-files", "mainstay-node-files", "mainstay-local-data", "mainstay-synced",
+        "mainstay-files", "mainstay-node-files", "mainstay-local-data", "mainstay-synced", "mainstay-unsafe-tables",
     ];
 
     private static readonly string[] s_otherCollectiveMeta =

@@ -51,7 +51,7 @@ public abstract record DatabaseHostRequest(string Database)
 /// <summary>The steps of <see cref="DatabaseHostRequest.ChangePassword"/>.</summary>
 public enum PasswordStep
 {
-    /// <summary>The host only shows that it knows the request.</summary>
+    /// <summary>The host only says whether its server has the new password.</summary>
     Check,
 
     /// <summary>The primary changes the accounts.</summary>
@@ -114,6 +114,10 @@ public sealed record DatabaseHostAnswer(IReadOnlyList<Message> Obstacles, IReadO
 
     /// <summary>The configuration files of a standby that differ from the source's.</summary>
     public IReadOnlyList<string>? ChangedFiles { get; init; }
+
+    /// <summary>The answer to <see cref="DatabaseHostRequest.ChangePassword"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasNewPassword { get; init; }
 
     /// <summary>The tables that a failover can lose or damage.</summary>
     public IReadOnlyList<string>? UnsafeTables { get; init; }

@@ -72,8 +72,7 @@ internal static class DatabaseHost
         var old = new LocalDatabase(request.Database, request.Server, request.Password ?? "");
         var change = new PasswordChange(old, new LocalDatabase(request.Database, request.Server, request.NewPassword));
         if (request.Step == PasswordStep.Apply) change.Apply();
-        if (request.Step == PasswordStep.Await) change.Await();
-        return s_done;
+        return s_done with { HasNewPassword = request.Step == PasswordStep.Await ? change.Await() : change.HasArrived() };
     }
 
     /// <summary>A standby keeps its data and its blocked unit, so that nobody starts an outdated copy by accident.</summary>

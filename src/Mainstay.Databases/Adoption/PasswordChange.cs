@@ -15,14 +15,15 @@ internal sealed class PasswordChange(LocalDatabase old, LocalDatabase next)
 
     private static readonly string[] s_accounts = [DatabaseNames.KeeperAccount, DatabaseNames.ReplicaAccount];
 
-    /// <summary>Changes all accounts in one commit. It does nothing if an interrupted command has done that.</summary>
+    /// <summary>Changes the password in one commit. It does nothing if an interrupted command has done that.</summary>
     public void Apply()
     {
         if (HasArrived()) return;
         try
         {
             using var session = Connect(old);
-            session.Run(old.Server.Engine == DatabaseEngine.PostgreSQL ? ForPostgreSql() : ForMySql(session), CommitSeconds);
+            if (old.Server.Engine == DatabaseEngine.PostgreSQL) session.Run(ForPostgreSql(), CommitSeconds);
+            else ChangeInMySql(session);
         }
         catch (DbException error)
         {
@@ -30,18 +31,10 @@ internal sealed class PasswordChange(LocalDatabase old, LocalDatabase next)
         }
     }
 
-    /// <summary>Waits until the server of this host takes the new password.</summary>
-    public void Await()
-    {
-        if (Waiter.Uninterrupted.Until(TimeSpan.FromSeconds(CommitSeconds), HasArrived, TimeSpan.FromMilliseconds(500))) return;
-        throw new DatabaseException(Message.Of("database-password-late", "replication has not brought the new password to the server"));
-    }
+    /// <summary>Waits until the server of this host takes the new password, and returns whether it does.</summary>
+    public bool Await() => Waiter.Uninterrupted.Until(TimeSpan.FromSeconds(CommitSeconds), HasArrived, TimeSpan.FromMilliseconds(500));
 
-    private static SqlSession Connect(LocalDatabase database) => database.Server.Engine == DatabaseEngine.PostgreSQL
-        ? PostgreSqlSettings.Connect(database)
-        : new MySqlDialect(database).ConnectLocally();
-
-    private bool HasArrived()
+    public bool HasArrived()
     {
         using var session = Connect(next);
         try
@@ -55,18 +48,21 @@ internal sealed class PasswordChange(LocalDatabase old, LocalDatabase next)
         }
     }
 
+    private static SqlSession Connect(LocalDatabase database) => database.Server.Engine == DatabaseEngine.PostgreSQL
+        ? PostgreSqlSessions.Local(database)
+        : new MySqlDialect(database).ConnectLocally();
+
     private string ForPostgreSql()
     {
         var verifier = PostgreSqlAdoption.ScramVerifier(next.Password, RandomNumberGenerator.GetBytes(16));
         return $"BEGIN; {string.Concat(s_accounts.Select(role => $"ALTER ROLE {role} PASSWORD '{verifier}'; "))}COMMIT";
     }
 
-    private string ForMySql(SqlSession session)
+    /// <summary>Each keeper gives the other accounts the password of this one.</summary>
+    private void ChangeInMySql(SqlSession session)
     {
-        var identified = new MySqlDialect(next).Identified;
-        var names = string.Join(", ", s_accounts.Select(MySqlDialect.Quote));
-        var accounts = session.Rows($"SELECT User, Host FROM mysql.user WHERE User IN ({names})")
-            .Select(row => $"{MySqlDialect.Quote(row["User"])}@{MySqlDialect.Quote(row["Host"])} {identified}");
-        return $"SET sql_log_bin = 1; ALTER USER IF EXISTS {string.Join(", ", accounts)}";
+        var dialect = new MySqlDialect(next);
+        var account = MySqlAccounts.NameOf(DatabaseNames.KeeperAccount, "localhost");
+        MySqlAccounts.RunWithHash(session, dialect, $"SET sql_log_bin = 1; ALTER USER {account} {dialect.Identified}", CommitSeconds);
     }
 }

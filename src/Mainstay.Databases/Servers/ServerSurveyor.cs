@@ -38,8 +38,9 @@ internal abstract class ServerSurveyor(LocalDatabase database) : IDisposable
             var strays = _strays.Find().Select(text => new ServerConcern(ConcernKind.Layout, text));
             return survey with { Concerns = [.. survey.Concerns, .. strays, .. _kept.Concerns()], RunsOldProgram = RunsOldProgram() };
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error)
         {
+            // Not even a defect of the survey may end the keeper.
             return ServerSurvey.Failed(DatabaseException.ReasonOf(error, database.Password));
         }
     }
@@ -52,7 +53,7 @@ internal abstract class ServerSurveyor(LocalDatabase database) : IDisposable
             Reload();
             return null;
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error)
         {
             return DatabaseException.ReasonOf(error, database.Password);
         }

@@ -14,6 +14,12 @@ namespace Mainstay.Operations.Databases;
 public sealed record ConfiguredDatabase(
     string Name, string Service, ServerInstallation Server, DatabasePolicy Policy, IReadOnlyList<Message> Mistakes)
 {
+    /// <summary>The meta attribute with which an administrator accepts that a move of the primary can empty some tables.</summary>
+    public const string UnsafeTablesMeta = "mainstay-unsafe-tables";
+
+    /// <summary>Whether it has that attribute.</summary>
+    public bool AcceptsUnsafeTables { get; init; }
+
     /// <summary>The databases in a section of resources.</summary>
     public static List<ConfiguredDatabase> AllIn(XElement? resources) =>
     [
@@ -23,7 +29,10 @@ public sealed record ConfiguredDatabase(
            let parameters = new DatabaseParameters(primitive.Parameter)
            let service = CibTree.Id(CibTree.Outermost(primitive.Element))
            select new ConfiguredDatabase(
-               primitive.Id, service, parameters.ReadServer(engine.Value), parameters.ReadPolicy(), parameters.Problems),
+               primitive.Id, service, parameters.ReadServer(engine.Value), parameters.ReadPolicy(), parameters.Problems)
+           {
+               AcceptsUnsafeTables = DatabaseParameters.ParseSwitch(primitive.Meta(UnsafeTablesMeta)) == true,
+           },
     ];
 
     /// <summary>The failure for a name that no database has.</summary>

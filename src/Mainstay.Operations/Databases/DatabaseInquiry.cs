@@ -22,9 +22,9 @@ internal sealed class DatabaseInquiry(OperationContext context, string name)
     public DatabaseFacts Of(List<string> nodes, bool reloads)
     {
         var facts = DatabaseFacts.Read(context, name);
-        var asked = nodes.FindAll(node => facts.ReportOf(node)?.Survey is not null);
+        var asked = nodes.FindAll(node => facts.ReportOf(node) is { Origins: not null });
 
-        // A keeper of 0.4.0 makes no survey.
+        // A keeper of 0.4.0 makes no survey. Its report has no origins.
         if (asked.Count == 0) return facts;
         var round = 0L;
         new DatabaseRecordStore(context, name).Change(record =>

@@ -21,17 +21,16 @@ public sealed class DatabasePassword(HostSession session, string name)
     public DatabaseView Rotate(Action<Message> confirm, DatabaseWait wait)
     {
         var facts = DatabaseFacts.Read(_context, name);
-        var pending = _hosts.ReadNextPassword();
-        if (pending is null) RequireAllReady(facts);
         var primary = facts.Record?.Primary ?? throw new CommandFailure(new Report(ReportSeverity.Error, facts.View().Verdict));
-        confirm(Message.Of("database-confirm-password", $"This gives Mainstay's accounts in {name:resource} a new password"));
         var nodes = facts.Nodes.Where(node => node.IsOnline).Select(node => node.Name).ToList();
-        session.Peers.Claim(nodes);
-        var next = pending ?? DatabaseHosts.NewPassword();
+        var next = _hosts.ReadNextPassword() ?? DatabaseHosts.NewPassword();
         var request = new DatabaseHostRequest.ChangePassword(name, facts.Database.Server, next);
 
-        // A host of an earlier release refuses the request here, before anything has changed.
-        _hosts.Ask(nodes, _ => request with { Step = PasswordStep.Check });
+        // A host of an earlier release refuses the request here. Once a server has the new password, the only way is forward.
+        var isBegun = _hosts.Ask(nodes, _ => request with { Step = PasswordStep.Check }).Exists(answer => answer.HasNewPassword);
+        if (!isBegun) RequireAllReady(facts);
+        confirm(Message.Of("database-confirm-password", $"This gives Mainstay's accounts in {name:resource} a new password"));
+        session.Peers.Claim(nodes);
         new DatabaseInquiry(_context, name).OfAll();
         var steps = new RepeatableSteps(session, Message.Of(
             "database-password-unfinished", $"the new password is not in force everywhere: run the command again at once"));
@@ -44,9 +43,11 @@ public sealed class DatabasePassword(HostSession session, string name)
             });
             steps.Take(Message.Of("database-step-secret", "Giving it to the keepers"), () =>
             {
-                _hosts.Ask(nodes, _ => request with { Step = PasswordStep.Await });
+                var late = facts.Nodes.Select(node => node.Name).Where(node => !Awaits(node, request)).ToList();
                 _hosts.SetPassword(next);
                 _hosts.SetNextPassword(null);
+                nodes.RemoveAll(late.Contains);
+                foreach (var node in late) session.Emit(new Report(ReportSeverity.Warning, Late(node)));
             });
         }
 
@@ -57,6 +58,23 @@ public sealed class DatabasePassword(HostSession session, string name)
         }
 
         return wait.Until(nodes, (_, view) => view.Copies.Where(copy => nodes.Contains(copy.Node)).All(DatabaseWait.IsReady));
+    }
+
+    private Message Late(string node) => Message.Of(
+        "database-password-late",
+        $"replication has not brought the new password to {node:node}: if it stays behind, "
+        + $"run 'mainstay database rebuild {name:resource} {node:_}'");
+
+    private bool Awaits(string node, DatabaseHostRequest.ChangePassword request)
+    {
+        try
+        {
+            return _hosts.Ask(node, request with { Step = PasswordStep.Await }).HasNewPassword;
+        }
+        catch (CommandFailure)
+        {
+            return false;
+        }
     }
 
     /// <summary>The next monitor replaces each keeper. Unlike the old one, the new one has answered no inquiry.</summary>

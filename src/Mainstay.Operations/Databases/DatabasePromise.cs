@@ -1,4 +1,5 @@
 using Mainstay.Databases.Core;
+using Mainstay.Databases.Core.Hosting;
 
 namespace Mainstay.Operations.Databases;
 
@@ -13,6 +14,12 @@ internal sealed class DatabasePromise(DatabaseFacts facts)
 
     /// <summary>The sentences about servers whose survey has failed.</summary>
     public List<Message> FailedSurveys => Sentences(ConcernKind.Unwatched);
+
+    /// <summary>The sentences against an orderly move. MariaDB replicates and copies all tables, and loses rows only in a crash.</summary>
+    public List<Message> AgainstSwitchover =>
+        facts.Database.AcceptsUnsafeTables || facts.Database.Server.Engine == DatabaseEngine.MariaDB
+            ? Sentences(ConcernKind.LosesCommits, ConcernKind.Unwatched)
+            : [.. Breaches, .. FailedSurveys];
 
     /// <summary>The nodes without a recent survey.</summary>
     public List<string> Unsurveyed => [.. Pillars.Where(node => facts.ReportOf(node)?.Survey is null)];

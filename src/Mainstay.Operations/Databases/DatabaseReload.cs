@@ -6,6 +6,8 @@ namespace Mainstay.Operations.Databases;
 /// <summary>Lets the servers of a database read their settings and access rules again. No client loses its session.</summary>
 public sealed class DatabaseReload(OperationContext context, string name)
 {
+    private static readonly TimeSpan s_startLimit = TimeSpan.FromSeconds(30);
+
     /// <summary>Reloads each running server. The standbys go first, so a file that they refuse does not reach the clients.</summary>
     /// <exception cref="CommandFailure">No server runs, or one has refused its files.</exception>
     public DatabaseView Run()
@@ -38,6 +40,13 @@ public sealed class DatabaseReload(OperationContext context, string name)
         if (errors.Count > 0) throw new CommandFailure(errors);
     }
 
+    /// <summary>Reloads a server that may be starting, and may have read its files already.</summary>
+    internal void AfterStart(string node)
+    {
+        context.Waiter.Until(s_startLimit, () => DatabaseFacts.Read(context, name).ReportOf(node) is not { Phase: KeeperPhase.Starting });
+        On([node]);
+    }
+
     private static List<string> Running(DatabaseFacts facts) =>
     [
         .. from node in facts.Nodes
@@ -47,7 +56,7 @@ public sealed class DatabaseReload(OperationContext context, string name)
 
     private static Message? FailureOf(ServerSurvey? survey) => survey switch
     {
-        null => Message.Of("database-reload-unheard", "its keeper has only just started or is of an earlier release: try again"),
+        null => Message.Of("database-reload-unheard", "its keeper is of an earlier release: upgrade that node"),
         { Round: null, Concerns: [var failure, ..] } => failure.Text,
         _ => survey.ReloadFailure,
     };

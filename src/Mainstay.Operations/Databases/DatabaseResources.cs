@@ -26,6 +26,11 @@ internal sealed class DatabaseResources(OperationContext context, XDocument orig
     public (XDocument Cib, List<Report> Warnings) Add(DatabaseRequest request, ServerInstallation server, IEnumerable<string> excluded)
     {
         AddClone(server, request.Policy, excluded);
+        if (request.AcceptsUnsafeTables)
+        {
+            ResourceEdits.SetMeta(this, this.Resource(name), Pairs((ConfiguredDatabase.UnsafeTablesMeta, "true")));
+        }
+
         var address = AddAddress(AddressId(name), request.Address, Pairs());
         ConstraintEdits.Add(
             this, ColocationEdits.Build(this, new NewColocation(address, CloneId, "INFINITY", Pairs()) { WithRole = "Promoted" }));

@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Databases.Core.Hosting;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Resources;
 
@@ -45,6 +46,14 @@ public sealed class DatabaseRestart(OperationContext context, string name, Datab
         }
 
         List<string> nodes = only is null ? [.. standbys, primary] : [only];
+        if (nodes.Contains(primary) && standbys.Count == 0)
+        {
+            throw CommandFailure.Of(
+                "database-restart-alone",
+                $"no standby could take over from {primary:node}. To stop and start the database all the same, run "
+                + $"'mainstay resource restart {facts.Database.Service:resource}'");
+        }
+
         new DatabaseReload(context, name).On(nodes);
         var switchover = new DatabaseSwitchover(context, name) { IsForced = IsForced };
         if (nodes.Contains(primary)) switchover.RequirePromise([primary]);
@@ -57,14 +66,13 @@ public sealed class DatabaseRestart(OperationContext context, string name, Datab
     private static bool Runs(DatabaseCopyView copy) =>
         copy.Activity is CopyActivity.Serving or CopyActivity.Replicating or CopyActivity.CatchingUp or CopyActivity.Waiting;
 
+    private CommandFailure Changing() =>
+        CommandFailure.Of("database-changing", $"the primary of {name:resource} is changing: try again afterwards");
+
     private void RestartStandby(string service, string node)
     {
         // The primary may have moved meanwhile, and its restart would be a failover.
-        if (DatabaseFacts.Read(context, name).View().Primary is not { } primary || primary == node)
-        {
-            throw CommandFailure.Of("database-changing", $"the primary of {name:resource} is changing: try again afterwards");
-        }
-
+        if (DatabaseFacts.Read(context, name).View().Primary is not { } primary || primary == node) throw Changing();
         context.Emit(Report.Info("database-restarting-standby", $"Restarting the standby on {node:node}"));
         Restart(service, node);
         wait.Until([node], (_, view) => DatabaseWait.IsReady(DatabaseRepair.CopyOf(view, node)));
@@ -72,24 +80,16 @@ public sealed class DatabaseRestart(OperationContext context, string name, Datab
 
     private void RestartPrimary(ConfiguredDatabase database, string primary, DatabaseSwitchover switchover)
     {
-        if (switchover.FindTarget() is not { } target)
-        {
-            context.Emit(Report.Info("database-restarting-all", $"No standby can take over, so all servers restart together"));
-            var ready = DatabaseFacts.Read(context, name).View().Copies.Where(DatabaseWait.IsReady).Select(copy => copy.Node).ToList();
-            Restart(database.Service, node: null);
-            wait.Until(ready, (_, view) => ready.TrueForAll(node => DatabaseWait.IsReady(DatabaseRepair.CopyOf(view, node))));
-            return;
-        }
-
-        context.Emit(Report.Info("database-moving-primary", $"Moving the primary from {primary:source} to {target:node}"));
-        switchover.Run(target, wait);
+        if (DatabaseFacts.Read(context, name).View().Primary != primary) throw Changing();
+        context.Emit(Report.Info("database-moving-primary", $"Moving the primary away from {primary:node}"));
+        switchover.Run(node: null, wait);
 
         // A demotion restarts PostgreSQL anyway.
-        if (database.Server.Engine != Mainstay.Databases.Core.Hosting.DatabaseEngine.PostgreSQL) RestartStandby(database.Service, primary);
+        if (database.Server.Engine != DatabaseEngine.PostgreSQL) RestartStandby(database.Service, primary);
         else wait.Until([primary], (_, view) => DatabaseWait.IsReady(DatabaseRepair.CopyOf(view, primary)));
     }
 
-    private void Restart(string service, string? node)
+    private void Restart(string service, string node)
     {
         var restart = new ResourceRestart(context, [service], node)
         {

@@ -61,25 +61,11 @@ public sealed class DatabaseSwitchover(OperationContext context, string name)
     internal void RequirePromise(List<string> nodes)
     {
         var promise = new DatabasePromise(new DatabaseInquiry(context, name).Of(nodes, reloads: false)) { Pillars = nodes };
-        if (promise.Breaches.Concat(promise.FailedSurveys).ToList() is not [_, ..] reasons) return;
+        if (promise.AgainstSwitchover is not [_, ..] reasons) return;
         var report = Report.Error(
             "database-switch-unsafe", $"{Message.Join(ListStyle.Sentences, reasons):reason} So a move of the primary can lose commits");
         if (!IsForced) throw new CommandFailure(report.AsForceable());
         context.Emit(report.AsWarning());
-    }
-
-    /// <summary>The standby to which the primary could move, or null.</summary>
-    internal string? FindTarget()
-    {
-        context.Waiter.Until(s_lagPatience, () => !IsAlmostFit(node: null));
-        try
-        {
-            return Plan(node: null).Target;
-        }
-        catch (CommandFailure) when (!context.Cancellation.IsCancellationRequested)
-        {
-            return null;
-        }
     }
 
     private bool IsAlmostFit(string? node)

@@ -31,6 +31,14 @@ internal sealed class FirstPromotion(HostSession session, string name)
         using var held = session.HoldSignals();
         var others = facts.Nodes.Where(node => node.IsOnline && node.Name != source).Select(node => node.Name);
         new DatabaseRelease(session, name).GiveBack(source, [.. others], facts);
+        foreach (var replica in others.Where(node => record.OrderOf(node) is null))
+        {
+            session.Emit(Report.Warning(
+                "database-replica-stopped",
+                $"your replica on {replica:node} stays stopped, and synchronous commits wait for it: delete mainstay-database.conf "
+                + $"from its unit's drop-ins, start it, and let it replicate from {source:source} again"));
+        }
+
         throw CommandFailure.Of(
             "database-given-back",
             $"the cluster could not run {name:resource}, so the plain server runs on {source:node} again, with all its data. "

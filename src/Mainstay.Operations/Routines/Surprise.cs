@@ -25,7 +25,7 @@ public sealed record Surprise(string? Key, Message Reason)
     private static readonly string[] s_unrelated =
     [
         UnfinishedWorkRules.RoutineStopped, "notification-fails", VerdictRules.Unwatched,
-        FileRules.Differ, FileRules.LocalData, FileRules.NotKnown, DatabaseRules.ServesDifferently, DatabaseRules.Slot,
+        FileRules.Differ, FileRules.LocalData, FileRules.NotKnown, .. DatabaseRules.SideFindings,
     ];
 
     // An upgrade causes these on its way, and a restart cures them.

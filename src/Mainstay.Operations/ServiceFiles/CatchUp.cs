@@ -80,7 +80,7 @@ public sealed class CatchUp(HostSession session)
             receiver.Prepare(synced.Snapshot, source);
             receiver.Commit(commit);
         });
-        if (service.IsDatabase && changes.Count > 0) new DatabaseReload(session.Context, service.Name).On([node]);
+        if (service.IsDatabase && changes.Count > 0) new DatabaseReload(session.Context, service.Name).AfterStart(node);
         session.Emit(Report.Info("files-caught-up", $"{service.Name:resource} has got the files of its last sync from {source:node}."));
         if (running.Any(unit => !unit.CanReload))
         {

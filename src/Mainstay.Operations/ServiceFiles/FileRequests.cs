@@ -19,12 +19,19 @@ public sealed record FileSubject(string Name, IReadOnlyList<string> Units)
     /// <summary>The addresses that the cluster moves.</summary>
     public IReadOnlyList<string> Addresses { get; set; } = [];
 
-    /// <summary>The first files that the server of a replicated database reads. It is null for other services.</summary>
-    public IReadOnlyList<string>? DatabaseFiles { get; init; }
+    /// <summary>The paths of a replicated database. It is null for other services.</summary>
+    public DatabasePaths? Database { get; init; }
 }
 
+/// <summary>The first files that a database's server reads, and the folders of its data.</summary>
+public sealed record DatabasePaths(IReadOnlyList<string> Settings, IReadOnlyList<string> Data);
+
 /// <summary>A question about one service. Without a list, the node learns one.</summary>
-public sealed record FileQuestion(FileSubject Subject, FileList? List);
+public sealed record FileQuestion(FileSubject Subject, FileList? List)
+{
+    /// <summary>Whether an administrator's command asks, and not a regular check.</summary>
+    public bool IsAsked { get; init; }
+}
 
 /// <summary>A unit that has a lasting process.</summary>
 /// <param name="Name">Its name.</param>

@@ -34,10 +34,10 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
     /// <summary>The id of its last sync, as the configuration has it.</summary>
     public string? RevisionId { get; init; }
 
-    /// <summary>The first files that the servers of a replicated database read. It is null for other services.</summary>
-    public IReadOnlyList<string>? DatabaseFiles { get; init; }
+    /// <summary>The paths of a replicated database. It is null for other services.</summary>
+    public DatabasePaths? Database { get; init; }
 
-    public bool IsDatabase => DatabaseFiles is not null;
+    public bool IsDatabase => Database is not null;
 
     public FileSubject Subject => new(Name, Units)
     {
@@ -45,7 +45,7 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
         PerNode = Choices.PerNode,
         Mounts = Mounts,
         Addresses = Addresses,
-        DatabaseFiles = DatabaseFiles,
+        Database = Database,
     };
 
     public static List<FileService> AllOf(ClusterFacts cluster) =>
@@ -55,6 +55,7 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
     private static FileService? OfDatabase(ClusterFacts cluster, DatabaseFacts database)
     {
         var name = database.Database.Name;
+        var server = database.Database.Server;
         var primitives = cluster.Cib.Section("resources")?.Descendants("primitive") ?? [];
         if (primitives.FirstOrDefault(primitive => primitive.Id() == name) is not { } element) return null;
         var nodes = database.Nodes.Where(node => !LacksData(node.Report));
@@ -65,7 +66,7 @@ internal sealed record FileService(string Name, IReadOnlyList<string> Units, IRe
             Resources = [name],
             IsManaged = !database.IsUnmanaged,
             RevisionId = RevisionOf(element),
-            DatabaseFiles = database.Database.Server.FirstSettingsFiles(),
+            Database = new DatabasePaths(server.FirstSettingsFiles(), [server.DataFolder, server.SparePath(name)]),
         };
 
         static bool LacksData(KeeperReport? report) =>

@@ -40,6 +40,9 @@ public sealed record SurveyedFiles(
     /// <summary>The first few files that have changed since the service has started, and that no test has proven.</summary>
     public IReadOnlyList<string> Unproven { get; set; } = [];
 
+    /// <summary>Changes with each edit of those files, so that an acceptance covers no later one.</summary>
+    public string? UnprovenSignature { get; init; }
+
     /// <summary>Whether the server's test refuses them.</summary>
     public bool IsRefused { get; init; }
 }
@@ -101,6 +104,14 @@ internal sealed class FileSurvey(OperationContext context)
 
     private static bool IsOfOtherRelease(HostException? failure) => failure?.Detail.Code == "host-needs-upgrade";
 
+    // A digest of the content would let a reader of the report guess a password.
+    private static string SignatureOf(IEnumerable<FileEntry?> entries)
+    {
+        var states = entries.Select(
+            entry => $"{entry?.Path} {entry?.Size} {(entry?.Kind == EntryKind.Folder ? 0 : entry?.Modified)} {entry?.Rights}");
+        return HostInspector.DigestOf(string.Join('\0', states))[..8];
+    }
+
     private static StandbyFiles Compare(FileReport model, PeerAnswer<FileReport> answer)
     {
         if (answer.Value is not { } report)
@@ -114,11 +125,7 @@ internal sealed class FileSurvey(OperationContext context)
 
         var comparison = new FileComparison(model, report);
         var paths = comparison.RealChanges.ConvertAll(change => change.Path);
-
-        // A digest of the content would let a reader of the report guess a password.
-        var states = comparison.RealChanges.SelectMany(change => new[] { change.Before, change.After })
-            .Select(entry => $"{entry?.Path} {entry?.Size} {(entry?.Kind == EntryKind.Folder ? 0 : entry?.Modified)} {entry?.Rights}");
-        var signature = HostInspector.DigestOf(string.Join('\0', states))[..8];
+        var signature = SignatureOf(comparison.RealChanges.SelectMany(change => new[] { change.Before, change.After }));
         return new StandbyFiles(answer.Name, [.. paths.Take(PathsMax)], paths.Count, signature, comparison.Newer)
         {
             Problems = comparison.Problems,
@@ -164,6 +171,7 @@ internal sealed class FileSurvey(OperationContext context)
         var list = model.Snapshot.List;
         var perNode = service.Choices.PerNode.Select(path => new FileRoot(path, RootSource.Added));
         foreach (var id in service.Resources) _scopes[id] = new FileScope(new FileList([.. list.Roots, .. perNode], list.Data, []));
+        var entries = model.Snapshot.Entries.ToLookup(entry => entry.Path, StringComparer.Ordinal);
         var standbys = service.Nodes.Where(node => node != service.Home && online.Contains(node));
         return new SurveyedFiles(
             service.Name,
@@ -173,6 +181,7 @@ internal sealed class FileSurvey(OperationContext context)
             [.. standbys.Select(node => Compare(model, ReportOf(node, service)))])
         {
             Unproven = [.. model.Unproven.Take(PathsMax)],
+            UnprovenSignature = SignatureOf(model.Unproven.Select(path => entries[path].FirstOrDefault())),
             IsRefused = model.Refusal is not null,
         };
     }

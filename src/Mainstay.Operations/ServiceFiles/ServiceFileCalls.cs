@@ -12,7 +12,7 @@ internal sealed class ServiceFileCalls(HostSession session)
             : throw Unreadable();
 
     public FileReport Look(string node, FileSubject subject, FileList? list) =>
-        ValueOf(Look(node, [new FileQuestion(subject, list)])[0]) ?? throw Unreadable();
+        ValueOf(Look(node, [new FileQuestion(subject, list) { IsAsked = true }])[0]) ?? throw Unreadable();
 
     /// <summary>Sends a request that has no answer.</summary>
     public string Tell(string node, FileRequest request) => Ask<string>(node, request) ?? "";

@@ -198,6 +198,9 @@ public sealed class ServiceSync
             Peers.All(plan.Wanted.Keys.Where(node => node != plan.First), node => _calls.Tell(node, CommitOf(plan, node, revision)));
         });
         Revision = revision;
+
+        // A regular check does not test files of other users, so this look records their proof.
+        if (plan.Files.HasTest && plan.First != plan.Source) Peers.Try(plan.First, node => _calls.Look(node, _service.Subject, list: null));
         if (plan.ReloadsDatabase) new DatabaseReload(_context, _service.Name).On(plan.Wanted.Keys.Where(node => node != plan.First));
         ReportEnd(plan);
     }

@@ -1,3 +1,4 @@
+using Mainstay.Hosts;
 using Mainstay.Operations.ServiceFiles.Learning;
 
 namespace Mainstay.Cli.Tests.ServiceFiles;
@@ -5,6 +6,24 @@ namespace Mainstay.Cli.Tests.ServiceFiles;
 public sealed class DatabaseSettingsTests : IDisposable
 {
     private readonly SampleFiles _files = new();
+
+    private DatabaseSettings Settings => new(excluded: [], dataFolders: [_files.Folder]);
+
+    [Theory]
+    [InlineData("..")]
+    [InlineData(".")]
+    [InlineData("base")]
+    [InlineData("base/1/1259")]
+    [InlineData("../wal")]
+    public void No_data_can_be_added_to_the_files(string name)
+    {
+        _files.Write("base/1/1259", "");
+        _files.Write("../wal/000000010000000000000003", "");
+
+        var failure = Assert.Throws<HostException>(() => Settings.Learn([], [Path.GetFullPath(_files[name])]));
+
+        Assert.Equal("files-database-data", failure.Detail.Code);
+    }
 
     [Fact]
     public void PostgreSql_has_its_includes_and_access_rules_but_neither_its_data_nor_its_certificate()
@@ -38,5 +57,5 @@ public sealed class DatabaseSettingsTests : IDisposable
     public void Dispose() => _files.Dispose();
 
     private IEnumerable<string> Learn(params string[] first) =>
-        new DatabaseSettings([]).Learn(first, added: []).Roots.Select(root => Path.GetRelativePath(_files.Folder, root.Path));
+        Settings.Learn(first, added: []).Roots.Select(root => Path.GetRelativePath(_files.Folder, root.Path));
 }

@@ -151,6 +151,18 @@ public sealed class FileVerdictTests
         Assert.Equal((code, severity, command, Unknown), (finding.Code, finding.Severity, finding.Command, Survives));
     }
 
+    [Fact]
+    public void Accepted_unproven_files_give_a_yes_until_the_next_edit()
+    {
+        _cluster.Files[0] = _cluster.Files[0] with { Unproven = ["/etc/shop.conf"], UnprovenSignature = "first" };
+        Accept();
+        Assert.Equal(Yes, Survives);
+
+        _cluster.Files[0] = _cluster.Files[0] with { UnprovenSignature = "second" };
+
+        Assert.Equal(Unknown, Survives);
+    }
+
     private void Differ(string path, NewerSide newer) =>
         _cluster.Files[0] = _cluster.Files[0] with { Standbys = [new StandbyFiles("n2", [path], Count: 1, Signature: path, newer)] };
 

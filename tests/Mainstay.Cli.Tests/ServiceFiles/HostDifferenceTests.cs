@@ -16,21 +16,19 @@ public sealed class HostDifferenceTests
         string[] passwd = ["root:x:0:0::/root:/bin/sh", Anna, "ben:x:1001:1001::/:/bin/zsh", "joe:x:1002:1002::/:/bin/sh", "+"];
         string[] shadow = ["anna:$y$hash:20000::::::", "joe:!:20000::::::", ""];
 
-        Assert.Equal([new LoginAccount("anna", HasHome: true, 20000)], LoginAccounts.Usable(passwd, shadow, ["", "/bin/sh"], _ => true));
+        Assert.Equal([new LoginAccount("anna", HasHome: true)], LoginAccounts.Usable(passwd, shadow, ["", "/bin/sh"], _ => true));
     }
 
     [Theory]
     [InlineData("anna:$y$other:20000:", true, null)]
-    [InlineData("anna:$y$other:20001:", true, null)]
-    [InlineData("anna:$y$other::", true, null)]
-    [InlineData("anna:$y$other:19999:", true, "files-login-password")]
+    [InlineData("anna:$y$other:19999:", true, null)]
     [InlineData("anna:$y$other:20000:", false, "files-login-home")]
     [InlineData("anna:!:20000:", true, "files-login-missing")]
-    public void A_person_needs_a_home_and_a_password_that_is_no_older(string shadow, bool hasHome, string? problem)
+    public void A_person_needs_a_home_and_any_password(string shadow, bool hasHome, string? problem)
     {
         var standby = LoginAccounts.Usable([Anna], [shadow], ["/bin/sh"], _ => hasHome);
 
-        Assert.Equal(problem, LoginAccounts.Compare([new LoginAccount("anna", HasHome: true, 20000)], standby).SingleOrDefault()?.Code);
+        Assert.Equal(problem, LoginAccounts.Compare([new LoginAccount("anna", HasHome: true)], standby).SingleOrDefault()?.Code);
     }
 
     [Fact]

@@ -69,6 +69,17 @@ public sealed class RunRecordTests : IDisposable
     public void A_unit_names_the_test_of_its_server(string command, bool isTest) =>
         Assert.Equal(isTest, ServerTests.IsTest([.. command.Split(' ')], ["/usr/sbin/shopd"]));
 
+    [Theory]
+    [InlineData("root", 0b110_100_100, true)]
+    [InlineData("root", 0b110_110_100, false)]
+    [InlineData("shop", 0b110_100_100, false)]
+    public void A_regular_check_tests_only_what_root_has_written(string owner, int mode, bool isTested)
+    {
+        var file = new FileEntry("/etc/shop.env", EntryKind.File, new FileRights(owner, "shop", (UnixFileMode)mode), "digest");
+
+        Assert.Equal(isTested, FileProof.IsOnlyRoots(file));
+    }
+
     public void Dispose() => _files.Dispose();
 
     private List<string> Look(int changedAfter)

@@ -11,8 +11,21 @@ internal static class DatabaseRules
     public const string Waits = "database-waits";
     public const string Blocked = "database-blocked";
     public const string Electing = "database-electing";
-    public const string ServesDifferently = "database-serves-differently";
-    public const string Slot = "database-slot";
+
+    private const string Unchecked = "database-unchecked";
+
+    private static readonly Dictionary<ConcernKind, string> s_sideCodes = new()
+    {
+        [ConcernKind.ServesDifferently] = "database-serves-differently",
+        [ConcernKind.Archive] = "database-archive",
+        [ConcernKind.Slot] = "database-slot",
+        [ConcernKind.Layout] = "database-layout",
+        [ConcernKind.KeptData] = "database-kept-data",
+        [ConcernKind.Access] = "database-standby-writable",
+    };
+
+    /// <summary>The findings of the keepers' surveys that name no loss of commits.</summary>
+    public static IEnumerable<string> SideFindings => s_sideCodes.Values.Append(Unchecked);
 
     public static IEnumerable<HealthFinding> Find(ClusterFacts cluster) =>
         cluster.Databases.SelectMany(facts => Find(cluster, facts).Concat(OfSurveys(facts)));
@@ -43,15 +56,7 @@ internal static class DatabaseRules
             Command = HealthRules.Command("mainstay database status", name),
         };
 
-    private static string CodeOf(ConcernKind kind) => kind switch
-    {
-        ConcernKind.ServesDifferently => ServesDifferently,
-        ConcernKind.Archive => "database-archive",
-        ConcernKind.Slot => Slot,
-        ConcernKind.Layout => "database-layout",
-        ConcernKind.KeptData => "database-kept-data",
-        _ => "database-may-lose-commits",
-    };
+    private static string CodeOf(ConcernKind kind) => s_sideCodes.GetValueOrDefault(kind, "database-may-lose-commits");
 
     private static IEnumerable<HealthFinding> Find(ClusterFacts cluster, DatabaseFacts facts)
     {
@@ -64,7 +69,7 @@ internal static class DatabaseRules
             DatabaseCondition.Electing => (Electing, Warning),
             DatabaseCondition.Waiting => (Waits, cluster.IsBusy ? Warning : Critical),
             DatabaseCondition.Protected when facts.Record!.IsAsynchronous => ("database-asynchronous", Notice),
-            DatabaseCondition.Protected when view.LosesNoCommit is null => ("database-unknown", Unknown),
+            DatabaseCondition.Protected when view.LosesNoCommit is null => (Unchecked, Unknown),
             _ => (null, Ok),
         };
         var status = HealthRules.Command("mainstay database status", view.Name);

@@ -95,29 +95,6 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
         };
     }
 
-    // While a standby has other files, it still has the earlier ones, and their difference is the finding.
-    private static HealthFinding? OfUnproven(SurveyedFiles files) => files switch
-    {
-        { IsRefused: true } => new HealthFinding(Refused, Warning, HealthArea.Service, Message.Of(
-            "health-files-refused",
-            $"The server's own test refuses the files of {files.Service:resource} on {files.Home:node}, so its next start would fail."))
-        {
-            Node = files.Home,
-            Resource = files.Service,
-            Command = HealthRules.Command("mainstay sync", files.Service, "--preview"),
-        },
-        { Unproven.Count: > 0 } when files.Standbys.Any(standby => standby.Count == 0) =>
-            new HealthFinding(Unproven, Notice, HealthArea.Service, Message.Of(
-                "health-files-unproven",
-                $"{files.Service:resource} has not started since {Paths(files.Unproven):paths} changed, and its server has no test. "
-                + $"Only a restart proves that it can start with those files."))
-            {
-                Resource = files.Service,
-                Command = HealthRules.Command("mainstay sync", files.Service, "--restart"),
-            },
-        _ => null,
-    };
-
     private static HealthFinding OfProblem(SurveyedFiles files, string node, Message problem) => new(
         ReadinessRules.NotReady,
         Warning,
@@ -131,7 +108,6 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
         {
             "files-service-user-missing" or "files-access-denied" => HealthRules.Command("id", problem.ValueOf("user")!),
             "files-login-missing" or "files-login-home" => HealthRules.Command("getent passwd", problem.ValueOf("user")!),
-            "files-login-password" => HealthRules.Command("passwd --status", problem.ValueOf("user")!),
             "files-name-differs" => HealthRules.Command("getent hosts", problem.ValueOf("name")!),
             "files-address-of-node" => HealthRules.Command("grep -nF", problem.ValueOf("address")!, problem.ValueOf("path")!),
             "ready-path-missing" or "files-package-missing" or "files-write-denied" =>
@@ -180,6 +156,34 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
             foreach (var problem in standby.Problems) yield return OfProblem(files, standby.Node, problem);
         }
     }
+
+    // While a standby has other files, it still has the earlier ones, and their difference is the finding.
+    private HealthFinding? OfUnproven(SurveyedFiles files) => files switch
+    {
+        { IsRefused: true } => new HealthFinding(Refused, Warning, HealthArea.Service, Message.Of(
+            "health-files-refused",
+            $"The server's own test refuses the files of {files.Service:resource} on {files.Home:node}, so its next start would fail."))
+        {
+            Node = files.Home,
+            Resource = files.Service,
+            Subject = files.UnprovenSignature,
+            Command = HealthRules.Command("mainstay sync", files.Service, "--preview"),
+        },
+        { Unproven.Count: > 0 } when files.Standbys.Any(standby => !HasOpenDifference(files, standby)) =>
+            new HealthFinding(Unproven, Notice, HealthArea.Service, Message.Of(
+                "health-files-unproven",
+                $"{files.Service:resource} has not started since {Paths(files.Unproven):paths} changed, "
+                + $"and no test has proven that it can start with those files."))
+            {
+                Resource = files.Service,
+                Subject = files.UnprovenSignature,
+                Command = HealthRules.Command("mainstay sync", files.Service, "--restart"),
+            },
+        _ => null,
+    };
+
+    private bool HasOpenDifference(SurveyedFiles files, StandbyFiles standby) =>
+        standby.Count > 0 && cluster.Acceptances.Find(OfDifference(files, standby)) is null;
 
     // An upgrade passes through mixed releases, and a silent node has a finding of its own.
     private bool IsNews(string node, bool isOfOtherRelease) =>

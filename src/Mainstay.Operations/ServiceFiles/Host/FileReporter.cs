@@ -15,8 +15,9 @@ internal sealed class FileReporter(FileStore store, FileCache cache, TimeProvide
         var units = question.List is null ? UnitReading.ReadAll(question.Subject.Units) : [];
         var snapshot = FileInventory.Take(question.List ?? Learn(question.Subject, units), cache);
         if (question.List is null) snapshot.List.Names = FindNames(snapshot, question.Subject);
-        var lasting = units.FindAll(HasLastingProcess);
-        var (unproven, refusal) = Prove(snapshot, units, lasting);
+        var running = units.Where(HasLastingProcess).Select(AsRunning).ToList();
+        var proof = new FileProof(cache, clock, question.IsAsked);
+        proof.Take(snapshot, units, running);
         var state = store.Read();
         var changes = FileChange.Between(Within(snapshot.List, state.Noted), snapshot.Entries);
         var noted = new FileScope(state.Noted?.List ?? FileList.Empty);
@@ -32,10 +33,10 @@ internal sealed class FileReporter(FileStore store, FileCache cache, TimeProvide
             Denied = AccessCheck.Run(snapshot),
             Bound = FindBound(snapshot, question.Subject),
             HasTest = ServerTests.Exist(units),
-            Running = lasting.ConvertAll(AsRunning),
+            Running = running,
             UnlikeNames = question.List is null ? [] : FindUnlike(question.List.Names),
-            Unproven = unproven,
-            Refusal = refusal,
+            Unproven = proof.Unproven,
+            Refusal = proof.Refusal,
             ReadCount = cache.ReadCount,
         };
     }
@@ -116,35 +117,10 @@ internal sealed class FileReporter(FileStore store, FileCache cache, TimeProvide
         return [.. names.Where(name => !subject.Addresses.Contains(name.Address, StringComparer.Ordinal))];
     }
 
-    /// <summary>Finds the files that have changed since the service has started, and lets the server test them.</summary>
-    private (List<string> Unproven, Message? Refusal) Prove(FileSnapshot snapshot, List<UnitReading> units, List<UnitReading> lasting)
-    {
-        if (lasting.Count == 0) return ([], null);
-        var files = RunRecord.ReadAtStart(snapshot, lasting.ConvertAll(AsRunning));
-        var run = string.Join(' ', lasting.Select(unit => unit["InvocationID"]));
-        var started = clock.GetUtcNow() - lasting.Max(unit => unit.ActiveFor(clock));
-        var record = cache.Run?.Run == run ? cache.Run : new RunRecord(run, new Dictionary<string, string>(StringComparer.Ordinal));
-        record = record.With(files, started, path => FileStatus.FindLink(path)?.Changed);
-        cache.Run = record;
-        var unproven = record.Unproven(files, Path.Exists);
-        if (unproven.Count == 0 || !ServerTests.Exist(units)) return (unproven, null);
-        try
-        {
-            ServerTests.Run(units);
-        }
-        catch (HostException refusal)
-        {
-            return (unproven, refusal.Detail);
-        }
-
-        cache.Run = record.Proving(files);
-        return ([], null);
-    }
-
     private List<BoundAddress> FindBound(FileSnapshot snapshot, FileSubject subject)
     {
         // A keeper lets its server listen on all addresses.
-        if (subject.DatabaseFiles is not null) return [];
+        if (subject.Database is not null) return [];
         var inUse = snapshot.Entries.Where(entry => !ServicePaths.IsLeftover(entry.Path));
         var named = inUse.SelectMany(entry => cache.AddressesIn(entry.Path), (entry, address) => new BoundAddress(entry.Path, address));
         var own = HostAddresses.Own().Select(address => $"{address}").Except(subject.Addresses, StringComparer.Ordinal).ToList();
@@ -156,7 +132,7 @@ internal sealed class FileReporter(FileStore store, FileCache cache, TimeProvide
         HashSet<string> excluded = [.. LinkResolver.SharedMounts(), .. subject.Mounts];
         var resolver = new LinkResolver(excluded);
         excluded.UnionWith([.. subject.Mounts.Concat(subject.PerNode).Select(resolver.ResolveFolderOf)]);
-        if (subject.DatabaseFiles is { } settings) return new DatabaseSettings(excluded).Learn(settings, subject.Added);
+        if (subject.Database is { } server) return new DatabaseSettings(excluded, server.Data).Learn(server.Settings, subject.Added);
         var processes = ServiceProcesses.Of(units);
         var packages = new PackageIndex(cache);
         var clues = new FirstClues(units, processes, packages, cache);

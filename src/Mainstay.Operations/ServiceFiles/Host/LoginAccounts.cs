@@ -1,14 +1,11 @@
-using System.Globalization;
-
 namespace Mainstay.Operations.ServiceFiles.Host;
 
 /// <summary>A person whom a server with PAM could let in.</summary>
 /// <param name="Name">The name of the account.</param>
 /// <param name="HasHome">Whether its home folder exists.</param>
-/// <param name="PasswordDay">The day on which its password was set, counted from 1970. It is 0 if that is not known.</param>
-public sealed record LoginAccount(string Name, bool HasHome, int PasswordDay);
+public sealed record LoginAccount(string Name, bool HasHome);
 
-/// <summary>Finds the accounts of people. Passwords cannot be compared, because each host salts its own, but their dates can.</summary>
+/// <summary>Finds the accounts of people. Passwords cannot be compared, because each host salts its own.</summary>
 internal static class LoginAccounts
 {
     /// <summary>The first id that distributions give to people.</summary>
@@ -35,7 +32,7 @@ internal static class LoginAccounts
                where fields is [_, _, _, _, _, _, [_, ..]] && uint.TryParse(fields[2], out var id) && id is >= FirstId and <= LastId
                let secret = secrets[fields[0]].FirstOrDefault([])
                where shells.Contains(fields[6], StringComparer.Ordinal) && secret is not [_, ['!' or '*', ..], ..]
-               select new LoginAccount(fields[0], exists(fields[5]), DayOf(secret)),
+               select new LoginAccount(fields[0], exists(fields[5])),
         ];
     }
 
@@ -51,11 +48,6 @@ internal static class LoginAccounts
         null => Message.Of(
             "files-login-missing", $"{model.Name:user} could not log in: create that account, with a shell that /etc/shells allows"),
         { HasHome: false } when model.HasHome => Message.Of("files-login-home", $"{model.Name:user} has no home folder there"),
-        { PasswordDay: > 0 } when other.PasswordDay < model.PasswordDay => Message.Of(
-            "files-login-password", $"the password of {model.Name:user} is older there: set it again with 'passwd'"),
         _ => null,
     };
-
-    private static int DayOf(string[] secret) =>
-        int.TryParse(secret.ElementAtOrDefault(2), CultureInfo.InvariantCulture, out var day) ? day : 0;
 }

@@ -8,8 +8,13 @@ namespace Mainstay.Operations.ServiceFiles.Host;
 /// <param name="Meanings">The digest of each file without its comments. It is empty for a file that was never proven.</param>
 public sealed record RunRecord(string Run, IReadOnlyDictionary<string, string> Meanings)
 {
+    private const int DigestLength = 16;
+
     // A start script often writes the configuration just after systemd has called its unit active.
     private static readonly TimeSpan s_startTime = TimeSpan.FromSeconds(2);
+
+    /// <summary>The last test that has not proven the files, or null.</summary>
+    public FailedTest? Failure { get; init; }
 
     /// <summary>Adds the files that this run has not seen yet. One that is older than the start counts as proven.</summary>
     /// <param name="files">The files that a start reads.</param>
@@ -25,15 +30,16 @@ public sealed record RunRecord(string Run, IReadOnlyDictionary<string, string> M
     }
 
     /// <summary>The files that have changed since their proof, and those that are gone.</summary>
-    internal List<string> Unproven(IEnumerable<FileEntry> files, Func<string, bool> exists)
+    internal List<string> Unproven(List<FileEntry> files, Func<string, bool> exists)
     {
+        var present = files.Select(file => file.Path).ToHashSet(StringComparer.Ordinal);
         var changed = files.Where(file => Meanings.GetValueOrDefault(file.Path) != MeaningOf(file)).Select(file => file.Path);
-        var removed = Meanings.Where(pair => pair.Value != "" && !exists(pair.Key)).Select(pair => pair.Key);
+        var removed = Meanings.Keys.Where(path => !present.Contains(path) && Meanings[path] != "" && !exists(path));
         return [.. changed.Concat(removed).Order(StringComparer.Ordinal)];
     }
 
     internal RunRecord Proving(IEnumerable<FileEntry> files) =>
-        this with { Meanings = files.ToDictionary(file => file.Path, MeaningOf, StringComparer.Ordinal) };
+        new(Run, files.ToDictionary(file => file.Path, MeaningOf, StringComparer.Ordinal));
 
     /// <summary>The files whose content could keep a server from starting. A page or a picture cannot.</summary>
     internal static List<FileEntry> ReadAtStart(FileSnapshot snapshot, IReadOnlyList<RunningUnit> units) =>
@@ -45,5 +51,12 @@ public sealed record RunRecord(string Run, IReadOnlyDictionary<string, string> M
            select entry,
     ];
 
-    private static string MeaningOf(FileEntry file) => file.Meaning ?? file.Content;
+    // The record is read at each check, so it keeps only a part of each digest.
+    private static string MeaningOf(FileEntry file) =>
+        file.Kind == EntryKind.Link ? file.Content : (file.Meaning ?? file.Content)[..DigestLength];
 }
+
+/// <summary>A test that has refused some files, or has not ended in time.</summary>
+/// <param name="Fingerprint">Those files.</param>
+/// <param name="IsRefusal">Whether it has refused them.</param>
+public sealed record FailedTest(string Fingerprint, bool IsRefusal);

@@ -31,7 +31,7 @@ internal static class ServerTests
     };
 
     /// <exception cref="HostException">A unit cannot be loaded, or a server refuses its configuration.</exception>
-    public static void Run(IReadOnlyList<UnitReading> units)
+    public static void Run(IReadOnlyList<UnitReading> units, TimeSpan? limit = null)
     {
         if (units.FirstOrDefault(unit => !unit.IsLoaded) is { } broken)
         {
@@ -43,7 +43,7 @@ internal static class ServerTests
         {
             var definition = DefinitionOf(unit);
             var variables = VariablesOf(definition);
-            foreach (var test in TestsOf(unit, definition, variables)) Run(test, unit["User"], variables);
+            foreach (var test in TestsOf(unit, definition, variables)) Run(test, unit["User"], variables, limit ?? s_limit);
         }
     }
 
@@ -111,22 +111,32 @@ internal static class ServerTests
         }
     }
 
-    private static void Run(ServerTest test, string user, Dictionary<string, string> variables)
+    private static void Run(ServerTest test, string user, Dictionary<string, string> variables, TimeSpan limit)
     {
-        var account = test.NeedsRoot || user is "" or "root" ? null : new SystemUserDirectory().FindUser(user);
-        string[] identity = account is null ? [] : ["setpriv", $"--reuid={account.Id}", $"--regid={account.Group}", "--init-groups"];
+        // The variables can come from a file of that user, so no process of root may get them.
+        string[] shell = [.. test.NeedsRoot || user is "" or "root" ? [] : Becoming(user), "sh"];
 
-        // The variables arrive on the standard input, because every user of the host can read a command line.
+        // They arrive on the standard input, because every user of the host can read a command line.
         var names = variables.Keys.Where(name => name is [not (>= '0' and <= '9'), ..] && name.All(IsOfName));
         var exports = names.Select(name => ShellScript.Words(["export", $"{name}={variables[name]}"]));
-        var start = ShellScript.Words(["exec", .. identity, .. test.Command]);
+        var start = ShellScript.Words(["exec", .. test.Command]);
         var script = string.Join('\n', [$"PATH={string.Join(':', ProbeTools.ProgramFolders)}", .. exports, $"{start} </dev/null\n"]);
-        var result = HostProgram.Run("sh", [], input: script, limit: s_limit);
+        var result = HostProgram.Run(shell[0], shell[1..], input: script, limit: limit);
         if (result.Code == 0) return;
         throw new HostException(Message.Of(
             "files-test-fails", $"the server's own test refuses the configuration: {ProbeTools.ReasonOf(result):reason}"));
 
         static bool IsOfName(char letter) => char.IsAsciiLetterOrDigit(letter) || letter == '_';
+    }
+
+    // A dynamic user exists only while its unit runs.
+    private static string[] Becoming(string user)
+    {
+        const uint Nobody = 65_534;
+        var directory = new SystemUserDirectory();
+        return (uint.TryParse(user, out var id) ? directory.FindUser(id) : directory.FindUser(user)) is { } account
+            ? ["setpriv", $"--reuid={account.Id}", $"--regid={account.Group}", "--init-groups"]
+            : ["setpriv", $"--reuid={Nobody}", $"--regid={Nobody}", "--clear-groups"];
     }
 
     private sealed record ServerTest(IReadOnlyList<string> Command, bool NeedsRoot);
