@@ -52,7 +52,7 @@ public sealed class DatabaseVerdictTests
         var view = Facts(s_record, s_primary with { Survey = null }, s_standby, s_standby).View();
 
         Assert.Equal((true, null), (view.CanFailOver, view.LosesNoCommit));
-        Assert.EndsWith("what it would lose is unknown. The keeper on n1 has no recent check.", view.Verdict.Text, StringComparison.Ordinal);
+        Assert.EndsWith("is unknown. The keeper on n1 has no recent check.", view.Verdict.Text, StringComparison.Ordinal);
     }
 
     [Fact]

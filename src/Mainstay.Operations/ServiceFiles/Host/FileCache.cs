@@ -19,7 +19,7 @@ public sealed record FileCacheContent(
     Dictionary<string, FileNote> Files, string PackageStamp, Dictionary<string, IReadOnlyList<string>> Packages)
 {
     /// <summary>The files that the present run of the service has proven.</summary>
-    public RunRecord? Run { get; set; }
+    public ProvenFiles? Run { get; set; }
 }
 
 /// <summary>
@@ -61,7 +61,7 @@ internal sealed class FileCache
     /// <summary>How many files were opened.</summary>
     public int ReadCount { get; private set; }
 
-    public RunRecord? Run
+    public ProvenFiles? Run
     {
         get => _content.Run;
         set

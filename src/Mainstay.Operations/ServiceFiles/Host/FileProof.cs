@@ -3,7 +3,7 @@ using Mainstay.Operations.ServiceFiles.Learning;
 namespace Mainstay.Operations.ServiceFiles.Host;
 
 /// <summary>Finds the files that have changed since a service has started, and lets its server test them.</summary>
-/// <param name="cache">Keeps the <see cref="RunRecord"/>.</param>
+/// <param name="cache">Keeps the <see cref="ProvenFiles"/>.</param>
 /// <param name="clock">The host's clock.</param>
 /// <param name="isAsked">Whether an administrator's command waits for the result. Otherwise a regular check does.</param>
 internal sealed class FileProof(FileCache cache, TimeProvider clock, bool isAsked)
@@ -26,10 +26,10 @@ internal sealed class FileProof(FileCache cache, TimeProvider clock, bool isAske
     public void Take(FileSnapshot snapshot, List<UnitReading> units, List<RunningUnit> running)
     {
         if (running.Count == 0) return;
-        var files = RunRecord.ReadAtStart(snapshot, running);
+        var files = ProvenFiles.ReadAtStart(snapshot, running);
         var run = string.Join(' ', running.Select(unit => unit.Invocation));
         var age = units.Where(unit => running.Exists(same => same.Name == unit.Name)).Max(unit => unit.ActiveFor(clock));
-        var earlier = cache.Run?.Run == run ? cache.Run : new RunRecord(run, new Dictionary<string, string>(StringComparer.Ordinal));
+        var earlier = cache.Run?.Run == run ? cache.Run : new ProvenFiles(run, new Dictionary<string, string>(StringComparer.Ordinal));
         var record = earlier.With(files, started: clock.GetUtcNow() - age, path => FileStatus.FindLink(path)?.Changed);
         cache.Run = record;
         Unproven = record.Unproven(files, Path.Exists);
@@ -45,7 +45,7 @@ internal sealed class FileProof(FileCache cache, TimeProvider clock, bool isAske
         if (isAsked || files.Where(file => changed.Contains(file.Path)).All(IsOnlyRoots)) Test(units, files, record, fingerprint);
     }
 
-    private void Test(List<UnitReading> units, List<FileEntry> files, RunRecord record, string fingerprint)
+    private void Test(List<UnitReading> units, List<FileEntry> files, ProvenFiles record, string fingerprint)
     {
         try
         {

@@ -41,7 +41,8 @@ internal sealed class HostNames
     /// <param name="names">The names of the service's node.</param>
     /// <param name="isOwnAddress">Whether an address belongs to this host.</param>
     /// <param name="resolve">Asks the other sources of this host, such as DNS.</param>
-    public List<ResolvedName> Unlike(IEnumerable<ResolvedName> names, Func<string, bool> isOwnAddress, Func<string, IEnumerable<string>> resolve) =>
+    public List<ResolvedName> Unlike(
+        IEnumerable<ResolvedName> names, Func<string, bool> isOwnAddress, Func<string, IEnumerable<string>> resolve) =>
     [
         .. from one in names.Take(NamesMax)
            where !isOwnAddress(one.Address)

@@ -6,7 +6,7 @@ namespace Mainstay.Operations.ServiceFiles.Host;
 /// </summary>
 /// <param name="Run">systemd's names for the runs of its units.</param>
 /// <param name="Meanings">The digest of each file without its comments. It is empty for a file that was never proven.</param>
-public sealed record RunRecord(string Run, IReadOnlyDictionary<string, string> Meanings)
+public sealed record ProvenFiles(string Run, IReadOnlyDictionary<string, string> Meanings)
 {
     private const int DigestLength = 16;
 
@@ -20,7 +20,7 @@ public sealed record RunRecord(string Run, IReadOnlyDictionary<string, string> M
     /// <param name="files">The files that a start reads.</param>
     /// <param name="started">When the run began.</param>
     /// <param name="changeOf">When a file last changed.</param>
-    internal RunRecord With(IEnumerable<FileEntry> files, DateTimeOffset started, Func<string, DateTimeOffset?> changeOf)
+    internal ProvenFiles With(IEnumerable<FileEntry> files, DateTimeOffset started, Func<string, DateTimeOffset?> changeOf)
     {
         var added = files.Where(file => !Meanings.ContainsKey(file.Path)).ToList();
         if (added.Count == 0) return this;
@@ -38,7 +38,7 @@ public sealed record RunRecord(string Run, IReadOnlyDictionary<string, string> M
         return [.. changed.Concat(removed).Order(StringComparer.Ordinal)];
     }
 
-    internal RunRecord Proving(IEnumerable<FileEntry> files) =>
+    internal ProvenFiles Proving(IEnumerable<FileEntry> files) =>
         new(Run, files.ToDictionary(file => file.Path, MeaningOf, StringComparer.Ordinal));
 
     /// <summary>The files whose content could keep a server from starting. A page or a picture cannot.</summary>

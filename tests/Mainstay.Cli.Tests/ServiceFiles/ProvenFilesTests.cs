@@ -3,14 +3,14 @@ using Mainstay.Operations.ServiceFiles.Host;
 
 namespace Mainstay.Cli.Tests.ServiceFiles;
 
-public sealed class RunRecordTests : IDisposable
+public sealed class ProvenFilesTests : IDisposable
 {
     private static readonly DateTimeOffset s_start = DateTimeOffset.UnixEpoch.AddDays(1);
 
     private readonly SampleFiles _files = new();
-    private RunRecord _record = new("first", new Dictionary<string, string>());
+    private ProvenFiles _record = new("first", new Dictionary<string, string>());
 
-    private List<FileEntry> Files => RunRecord.ReadAtStart(_files.Look(), []);
+    private List<FileEntry> Files => ProvenFiles.ReadAtStart(_files.Look(), []);
 
     [Theory]
     [InlineData("main.conf", "port 2", true)]
