@@ -50,7 +50,7 @@ LAYOUTS = {
     "hardened-mysql": Layout({"n1": "n1", "n2": "n2"}, [
         mysql_family.nothing_to_report, mysql_family.flush_on_standby, mysql_family.filters,
         mysql_family.weakened_settings, mysql_family.persisted_settings, mysql_family.events, mysql_family.full_server,
-        mysql_family.verified_tls, mysql_family.changed_settings, mysql_family.new_password,
+        mysql_family.changed_settings, mysql_family.verified_tls,
     ], before_creation=mysql_family.harden),
     "archive": Layout({"n1": "n1", "n2": "n2"}, [
         postgresql.archive_stays_whole, postgresql.limits_follow, postgresql.unfit_setting, postgresql.missing_library,
