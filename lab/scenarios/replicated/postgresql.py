@@ -1,5 +1,6 @@
 """What only PostgreSQL has: ALTER SYSTEM, an archive, slots, and limits that a standby must meet."""
 import os
+import shutil
 
 from labkit import expect, expect_text, wait_for
 
@@ -11,6 +12,8 @@ PGBACKREST = "runuser -u postgres -- pgbackrest --stanza=race"
 def with_archive(cluster: DatabaseCluster) -> None:
     """Runs before the database is created. The command of PostgreSQL's manual refuses a second copy."""
     lab = cluster.lab
+    for earlier in ("archive", "repository"):
+        shutil.rmtree(lab.folder / earlier, ignore_errors=True)
     archive = _shared(cluster, "archive")
     command = f"test ! -e /run/no-archive && test ! -f {archive}/%f && cp %p {archive}/%f"
     _alter(cluster, "n1", archive_mode="on", wal_level="logical", archive_command=command)
