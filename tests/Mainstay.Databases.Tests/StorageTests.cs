@@ -130,7 +130,7 @@ public sealed class StorageTests : IDisposable
             10:01 FATAL:  recovery ended before configured recovery target was reached
             10:01 FATAL:  the database system is shutting down
             """);
-        var written = File.GetLastWriteTimeUtc(In("data/log/today"));
+        var written = new DateTimeOffset(File.GetLastWriteTimeUtc(In("data/log/today")));
 
         Assert.Equal("recovery ended before configured recovery target was reached", LastWords.Since(_database, written));
         Assert.Empty(LastWords.Since(_database, written.AddHours(1)));

@@ -30,6 +30,7 @@ public sealed class UnitTextTests
         var script = ServerLaunch.Script([new("SITE", Value)], mask: "0027");
         var start = new ProcessStartInfo("sh", ["-s", "--", "sh", "-c", """umask; printf %s "$SITE" """])
         {
+            UseShellExecute = false,
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
         };

@@ -82,7 +82,7 @@ internal sealed class MySqlSurveyor : ServerSurveyor
         }
     }
 
-    private ServerProfile ProfileOf(SqlSession session) => ServerProfile.Read(session, _dialect, ServerVariables.Read(session, _dialect));
+    private MySqlProfile ProfileOf(SqlSession session) => MySqlProfile.Read(session, _dialect, ServerVariables.Read(session, _dialect));
 
     private T? TryAsk<T>(string node, Func<SqlSession, T?> question)
         where T : class
@@ -176,11 +176,11 @@ internal sealed class MySqlSurveyor : ServerSurveyor
         source[$"{_dialect.Source}_User"] is var user && user != DatabaseNames.ReplicaAccount && !MySqlAccounts.IsStandby(user);
 
     /// <summary>The last comparison stands while the primary does not answer.</summary>
-    private List<Message> Differences(SurveyOrder order, ServerVariables variables, ServerProfile? primary)
+    private List<Message> Differences(SurveyOrder order, ServerVariables variables, MySqlProfile? primary)
     {
         if (variables.IsPrimary || order.Source is not { } source) return [];
         if (primary is null) return _differences?.Source == source ? _differences.Value.Texts : [];
-        var own = ServerProfile.Read(_session, _dialect, variables);
+        var own = MySqlProfile.Read(_session, _dialect, variables);
         var texts = new List<Message>();
         var settings = own.DifferentSettings(primary)
             .Union(PersistedVariables.Differences(variables, primary.Variables), StringComparer.Ordinal);

@@ -18,7 +18,7 @@ internal static class PersistedVariables
     public static List<string> Differences(ServerVariables own, ServerVariables primary) =>
     [
         .. own.Persisted.Keys.Union(primary.Persisted.Keys, StringComparer.Ordinal)
-            .Where(name => ServerProfile.IsShared(name) && SettingValue.IsName(name))
+            .Where(name => MySqlProfile.IsShared(name) && SettingValue.IsName(name))
             .Where(name => own.Persisted.GetValueOrDefault(name) != primary.Persisted.GetValueOrDefault(name)),
     ];
 

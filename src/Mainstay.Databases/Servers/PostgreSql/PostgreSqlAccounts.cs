@@ -13,7 +13,7 @@ internal static class PostgreSqlAccounts
         GRANT CONNECT ON DATABASE postgres TO {Replica};
         GRANT EXECUTE ON FUNCTION pg_ls_dir(text, boolean, boolean), pg_stat_file(text, boolean), pg_read_binary_file(text),
             pg_read_binary_file(text, bigint, bigint, boolean) TO {Replica};
-        {ServerProfile.Grants}
+        {PostgreSqlProfile.Grants}
         """;
 
     /// <summary>Gives the rights back on a primary, and returns whether any was missing. The commit waits for no standby.</summary>
@@ -22,7 +22,7 @@ internal static class PostgreSqlAccounts
         var row = session.Row($"""
             SELECT bool_and(rolcanlogin AND rolconnlimit = -1 AND coalesce(rolvaliduntil = 'infinity', true)
                     AND (rolreplication OR rolsuper))
-                AND has_database_privilege('{Replica}', 'postgres', 'CONNECT') AND {ServerProfile.HasGrants}
+                AND has_database_privilege('{Replica}', 'postgres', 'CONNECT') AND {PostgreSqlProfile.HasGrants}
                 AND (SELECT bool_and(has_function_privilege('{Replica}', name, 'EXECUTE')) FROM unnest(ARRAY[
                     'pg_ls_dir(text, boolean, boolean)', 'pg_stat_file(text, boolean)', 'pg_read_binary_file(text)',
                     'pg_read_binary_file(text, bigint, bigint, boolean)']) AS name) AS whole

@@ -66,13 +66,13 @@ internal sealed class StandbySurvey(LocalDatabase database, PeerDirectory peers,
         }
 
         if (_needs.DatabasesWithoutLocale is [_, ..] databases) yield return PostgreSqlConcerns.Unusable(databases);
-        if (primary.Profile is null || ServerProfile.Read(session) is not { } profile) yield break;
+        if (primary.Profile is null || PostgreSqlProfile.Read(session) is not { } profile) yield break;
         foreach (var difference in profile.DifferencesFrom(primary.Profile, _needs.Providers)) yield return difference;
     }
 
     /// <summary>What a standby reads of the primary. The location is null if that has no archive.</summary>
     private sealed record PrimaryFacts(
-        PostgreSqlSource Log, ulong? FirstUnarchived, string Altered, ServerProfile? Profile, HashSet<string> Extensions,
+        PostgreSqlSource Log, ulong? FirstUnarchived, string Altered, PostgreSqlProfile? Profile, HashSet<string> Extensions,
         List<string> Slots)
     {
         public static PrimaryFacts Read(SqlSession session, int version)
@@ -83,7 +83,7 @@ internal sealed class StandbySurvey(LocalDatabase database, PeerDirectory peers,
                 log,
                 archives ? ArchiveHandover.FirstUnarchived(session, log) : null,
                 SettingsMirror.Read(session),
-                ServerProfile.Read(session),
+                PostgreSqlProfile.Read(session),
                 CatalogNeeds.Available(session),
                 version < FailoverSlots.FirstVersion ? [] : FailoverSlots.Followed(session));
         }

@@ -4,7 +4,7 @@ namespace Mainstay.Databases.Servers.PostgreSql;
 /// <param name="Settings">The rows of pg_settings by their names.</param>
 /// <param name="Rules">A digest of the administrator's access rules.</param>
 /// <param name="Collations">The versions of the providers of collations, by their letters.</param>
-internal sealed record ServerProfile(Dictionary<string, SqlRow> Settings, string Rules, Dictionary<string, string> Collations)
+internal sealed record PostgreSqlProfile(Dictionary<string, SqlRow> Settings, string Rules, Dictionary<string, string> Collations)
 {
     /// <summary>What the replica's account needs to read a profile.</summary>
     public const string Grants = $"""
@@ -27,7 +27,7 @@ internal sealed record ServerProfile(Dictionary<string, SqlRow> Settings, string
         + "|_(file|directory|directories)$";
 
     /// <summary>Returns null if the primary has not given the grants, because it has a keeper of 0.4.0.</summary>
-    public static ServerProfile? Read(SqlSession session)
+    public static PostgreSqlProfile? Read(SqlSession session)
     {
         if (!session.Row($"SELECT {HasGrants} AS granted").IsOn("granted")) return null;
         var settings = session.Rows($"""
@@ -45,14 +45,14 @@ internal sealed record ServerProfile(Dictionary<string, SqlRow> Settings, string
             SELECT collprovider::text AS provider, pg_collation_actual_version(min(oid)) AS version FROM pg_collation
             WHERE collversion IS NOT NULL AND collprovider IN ('c', 'i') GROUP BY collprovider
             """);
-        return new ServerProfile(
+        return new PostgreSqlProfile(
             settings.ToDictionary(row => row["name"], StringComparer.Ordinal),
             rules["digest"],
             collations.ToDictionary(row => row["provider"], row => row["version"], StringComparer.Ordinal));
     }
 
     /// <summary>Compares a standby's profile with the primary's. The letters are those of the providers that the data uses.</summary>
-    public IEnumerable<Message> DifferencesFrom(ServerProfile primary, IEnumerable<string> providers)
+    public IEnumerable<Message> DifferencesFrom(PostgreSqlProfile primary, IEnumerable<string> providers)
     {
         var names = Settings.Keys
             .Where(name => primary.Settings.TryGetValue(name, out var other) && Differ(Settings[name], other)).ToList();

@@ -8,7 +8,7 @@ namespace Mainstay.Databases.Servers.MySql;
 /// <param name="Chosen">The variables that somebody has set. Many others follow from the host's name or size.</param>
 /// <param name="Plugins">Its active plug-ins from libraries.</param>
 /// <param name="Components">MySQL's components; null if the account cannot read them.</param>
-internal sealed partial record ServerProfile(
+internal sealed partial record MySqlProfile(
     ServerVariables Variables, IReadOnlyList<string> Chosen, IReadOnlyList<string> Plugins, IReadOnlyList<string>? Components)
 {
     /// <summary>The variables that belong to a node, to its role, or to a session.</summary>
@@ -22,13 +22,13 @@ internal sealed partial record ServerProfile(
     /// <summary>Whether all nodes should have the same value of a variable.</summary>
     public static bool IsShared(string name) => !KeptSettings.Contains(name) && !Local.IsMatch(name);
 
-    public static ServerProfile Read(SqlSession session, MySqlDialect dialect, ServerVariables variables)
+    public static MySqlProfile Read(SqlSession session, MySqlDialect dialect, ServerVariables variables)
     {
         var chosen = dialect.IsMariaDb
             ? "information_schema.SYSTEM_VARIABLES WHERE GLOBAL_VALUE_ORIGIN IN ('CONFIG', 'COMMAND-LINE', 'SQL')"
             : "performance_schema.variables_info WHERE VARIABLE_SOURCE <> 'COMPILED'";
         var plugins = "information_schema.PLUGINS WHERE PLUGIN_STATUS = 'ACTIVE' AND PLUGIN_LIBRARY IS NOT NULL";
-        return new ServerProfile(
+        return new MySqlProfile(
             variables,
             Names(session, $"SELECT LOWER(VARIABLE_NAME) AS name FROM {chosen}"),
             Names(session, $"SELECT PLUGIN_NAME AS name FROM {plugins}"),
@@ -36,7 +36,7 @@ internal sealed partial record ServerProfile(
     }
 
     /// <summary>The variables whose values differ. Those of a plug-in that one server lacks are left out.</summary>
-    public List<string> DifferentSettings(ServerProfile other)
+    public List<string> DifferentSettings(MySqlProfile other)
     {
         var names = Chosen.Union(other.Chosen, StringComparer.Ordinal).ToList();
         if (Variables["time_zone"] == "SYSTEM") names.Add("system_time_zone");
@@ -49,7 +49,7 @@ internal sealed partial record ServerProfile(
     }
 
     /// <summary>The plug-ins and components that only one server has.</summary>
-    public List<string> DifferentPlugins(ServerProfile other) =>
+    public List<string> DifferentPlugins(MySqlProfile other) =>
         [.. OnlyInOne(Plugins, other.Plugins), .. OnlyInOne(Components ?? other.Components ?? [], other.Components ?? Components ?? [])];
 
     private static IEnumerable<string> OnlyInOne(IReadOnlyList<string> first, IReadOnlyList<string> second) =>
