@@ -27,6 +27,26 @@ public sealed class MySqlSettingsTests : IDisposable
     }
 
     [Fact]
+    public void A_file_that_the_server_cannot_read_has_no_options()
+    {
+        var closed = Write("closed.cnf", "[mysqld]\nhidden=1");
+        File.SetUnixFileMode(closed, UnixFileMode.UserRead);
+        var main = Write("my.cnf", $"[mysqld]\n!include {closed}\nshown=1");
+
+        var options = ServerOptions.Read(s_server with { Configuration = main, User = "nobody" });
+
+        Assert.Equal("shown", Assert.Single(options).Name);
+    }
+
+    [Theory]
+    [InlineData("s3-secret-key=a", true)]
+    [InlineData("s3_access_key=a", true)]
+    [InlineData("keyring_encrypted_file_password=a", true)]
+    [InlineData("password_history=5", false)]
+    [InlineData("ssl_key=/etc/key.pem", false)]
+    public void A_secret_is_known_by_its_name(string line, bool isSecret) => Assert.Equal(isSecret, ServerOption.Parse(line).IsSecret);
+
+    [Fact]
     public void Only_the_effective_value_of_an_option_counts_as_a_change()
     {
         string[] before = ["same=1", "same=2", "gone=1", "plugin-load-add=a", "plugin-load-add=b"];

@@ -251,6 +251,7 @@ internal sealed class KeeperLoop : IDisposable
             case KeeperStep.WriteRecord write: Write(write.Record); break;
             case KeeperStep.NoteCopy note:
                 _database.Note.Write(_database.Server, note.State == CopyState.Diverged ? CopyStage.Diverged : CopyStage.Complete);
+                _note = _database.Note.Read();
                 break;
             case KeeperStep.Start start: _server.Start(start.DropsWaitingCommits); break;
             case KeeperStep.Stop: _database.Process.Stop(s_stopPatience); break;

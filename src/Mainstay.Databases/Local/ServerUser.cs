@@ -41,6 +41,10 @@ internal sealed partial class ServerUser(string name, string database)
         return ["setpriv", $"--reuid={Entry.Id}", $"--regid={main}", groups, .. kept, "--"];
     }
 
+    public bool MayRead(FileStatus file) => file.Mode.HasFlag(UnixFileMode.OtherRead)
+        || file.Owner == Entry.Id
+        || (file.Mode.HasFlag(UnixFileMode.GroupRead) && new SystemUserDirectory().GroupsOf(Entry).Contains(file.Group));
+
     public bool Owns(string path) => FileStatus.Find(path)?.Owner == Entry.Id;
 
     /// <summary>Whether the user can write in a folder or above it, and could therefore make its path lead elsewhere.</summary>

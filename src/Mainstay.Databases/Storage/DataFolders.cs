@@ -38,12 +38,20 @@ internal sealed class DataFolders
     /// <summary>The new parts whose place has files that are not known to belong to this database.</summary>
     public List<DataPart> Occupied { get; }
 
+    /// <summary>
+    /// The new parts whose folder the server's user neither has nor can make. Root must not make it: that user chooses the path, by a link.
+    /// </summary>
+    public List<DataPart> Unusable => NewParts.FindAll(part => !_database.User.Controls(part.Folder));
+
     /// <summary>The folder that receives a copy.</summary>
     public string Fresh => Path.Join(_database.SpareFolder, Work, "data");
 
     /// <summary>Each tablespace, with the folder that receives it.</summary>
     public List<(string Folder, string Fresh)> FreshTablespaces =>
         [.. NewParts.Where(DataParts.IsTablespace).Select(part => (part.Folder, FreshOf(part)))];
+
+    public static Message IsUnusable(DataPart part) => Message.Of(
+        "database-folder-needed", $"a copy needs the folder {part.Folder:path}: create it, and give it to the server's user");
 
     public static Message IsOccupied(DataPart part) => Message.Of(
         "database-folder-occupied",
@@ -75,6 +83,7 @@ internal sealed class DataFolders
     public void PrepareWork()
     {
         if (Occupied is [var occupied, ..]) throw new DatabaseException(IsOccupied(occupied));
+        if (Unusable is [var unusable, ..]) throw new DatabaseException(IsUnusable(unusable));
         foreach (var part in NewParts) _database.User.CreateFolder(part.Folder);
         RemoveWork();
         foreach (var spare in Spares(NewParts))

@@ -53,6 +53,10 @@ internal static class LayoutCheck
             {
                 findings.Obstacles.Add(FolderFacts.NoRoom(folder.Key, needed + FolderFacts.ReserveBytes));
             }
+            else if (!database.User.Controls(folder.Key))
+            {
+                findings.Obstacles.Add(DataFolders.IsUnusable(folder.First()));
+            }
             else if (!Directory.Exists(folder.Key))
             {
                 findings.Warnings.Add(Message.Of(

@@ -20,19 +20,24 @@ internal static partial class CloneRecipient
 
     /// <summary>Returns the words for each start, and those that load the donor's plug-ins, which a recipient must have too.</summary>
     public static (List<string> Settings, List<string> Plugins) OptionsFor(
-        SqlSession donor, MySqlDialect dialect, ServerInstallation server)
+        SqlSession donor, MySqlDialect dialect, LocalDatabase database)
     {
+        var server = database.Server;
         var variables = ServerVariables.Read(donor, dialect);
         var inherited = ServerOptions.Read(server, variables["version"]).Concat((server.Options ?? []).Select(ServerOption.Parse))
             .Where(option => Inherited.IsMatch(option.Name))
-            .Select(option => (option with { IsLoose = true }).ToWord());
+            .Select(option => option with { IsLoose = true })
+            .ToLookup(option => option.IsSecret);
+        var secrets = string.Concat(inherited[true].Select(option => $"loose-{option.Name}={MySqlDialect.Quote(option.Value ?? "")}\n"));
+        var file = secrets.Length == 0 ? null : database.WriteForServer("clone.cnf", $"[mysqld]\n{secrets}");
         var libraries = donor.Rows("""
             SELECT DISTINCT PLUGIN_LIBRARY AS name FROM information_schema.PLUGINS
             WHERE PLUGIN_STATUS = 'ACTIVE' AND PLUGIN_LIBRARY IS NOT NULL AND PLUGIN_TYPE <> 'KEYRING'
             """);
         List<string> settings =
         [
-            .. inherited, .. s_matching.Select(name => $"--{name}={variables[name]}"),
+            file is null ? "--no-defaults" : $"--defaults-file={file}",
+            .. inherited[false].Select(option => option.ToWord()), .. s_matching.Select(name => $"--{name}={variables[name]}"),
             $"--innodb-data-file-path={string.Join(';', variables["innodb_data_file_path"].Split(';').Select(Path.GetFileName))}",
         ];
         return (settings, libraries.ConvertAll(row => $"--plugin-load-add={row["name"]}"));

@@ -44,7 +44,7 @@ internal static partial class KeptSettings
 
     /// <summary>The SQL condition that the server has some values.</summary>
     public static string Condition(IEnumerable<(string Name, string Value)> settings) =>
-        string.Join(" AND ", settings.Select(setting => $"@@global.{setting.Name} = {SettingValue.Literal(setting.Value)}"));
+        string.Join(" AND ", settings.Select(Comparison));
 
     /// <summary>Gives the server those values that it lacks. MySQL refuses some even if they do not change.</summary>
     public static void Enforce(SqlSession session, IReadOnlyList<(string Name, string Value)> settings)
@@ -55,4 +55,9 @@ internal static partial class KeptSettings
             session.Run($"SET GLOBAL {name} = {SettingValue.Literal(value)}");
         }
     }
+
+    // From MariaDB 12 on, read_only has words for values.
+    private static string Comparison((string Name, string Value) setting) => setting is ("read_only", "1")
+        ? "CAST(@@global.read_only AS CHAR) NOT IN ('0', 'OFF')"
+        : $"@@global.{setting.Name} = {SettingValue.Literal(setting.Value)}";
 }

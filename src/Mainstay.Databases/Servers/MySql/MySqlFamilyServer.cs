@@ -178,7 +178,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
     protected override List<string> PrepareStart(bool dropsWaitingCommits)
     {
         var server = Database.Server;
-        var lines = ServerOptions.Lines(server, ServerOptions.Text);
+        var lines = ServerOptions.Lines(server);
         List<ServerOption> options = [.. ServerOptions.In(lines, server), .. (server.Options ?? []).Select(ServerOption.Parse)];
         OptionChanges.NoteStart(Database, lines);
         _filters.Reset();

@@ -13,9 +13,6 @@ internal sealed partial class OptionChanges(LocalDatabase database, SqlSession s
     [GeneratedRegex("^(plugin_load_add|performance_schema_instrument|ignore_db_dirs?)$", RegexOptions.ExplicitCapture)]
     private static partial Regex Repeatable { get; }
 
-    [GeneratedRegex("(password|pwd|passphrase|filekey|token|auth)$", RegexOptions.ExplicitCapture)]
-    private static partial Regex Secret { get; }
-
     /// <summary>Notes the files as a server is about to read them.</summary>
     public static void NoteStart(LocalDatabase database, IEnumerable<string> lines)
     {
@@ -89,8 +86,10 @@ internal sealed partial class OptionChanges(LocalDatabase database, SqlSession s
     {
         var start = DateTime.UtcNow.AddSeconds(-(double)session.Row("SHOW GLOBAL STATUS LIKE 'Uptime'").Number("Value"));
         return path => File.GetLastWriteTimeUtc(path) < start
-            ? ServerOptions.Text(path)
-            : string.Join('\n', (ServerOptions.Text(path) ?? "").Split('\n').Where(line => line.TrimStart().StartsWith('!')));
+            ? ServerOptions.Text(database.Server, path)
+            : string.Join('\n', (ServerOptions.Text(database.Server, path) ?? "").Split('\n').Where(IsInclusion));
+
+        static bool IsInclusion(string line) => line.TrimStart().StartsWith('!');
     }
 
     /// <summary>The test runs without the server's plug-ins, so it must not stumble over their options.</summary>
@@ -101,8 +100,7 @@ internal sealed partial class OptionChanges(LocalDatabase database, SqlSession s
         ServerTool.Run(database.User.Prepare([server.Program, .. files, "--print-defaults"]));
         var loadsPlugin = changed.Exists(option => option.Name.Contains("plugin_load", StringComparison.Ordinal));
 
-        // Everybody can read a command line.
-        var words = changed.Where(option => option.Name is not ("user" or "log_error") && !Secret.IsMatch(option.Name))
+        var words = changed.Where(option => option.Name is not ("user" or "log_error") && !option.IsSecret)
             .Select(option => option with { IsLoose = option.IsLoose || loadsPlugin || variables.Resolve(option) is not null });
         string[] test = server.Engine == DatabaseEngine.MariaDB ? ["--help", "--verbose", "--datadir=/nonexistent"] : ["--validate-config"];
         var start = database.User.Prepare([server.Program, "--no-defaults", .. test, .. words.Select(option => option.ToWord())]);

@@ -17,10 +17,10 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
         var folder = folders.Fresh;
         var work = Path.GetDirectoryName(folder)!;
         var socket = Path.Join(work, "socket");
-        var (settings, plugins) = Sessions.Ask(source, donor => CloneRecipient.OptionsFor(donor, Dialect, Database.Server));
+        var (settings, plugins) = Sessions.Ask(source, donor => CloneRecipient.OptionsFor(donor, Dialect, Database));
         string[] helper =
         [
-            Database.Server.Program, "--no-defaults", .. settings, $"--datadir={work}/helper", $"--socket={socket}",
+            Database.Server.Program, .. settings, $"--datadir={work}/helper", $"--socket={socket}",
             $"--pid-file={work}/pid", "--skip-log-bin", "--skip-networking", "--loose-mysqlx=OFF", "--secure-file-priv=NULL",
             "--innodb-buffer-pool-size=32M", "--loose-innodb-redo-log-capacity=8M",
         ];

@@ -26,5 +26,10 @@ internal sealed record ServerOption(string Name, string? Value)
         return string.Join('\\', parts);
     }
 
+    /// <summary>Whether its value must stay off a command line, which everybody can read.</summary>
+    public bool IsSecret => Name.Split('_') is var words
+        && (words.Contains("secret") || words[^1] is "password" or "pwd" or "passphrase" or "filekey" or "token" or "auth"
+            || words is [.., "access", "key"]);
+
     public string ToWord() => $"--{(IsLoose ? "loose-" : "")}{Name}{(Value is null ? "" : $"={Value}")}";
 }

@@ -21,7 +21,10 @@ internal static partial class ServerOptions
         words.LastOrDefault(word => word.StartsWith($"{option}=", StringComparison.Ordinal))?[(option.Length + 1)..];
 
     /// <summary>The options in the order in which the server reads them. Without a version, the groups of all versions count.</summary>
-    public static List<ServerOption> Read(ServerInstallation server, string? version = null) => In(Lines(server, Text), server, version);
+    public static List<ServerOption> Read(ServerInstallation server, string? version = null) => In(Lines(server), server, version);
+
+    /// <summary>The lines of the files as they are now.</summary>
+    public static List<string> Lines(ServerInstallation server) => Lines(server, path => Text(server, path));
 
     /// <summary>The lines of all files, with each inclusion in its place.</summary>
     /// <param name="server">The server.</param>
@@ -50,9 +53,10 @@ internal static partial class ServerOptions
         _ => [],
     };
 
-    /// <summary>The server ignores a file that everybody can write.</summary>
-    public static string? Text(string path) =>
+    /// <summary>The server ignores a file that everybody can write. Root must not read a file for it that it could not read.</summary>
+    public static string? Text(ServerInstallation server, string path) =>
         FileStatus.Find(path) is { IsRegular: true } status && !status.Mode.HasFlag(UnixFileMode.OtherWrite)
+        && new ServerUser(server.User, database: "").MayRead(status)
             ? File.ReadAllText(path)
             : null;
 

@@ -25,7 +25,9 @@ internal static class UnfilteredOptions
         var files = new SettingsFiles(database);
         var lines = ServerOptions.Lines(
             server,
-            path => ServerOptions.Text(path) is not null && files.Read(path) is { } file ? Encoding.UTF8.GetString(file.Content) : null);
+            path => ServerOptions.Text(server, path) is not null && files.Read(path) is { } file
+                ? Encoding.UTF8.GetString(file.Content)
+                : null);
         var copy = database.InData(FileName);
         ServerTool.Run(database.User.Script("""umask 077; cat >"$1" """, copy), string.Join('\n', lines.Where(line => !IsFilter(line))));
         new DatabaseJournal(database).Write($"The server starts without {filter.Name}, because a filter would lose commits");

@@ -52,6 +52,10 @@ internal static partial class AccessRules
         {
             var files = new SettingsFiles(database);
             if (files.Read(path) is not { } file) return false;
+
+            // A superuser of the database can name any file in hba_file, and root would write it.
+            var isRules = Path.GetFileName(path) == "pg_hba.conf" || OwnLine.IsMatch(Encoding.Latin1.GetString(file.Content));
+            if (!isRules && !database.User.Controls(Path.GetDirectoryName(path)!)) return false;
             var wanted = Change(file, text => AddTo(text, database.Server, origins));
             if (wanted.Content.AsSpan().SequenceEqual(file.Content)) return false;
             files.Replace(wanted);
