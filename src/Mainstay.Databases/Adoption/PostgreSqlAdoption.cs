@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using System.Text;
 using Mainstay.Databases.Servers.PostgreSql;
 
 namespace Mainstay.Databases.Adoption;
@@ -53,7 +54,8 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
             Options = options,
             LogMegabytes = Math.Max(int.Parse(settings["wal_keep_size"]), LogMegabytesFor(found)),
         };
-        var included = Query("SELECT DISTINCT sourcefile FROM pg_file_settings");
+        var named = PostgreSqlIncludes.Of(settings["config_file"], TextOf);
+        var included = Query("SELECT DISTINCT sourcefile FROM pg_file_settings").Concat(named);
         var files = _files.ReadOutsideData([settings["config_file"], settings["hba_file"], settings["ident_file"], .. included]);
         return found with
         {
@@ -198,6 +200,8 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
         if (_files.Read(Query("SHOW hba_file")[0]) is { } file) _files.Replace(AccessRules.Change(file, change));
         Query("SELECT pg_reload_conf()");
     }
+
+    private string? TextOf(string path) => _files.Read(path) is { } file ? Encoding.UTF8.GetString(file.Content) : null;
 
     private string SystemId() => $"{BitConverter.ToUInt64(File.ReadAllBytes(database.InData("global/pg_control")))}";
 
