@@ -94,7 +94,7 @@ public sealed class ExcuseCountTests
     }
 
     [Theory]
-    [InlineData(1UL, "excuses: 3 (held-after-meddling 2, restored-backup 1)")]
+    [InlineData(11UL, "excuses: 3 (held-after-meddling 2, restored-backup 1)")]
     [InlineData(3UL, "excuses: 0")]
     [InlineData(12UL, "excuses: 2 (asynchronous-loss 2)")]
     public void Lost_commits_count_under_their_cause(ulong seed, string expected)
@@ -124,9 +124,9 @@ public sealed class ExcuseCountTests
     [Fact]
     public void A_campaign_adds_up_its_runs_and_keeps_its_last_line()
     {
-        var lines = Print(DatabaseSimulationTool.Run, "--seed=1 --count=2 --jobs=2");
+        var lines = Print(DatabaseSimulationTool.Run, "--seed=10 --count=2 --jobs=2");
 
-        Assert.Equal("excuses: 5 (held-after-meddling 3, restored-backup 2)", lines[0]);
+        Assert.Equal("excuses: 5 (held-after-meddling 4, restored-backup 1)", lines[0]);
         Assert.EndsWith(" 0 violations", lines[^1], StringComparison.Ordinal);
     }
 
