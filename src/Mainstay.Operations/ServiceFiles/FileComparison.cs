@@ -26,7 +26,7 @@ internal sealed class FileComparison(FileReport model, FileReport other)
     /// <summary>What would make the other node equal to the model.</summary>
     public List<FileChange> Changes { get; } = FileTransaction.ChangesOf(other.Snapshot, model.Snapshot);
 
-    public List<FileChange> RealChanges => field ??= Changes.FindAll(change => change.IsReal);
+    public List<FileChange> RealChanges => field ??= Changes.FindAll(IsReal);
 
     /// <summary>The differing paths that were edited on the model.</summary>
     public List<string> ModelEdits => EditsOf(model);
@@ -76,6 +76,10 @@ internal sealed class FileComparison(FileReport model, FileReport other)
             "files-access-denied",
             $"the user {denied.User:user} cannot read {denied.Path:path}: compare its groups and the folders above the file"),
     };
+
+    private bool IsReal(FileChange change) => model.Snapshot.List.IgnoresRights && change is { Before: { } before, After: { } after }
+        ? !FileEntry.AreAlike(before with { Rights = after.Rights }, after)
+        : change.IsReal;
 
     // A file that differs has a finding of its own.
     private bool IsNoDifference(DeniedAccess denied) => denied.Path is null || IsOnBoth(denied.Path);

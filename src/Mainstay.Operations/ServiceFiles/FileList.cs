@@ -70,6 +70,12 @@ public sealed record FileList(IReadOnlyList<FileRoot> Roots, IReadOnlyList<DataP
     /// <summary>The names of other hosts that its files use, and that /etc/hosts resolves.</summary>
     public IReadOnlyList<Host.ResolvedName> Names { get; set; } = [];
 
+    /// <summary>
+    /// Whether only the content of a file counts. A database's standbys run, and so prove that they can read theirs. Its adoption gives
+    /// them files of the server's user where the primary has files of root.
+    /// </summary>
+    public bool IgnoresRights { get; init; }
+
     /// <summary>The outermost places that hold data, or probably do.</summary>
     internal List<DataPlace> LocalData()
     {
@@ -98,6 +104,7 @@ public sealed record FileList(IReadOnlyList<FileRoot> Roots, IReadOnlyList<DataP
             Packaged = [.. Packaged.Union(other.Packaged)],
             Users = Users,
             Names = Names,
+            IgnoresRights = IgnoresRights,
             OfHost = [.. OfHost.Union(other.OfHost, StringComparer.Ordinal)],
         };
     }

@@ -1,4 +1,5 @@
 using Mainstay.Hosts;
+using Mainstay.Operations.ServiceFiles;
 using Mainstay.Operations.ServiceFiles.Learning;
 
 namespace Mainstay.Cli.Tests.ServiceFiles;
@@ -52,6 +53,18 @@ public sealed class DatabaseSettingsTests : IDisposable
         File.CreateSymbolicLink(_files["my.cnf"], "mariadb.cnf");
 
         Assert.Equal(["conf.d", "mariadb.cnf", "site.cnf"], Learn(_files["my.cnf"]));
+    }
+
+    [Theory]
+    [InlineData("port = 1", 0)]
+    [InlineData("port = 2", 1)]
+    public void Only_the_content_of_a_file_makes_a_standby_differ(string text, int count)
+    {
+        _files.List = Settings.Learn([_files.Write("site.conf", "port = 1")], added: []);
+        var primary = _files.Report();
+        _files.Write("site.conf", text, HostFile.Private);
+
+        Assert.Equal(count, new FileComparison(primary, _files.Report()).RealChanges.Count);
     }
 
     public void Dispose() => _files.Dispose();

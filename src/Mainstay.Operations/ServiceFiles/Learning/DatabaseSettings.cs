@@ -36,7 +36,7 @@ internal sealed partial class DatabaseSettings(HashSet<string> excluded, IReadOn
         foreach (var path in settings) Take(path, RootSource.Package);
         var outermost = _roots.Where(root => !ServicePaths.SelfAndParents(root.Key).Skip(1).Any(_roots.ContainsKey));
         var roots = outermost.Select(root => new FileRoot(root.Key, root.Value));
-        return new FileList([.. roots], Data: [], [.. excluded.Order(StringComparer.Ordinal)]);
+        return new FileList([.. roots], Data: [], [.. excluded.Order(StringComparer.Ordinal)]) { IgnoresRights = true };
     }
 
     private void Take(string path, RootSource source)
