@@ -173,6 +173,19 @@ public sealed class FileLearnerTests : IDisposable
         Assert.Empty(list.Data);
     }
 
+    [Fact]
+    public void Long_tables_of_redirections_hide_no_file()
+    {
+        var certificate = _files.Write("keys/site.crt", "certificate");
+        var tables = Enumerable.Range(0, 1500).Select(table => _files.Write(
+            $"maps/{table}.conf", string.Concat(Enumerable.Range(0, 70).Select(page => $"/page-{table}-{page} moved;\n"))));
+        var files = tables.Append(_files.Write("maps/the-last-file.conf", $"ssl_certificate {certificate};"));
+
+        var list = Learner([], s_root).Learn([.. files.Select(file => new PathClue(file, RootSource.Unit, ClueKind.Setting))]);
+
+        Assert.True(new FileScope(list).Covers(certificate));
+    }
+
     public void Dispose() => _files.Dispose();
 
     private FileLearner Learner(HashSet<string> excluded, params ProcessUser[] users)

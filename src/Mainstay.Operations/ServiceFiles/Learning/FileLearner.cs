@@ -33,6 +33,9 @@ internal sealed class FileLearner(
     private readonly HashSet<string> _configured = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string> _packaged = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _ofHost = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _topNames =
+        Directory.EnumerateFileSystemEntries("/").Select(path => path[1..]).ToHashSet(StringComparer.Ordinal);
+
     private List<PathClue> _next = [];
 
     private bool RunsAsRoot => users.Count == 0 || users.Any(user => user.Id == 0);
@@ -320,12 +323,20 @@ internal sealed class FileLearner(
     private bool MayFollow(string link, FileStatus status) => status.Owner == 0
         || (_resolver.Resolve(link) is { } target && FileStatus.FindLink(target.Path)?.Owner == status.Owner);
 
+    // A table of redirections has thousands of words that look like paths. They must not crowd out the real clues.
+    private bool MayExist(string path)
+    {
+        var rest = path.AsSpan().TrimStart('/');
+        var top = rest.IndexOf('/') is >= 0 and var end ? rest[..end] : rest;
+        return _topNames.GetAlternateLookup<ReadOnlySpan<char>>().Contains(top);
+    }
+
     private void Read(string file, FileStatus status, bool isAlone)
     {
         foreach (var name in cache.Describe(file, status).Names)
         {
-            if (name.Path.StartsWith('/')) _next.Add(PathClue.Of(name, RootSource.Named));
-            else _words.Add(name.Path);
+            if (!name.Path.StartsWith('/')) _words.Add(name.Path);
+            else if (MayExist(name.Path)) _next.Add(PathClue.Of(name, RootSource.Named));
         }
 
         var folder = Path.GetDirectoryName(file)!;
