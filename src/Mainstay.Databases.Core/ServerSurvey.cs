@@ -56,6 +56,9 @@ public sealed record ServerSurvey(IReadOnlyList<ServerConcern> Concerns)
     /// <summary>Whether a package has replaced the program that the server runs.</summary>
     public bool RunsOldProgram { get; init; }
 
+    /// <summary>Why the server would not start with its present settings, unless a keeper helps it. A concern says the same.</summary>
+    public Message? StartObstacle { get; init; }
+
     /// <summary>PostgreSQL's timeline.</summary>
     public uint? Timeline { get; init; }
 

@@ -136,6 +136,38 @@ def persisted_settings(cluster: DatabaseCluster) -> None:
     nothing_to_report(cluster)
 
 
+def unfit_persisted_setting(cluster: DatabaseCluster) -> None:
+    """All nodes get a value with which no server starts. They come back with all other persisted values."""
+    primary, standby, *_ = hosts = cluster.await_whole()
+    cluster.sql(primary, "SET PERSIST_ONLY innodb_data_file_path = 'ibdata1:900M:autoextend'")
+    _await_report(cluster, standby, '["innodb_data_file_path"]')
+    expect_text("did not start with", cluster.refusal(primary, "mainstay database restart race --yes"))
+    expect(cluster.primary() == primary, "the restart has not left the primary alone")
+    cluster.switch_off(*hosts)
+    cluster.switch_on(*hosts)
+    primary, *_ = cluster.await_whole()
+    _await_value(cluster, primary, "SELECT @@time_zone", "+02:00")
+    expect_text("would not start", cluster.refusal(primary, "mainstay database release race --yes"))
+    cluster.sql(primary, "RESET PERSIST innodb_data_file_path")
+    nothing_to_report(cluster)
+
+
+def routine_work(cluster: DatabaseCluster) -> None:
+    """A setting travels with a sync, and comes into force with a restart. The accounts then get a new password."""
+    primary, *_ = hosts = cluster.await_whole()
+    _add_settings(cluster, primary, "back_log=88", "max_heap_table_size=24M")
+    cluster.lab.run(primary, f"mainstay sync race --from {cluster.names[primary]} --yes")
+    for host in hosts:
+        _await_value(cluster, host, "SELECT @@max_heap_table_size", str(24 << 20))
+    cluster.run("mainstay database restart race --yes")
+    for host in hosts:
+        _await_value(cluster, host, "SELECT @@back_log", "88")
+    cluster.run("mainstay database rotate-password race --yes")
+    _, standby, *_ = cluster.await_whole()
+    cluster.run(f"mainstay database rebuild race {cluster.names[standby]} --discard --yes")
+    nothing_to_report(cluster)
+
+
 def events(cluster: DatabaseCluster) -> None:
     primary, *_ = cluster.await_whole()
     cluster.sql(primary, """SET GLOBAL event_scheduler = ON; CREATE TABLE ticks (server int unsigned PRIMARY KEY);

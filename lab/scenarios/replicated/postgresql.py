@@ -38,7 +38,7 @@ def archive_stays_whole(cluster: DatabaseCluster) -> None:
 
 
 def limits_follow(cluster: DatabaseCluster) -> None:
-    """A limit rises on the primary first, and later falls with two runs of 'database restart'."""
+    """A limit rises on the primary first, and later falls with one 'database restart'."""
     primary, _ = cluster.await_whole()
     _alter(cluster, primary, max_connections="150")
     cluster.signal_server(primary, "INT", only_main=True)
@@ -46,9 +46,9 @@ def limits_follow(cluster: DatabaseCluster) -> None:
         cluster.lab.until(host, "sql -c 'SHOW max_connections' | grep -x 150")
     _alter(cluster, cluster.await_whole()[0], max_connections="40")
     cluster.lab.until(primary, "mainstay database status | grep max_connections")
-    for _ in range(2):
-        cluster.run("mainstay database reload race; mainstay database restart race --yes")
-        expect(cluster.sql(cluster.await_whole()[0], "SHOW max_connections") == "40", "the primary has the old limit")
+    cluster.run("mainstay database restart race --yes")
+    for host in cluster.await_whole():
+        expect(cluster.sql(host, "SHOW max_connections") == "40", f"{host} has the old limit")
     expect("max_connections" not in cluster.run("mainstay database status"), "a restart is still pending")
 
 
@@ -59,6 +59,7 @@ def unfit_setting(cluster: DatabaseCluster) -> None:
     cluster.lab.until(standby, f"grep missing {cluster.server.data}/postgresql.auto.conf")
     cluster.signal_server(standby, "KILL")
     cluster.lab.until(primary, "mainstay health | grep 'did not start with.* shared_preload_libraries'")
+    expect_text("would not start", cluster.refusal(primary, "mainstay database release race --yes"))
     cluster.sql(primary, "ALTER SYSTEM RESET shared_preload_libraries")
     cluster.lab.until(primary, "mainstay database status | grep 'loses no commit.$'")
 

@@ -95,13 +95,28 @@ internal static class DatabaseHost
     private static DatabaseException NotWhole(LocalDatabase database) =>
         new(Message.Of("database-copy-not-whole", $"{database.Server.DataFolder:path} has no whole database"));
 
+    private static void StartUnit(DistributionUnit unit)
+    {
+        try
+        {
+            unit.UnblockAndStart();
+        }
+        catch (DatabaseException failure)
+        {
+            throw new DatabaseException(Message.Of(
+                "database-plain-start-failed",
+                $"the plain server has not started: see its log, remove the cause, and run 'mainstay database release' again. "
+                + $"{failure.Reason:reason}"));
+        }
+    }
+
     private static List<Message> RestorePlainServer(LocalDatabase database, ServerAdoption adoption)
     {
         var warnings = new List<Message>();
         var arguments = adoption.PreparePlainStart();
         if (DistributionUnit.Of(database.Server) is { } unit)
         {
-            unit.UnblockAndStart();
+            StartUnit(unit);
         }
         else if (database.Process.Main is null)
         {

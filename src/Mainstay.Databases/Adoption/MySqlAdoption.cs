@@ -110,6 +110,7 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
     {
         var server = database.Server;
         ScheduledEvents.Forget(database.Name);
+        new PersistedFallback(database).Forget();
         string[] places = [$"--datadir={server.DataFolder}", $"--port={server.Port}", $"--socket={server.Socket}"];
         return [.. MySqlFamilyServer.UsualArguments(server), .. places];
     }

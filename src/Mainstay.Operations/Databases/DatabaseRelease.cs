@@ -30,6 +30,7 @@ public sealed class DatabaseRelease(HostSession session, string name)
                 "database-release-unsound", $"the last primary {primary:node} is unfit, because {problem:reason}: promote a node first");
         }
 
+        if (facts is not null) RequirePlainStart(primary);
         var others = session.Peers.Reach(session.Peers.Members).FindAll(node => node != primary);
         confirm(Message.Of(
             "database-confirm-release",
@@ -56,5 +57,24 @@ public sealed class DatabaseRelease(HostSession session, string name)
         hosts.SetPassword(null);
         if (hosts.ReadNextPassword() is not null) hosts.SetNextPassword(null);
         store.Change(_ => null);
+    }
+
+    /// <summary>No keeper helps a plain server to start. A standby may already have failed with the primary's pending settings.</summary>
+    private void RequirePlainStart(string primary)
+    {
+        var facts = new DatabaseInquiry(_context, name).OfAll();
+        var pending = facts.ReportOf(primary)?.Survey?.PendingSettings;
+        foreach (var node in facts.Nodes.Where(node => node.Name == primary || pending is not null))
+        {
+            if (node.Report?.Survey?.StartObstacle is not { } obstacle) continue;
+            throw CommandFailure.Of(
+                "database-release-unstartable", $"a plain server would not start. On {node.Name:node}, {obstacle:reason}");
+        }
+
+        if (pending is null) return;
+        session.Emit(Report.Warning(
+            "database-release-untried",
+            $"the plain server will be the first to start with the change of {Message.Join(ListStyle.And, pending):settings}: "
+            + $"'mainstay database restart {name:resource}' would try that on a standby"));
     }
 }

@@ -59,6 +59,7 @@ public sealed class DatabaseRestart(OperationContext context, string name, Datab
         if (nodes.Contains(primary)) switchover.RequirePromise([primary]);
         foreach (var node in nodes.Where(node => node != primary)) RestartStandby(facts.Database.Service, node);
         if (nodes.Contains(primary)) RestartPrimary(facts.Database, primary, switchover);
+        if (only is null) RestartLateStandbys(facts.Database);
         return new DatabaseInquiry(context, name).OfAll().View();
     }
 
@@ -76,6 +77,19 @@ public sealed class DatabaseRestart(OperationContext context, string name, Datab
         context.Emit(Report.Info("database-restarting-standby", $"Restarting the standby on {node:node}"));
         Restart(service, node);
         wait.Until([node], (_, view) => DatabaseWait.IsReady(DatabaseRepair.CopyOf(view, node)));
+        var survey = new DatabaseInquiry(context, name).Of([node], reloads: false).ReportOf(node)?.Survey;
+        if (survey?.StartObstacle is not { } obstacle) return;
+        throw CommandFailure.Of("database-restart-unfit", $"the restart ends at {node:node}, because {obstacle:reason}");
+    }
+
+    /// <summary>A standby of PostgreSQL can take a lower limit only after its primary has.</summary>
+    private void RestartLateStandbys(ConfiguredDatabase database)
+    {
+        if (database.Server.Engine != DatabaseEngine.PostgreSQL) return;
+        var facts = new DatabaseInquiry(context, name).OfAll();
+        if (facts.View().Primary is not { } primary || facts.ReportOf(primary)?.Survey?.NeedsRestart() != false) return;
+        var late = facts.Nodes.Where(node => node.Name != primary && node.Report?.Survey?.NeedsRestart() == true);
+        foreach (var node in late) RestartStandby(database.Service, node.Name);
     }
 
     private void RestartPrimary(ConfiguredDatabase database, string primary, DatabaseSwitchover switchover)

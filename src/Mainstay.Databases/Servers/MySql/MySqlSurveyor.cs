@@ -14,6 +14,7 @@ internal sealed class MySqlSurveyor : ServerSurveyor
     private readonly PeerSessions _sessions;
     private readonly OptionChanges _options;
     private readonly UnsafeTableScan _tables;
+    private readonly PersistedFallback _fallback;
     private (string Source, List<Message> Texts)? _differences;
     private (ProcessIdentity? Process, bool IsFiltered)? _log;
     private bool _needsTls;
@@ -31,6 +32,7 @@ internal sealed class MySqlSurveyor : ServerSurveyor
         _sessions = new PeerSessions(peers, address => _dialect.ConnectTo(address, _needsTls));
         _options = new OptionChanges(database, _session);
         _tables = new UnsafeTableScan(database, _dialect);
+        _fallback = new PersistedFallback(database);
     }
 
     /// <summary>The keeper's sessions write no binary log, so none of this takes a transaction id.</summary>
@@ -48,7 +50,9 @@ internal sealed class MySqlSurveyor : ServerSurveyor
     protected override ServerSurvey Query(SurveyOrder order)
     {
         Reconnect();
+        var persistedAt = _fallback.WriteTime;
         var variables = ServerVariables.Read(_session, _dialect);
+        if (order.MayRepair && _fallback.Restore(_session, variables)) variables = ServerVariables.Read(_session, _dialect);
         _needsTls = variables["require_secure_transport"] == "ON";
         if (order.Source != _source) _seenPersisted = [];
         _source = order.Source;
@@ -61,13 +65,24 @@ internal sealed class MySqlSurveyor : ServerSurveyor
             .. Differences(order, variables, primary).Select(text => new ServerConcern(ConcernKind.ServesDifferently, text)),
             .. variables.IsPrimary ? ConcernsOfPrimary(sources) : [],
         ];
-        List<string> pending = [.. _options.Pending(variables), .. PersistedVariables.Pending(Database, _session, variables)];
+        var untried = PersistedVariables.Pending(Database, _session, variables).ToList();
+        if (order.MayRepair && !_dialect.IsMariaDb && untried.Count == 0) _fallback.Prove(persistedAt);
+        var refused = _fallback.RefusedOf(untried, variables);
+        var obstacle = refused.Count == 0 ? null : Refusal(refused);
+        if (obstacle is not null) concerns.Add(new ServerConcern(ConcernKind.ServesDifferently, obstacle));
+        List<string> pending = [.. _options.Pending(variables), .. untried.Except(refused, StringComparer.Ordinal)];
         return new ServerSurvey(concerns)
         {
+            StartObstacle = obstacle,
             PendingSettings = pending.Count > 0 ? [.. pending.Order(StringComparer.Ordinal)] : null,
             Backlogs = variables.IsPrimary ? Backlogs() : null,
         };
     }
+
+    private static Message Refusal(List<string> names) => Message.Of(
+        "mysql-reverted",
+        $"the server did not start with the persisted values of {ServerChecks.Some(names):names}, and runs with earlier ones: "
+        + $"see its log, and correct them on the primary with SET PERSIST_ONLY or RESET PERSIST");
 
     /// <summary>The server may have restarted or ended the session since the last survey, which is no concern.</summary>
     private void Reconnect()

@@ -8,6 +8,8 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
 {
     private const string ClonePlugin = "--plugin-load-add=mysql_clone.so";
 
+    private readonly PersistedFallback _persisted = new(database);
+
     protected override string ReadOnlyVariable => "super_read_only";
 
     /// <summary>Only a running server can receive a clone. An empty one does that, so that the old data stays untouched.</summary>
@@ -48,13 +50,24 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
         AwaitStart(cancellation);
     }
 
-    protected override List<string> PrepareStart(bool dropsWaitingCommits) =>
-    [
-        .. base.PrepareStart(dropsWaitingCommits), .. Plugins(), "--gtid-mode=ON", "--enforce-gtid-consistency=ON",
+    protected override List<string> PrepareStart(bool dropsWaitingCommits)
+    {
+        _persisted.PrepareStart();
+        return
+        [
+            .. base.PrepareStart(dropsWaitingCommits), .. Plugins(), "--gtid-mode=ON", "--enforce-gtid-consistency=ON",
 
-        // A former primary whose data was turned back has to get its own transactions again.
-        "--replicate-same-server-id",
-    ];
+            // A former primary whose data was turned back has to get its own transactions again.
+            "--replicate-same-server-id",
+        ];
+    }
+
+    protected override ServerFacts Query()
+    {
+        var facts = base.Query();
+        _persisted.EndAttempt();
+        return facts;
+    }
 
     protected override LogPosition Retrieved(ReplicaStatus status) => status.Retrieved;
 

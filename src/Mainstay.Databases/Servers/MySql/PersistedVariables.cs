@@ -32,7 +32,7 @@ internal static class PersistedVariables
 
         // A server that has started since has only rounded the value.
         var start = DateTime.UtcNow.AddSeconds(-(double)session.Row("SHOW GLOBAL STATUS LIKE 'Uptime'").Number("Value"));
-        return File.GetLastWriteTimeUtc(database.InData("mysqld-auto.cnf")) > start ? names : [];
+        return File.GetLastWriteTimeUtc(database.InData(PersistedFallback.ServersFile)) > start ? names : [];
     }
 
     public static void Reset(SqlSession session, string name) => session.Run($"RESET PERSIST IF EXISTS `{name}`");
@@ -40,16 +40,28 @@ internal static class PersistedVariables
     /// <summary>Gives a standby one value of the primary. A value that it refuses remains a difference.</summary>
     public static void Mirror(SqlSession session, string name, ServerVariables primary)
     {
+        // The primary may have a value in force that it has not persisted.
+        var value = primary.Persisted.GetValueOrDefault(name);
+        if (value is not null && SettingValue.AreEqual(value, primary[name])) Try(() => Persist(session, name, value));
+        else SetForNextStart(session, name, value);
+    }
+
+    /// <summary>Persists a value without putting it into force. Null removes the persisted value.</summary>
+    public static void SetForNextStart(SqlSession session, string name, string? value) => Try(() =>
+    {
+        if (value is null) Reset(session, name);
+        else session.Run($"SET PERSIST_ONLY {name} = {SettingValue.Literal(value)}");
+    });
+
+    private static void Try(Action change)
+    {
         try
         {
-            // The primary may have a value in force that it has not persisted.
-            if (!primary.Persisted.TryGetValue(name, out var value)) Reset(session, name);
-            else if (SettingValue.AreEqual(value, primary[name])) Persist(session, name, value);
-            else session.Run($"SET PERSIST_ONLY {name} = {SettingValue.Literal(value)}");
+            change();
         }
         catch (MySqlException error) when (error.Number > 0)
         {
-            // The survey names the variable.
+            // The survey names the variable in which the servers differ.
         }
     }
 

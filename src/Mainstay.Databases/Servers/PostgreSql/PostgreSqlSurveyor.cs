@@ -65,9 +65,14 @@ internal sealed class PostgreSqlSurveyor : ServerSurveyor
                     (SELECT min_recovery_end_timeline FROM pg_control_recovery())) AS timeline
             """);
         var files = _files.Read(_session);
-        List<ServerConcern> concerns =
-            [.. OfHost(server, files, order).Select(text => new ServerConcern(ConcernKind.ServesDifferently, text))];
-        var survey = new ServerSurvey(concerns) { PendingSettings = files.Pending is [] ? null : files.Pending };
+        var ofHost = OfHost(server, order).ToList();
+        var obstacles = StartObstacles(files).ToList();
+        List<ServerConcern> concerns = [.. obstacles.Concat(ofHost).Select(text => new ServerConcern(ConcernKind.ServesDifferently, text))];
+        var survey = new ServerSurvey(concerns)
+        {
+            PendingSettings = files.Pending is [] ? null : files.Pending,
+            StartObstacle = obstacles.FirstOrDefault(),
+        };
         if (server.IsOn("standby"))
         {
             if (order.Source is { } source) concerns.AddRange(_standby.Take(_session, source, order.MayRepair));
@@ -82,13 +87,17 @@ internal sealed class PostgreSqlSurveyor : ServerSurveyor
         return survey with { Timeline = TimelineHistory.TimelineOfSegment(server["segment"]), Backlogs = Backlogs(standbys) };
     }
 
-    private IEnumerable<Message> OfHost(SqlRow server, FileState files, SurveyOrder order)
+    private IEnumerable<Message> StartObstacles(FileState files)
     {
-        if (order.MayRepair) NoteStart(server["started"]);
-        if (order.MayRepair && EnforceRules(server["rules"]) is { } failure) yield return PostgreSqlConcerns.RulesNotWritten(failure);
         List<string> errors = [.. files.Errors, .. SettingsCheck.RuleErrors(_session)];
         if (errors.Count > 0) yield return PostgreSqlConcerns.FileErrors(errors);
         if (files.Reverted.Count > 0) yield return PostgreSqlConcerns.Reverted(files.Reverted);
+    }
+
+    private IEnumerable<Message> OfHost(SqlRow server, SurveyOrder order)
+    {
+        if (order.MayRepair) NoteStart(server["started"]);
+        if (order.MayRepair && EnforceRules(server["rules"]) is { } failure) yield return PostgreSqlConcerns.RulesNotWritten(failure);
         if (server["sockets"].Length > 0) yield return PostgreSqlConcerns.MissingSockets(server["sockets"].Split(','));
         if (server.IsOn("paused")) yield return PostgreSqlConcerns.Paused;
     }
