@@ -34,9 +34,12 @@ internal sealed class PasswordChange(LocalDatabase old, LocalDatabase next)
     /// <summary>Waits until the server of this host takes the new password, and returns whether it does.</summary>
     public bool Await() => Waiter.Uninterrupted.Until(TimeSpan.FromSeconds(CommitSeconds), HasArrived, TimeSpan.FromMilliseconds(500));
 
-    public bool HasArrived()
+    /// <summary>The old password is tried first, because a hardened server delays or locks an account after a few failed logins.</summary>
+    public bool HasArrived() => (old.Password == next.Password || !Accepts(old)) && Accepts(next);
+
+    private static bool Accepts(LocalDatabase database)
     {
-        using var session = Connect(next);
+        using var session = Connect(database);
         try
         {
             session.Run("SELECT 1");

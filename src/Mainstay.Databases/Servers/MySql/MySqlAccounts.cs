@@ -18,6 +18,11 @@ internal sealed class MySqlAccounts(SqlSession session, MySqlDialect dialect, Pe
 {
     public const string AnyHost = "%";
 
+    private const int OptionPreventsStatement = 1290;
+
+    /// <summary>ALTER USER gives this error for any cause.</summary>
+    private const int CannotChangeUser = 1396;
+
     public static bool IsStandby(string user) => user.StartsWith(DatabaseNames.StandbyPrefix, StringComparison.Ordinal);
 
     public static string NameOf(string user, string host) => $"{MySqlDialect.Quote(user)}@{MySqlDialect.Quote(host)}";
@@ -54,8 +59,9 @@ internal sealed class MySqlAccounts(SqlSession session, MySqlDialect dialect, Pe
         {
             session.Run(statements, seconds);
         }
-        catch (MySqlException error) when (dialect.IsMariaDb && error.Message.Contains("strict-password", StringComparison.Ordinal))
+        catch (MySqlException error) when (dialect.IsMariaDb && error.Number is OptionPreventsStatement or CannotChangeUser)
         {
+            if (!session.Row("SELECT @@strict_password_validation AS strict").IsOn("strict")) throw;
             try
             {
                 session.Run($"SET GLOBAL strict_password_validation = 0; {statements}", seconds);
