@@ -106,6 +106,15 @@ compare_random_plans() {
     "$root/lab/fuzz/campaign.py"
 }
 
+upgrade_databases() {
+    local server failed=0
+    need_databases debian mysql || return 1
+    for server in postgresql mariadb mysql; do
+        LAB_DIR=$labs/upgrade-$server "$root/lab/databases.py" "$server" --layout upgrade --upgrade-from "$earlier_package" || failed=1
+    done
+    return "$failed"
+}
+
 compare_database_agents() {
     local failed=0
     LAB_DIR=$labs/pgsql "$root/lab/scenarios/databases.sh" pgsql 1 || failed=1
@@ -143,6 +152,7 @@ run_campaigns() {
         need_database_server "${1#nemesis-}" &&
             PATH=/usr/bin:$PATH play_nemesis "$1" --database "${1#nemesis-}" --minutes 10 ;;
     database-*-archive) play_database "$1" archive ;;
+    database-upgrade) need_earlier_package "$previous_release" && upgrade_databases ;;
     database-collection)
         need_databases debian mysql mysql-8.0 mysql-9 postgresql-13 postgresql-18 &&
             LAB_DIR=$labs/$1 "$root/lab/database_collection.py" ;;

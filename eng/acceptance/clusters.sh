@@ -47,6 +47,7 @@ run_clusters() {
     *-forms) need_tests Mainstay.Browser.Tests && host_script "$1.long" ;;
     tutorials) tutorials ;;
     vm-tutorial-*) need_package && vm_tutorial "$1" ;;
+    vm-apparmor) need_package && need_databases debian mysql && vm_fixture vm-apparmor ;;
     vm-database-*) need_package && need_databases debian mysql && vm_fixture vm-database "${1##*-}" ;;
     vm-*) need_package && vm_fixture "$1" ;;
     *) echo "eng/acceptance.sh: nothing runs the part $1" >&2; return 1 ;;

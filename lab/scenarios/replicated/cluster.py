@@ -61,9 +61,9 @@ class DatabaseCluster:
     def hosts(self) -> list[str]:
         return list(self.names)
 
-    def build_cluster(self, arbiter: str | None = None) -> None:
+    def build_cluster(self, arbiter: str | None = None, earlier_package: Path | None = None) -> None:
         lab = self.lab
-        packaged.install(lab, lab.hosts, self.package)
+        packaged.install(lab, lab.hosts, earlier_package or self.package)
         lines = "".join(f"{lab.address_of(host)} {name}\n" for host, name in self.names.items())
         lab.run_on(lab.hosts, f"echo '{lines}' >>/etc/hosts; {HOST_SCRIPT} {self.server.name} install")
         for host in lab.hosts:
