@@ -15,6 +15,14 @@ log_bin={DISKS}/log/binary/changes
 relay_log={DISKS}/log/binary/relay
 """
 
+# The server's user waits after each move, so that a test can end the keeper exactly there.
+_PAUSING_MOVE = """#!/bin/sh
+/var/tmp/real-mv "$@" || exit
+[ "$(id -u)" != 0 ] || exit 0
+touch /run/moves/paused
+while [ -e /run/moves/paused ]; do sleep 0.1; done
+"""
+
 
 def _user(cluster: DatabaseCluster) -> str:
     return cluster.choose("postgres", "mysql")
@@ -102,9 +110,17 @@ def interrupted_move(cluster: DatabaseCluster) -> None:
     for stage in "Outgoing", "HalfBuilt":
         _, standby, *_ = cluster.await_whole()
         _mount(cluster, standby)
-        cluster.lab.run(standby, f"""systemd-run mainstay database rebuild race {cluster.names[standby]} --yes
-            until grep -q {stage} /var/lib/mainstay/databases/race.json && pgrep -x 'cp|mv'; do sleep 0.005; done
-            pkill -KILL --full 'mainstay-database [k]eeper'; pkill -KILL -x 'cp|mv' || true""", limit=180)
+        cluster.lab.run(standby, "install /dev/stdin /var/tmp/mv", stdin=_PAUSING_MOVE)
+        cluster.lab.run(standby, f"""install -d -m 777 /run/moves; cp /usr/bin/mv /var/tmp/real-mv
+            mount --bind /var/tmp/mv /usr/bin/mv
+            systemd-run mainstay database rebuild race {cluster.names[standby]} --yes
+            while sleep 0.1; do
+                [ -e /run/moves/paused ] || continue
+                if grep -q {stage} /var/lib/mainstay/databases/race.json; then break; fi
+                rm /run/moves/paused
+            done
+            umount --lazy /usr/bin/mv
+            pkill -KILL --full 'mainstay-database [k]eeper'; pkill -KILL -x mv; rm /run/moves/paused""", limit=180)
         cluster.await_activity(standby, "copying")
     copies_have_the_layout(cluster)
 
