@@ -31,7 +31,7 @@ internal sealed class Follower
         var server = view.Server;
         var hasGap = _gap.HasLasted(!server.IsReceiving && view.ServingPrimary is not null, view.Now, TolerableGapMs);
         if (_steady.HasLasted(server.IsReceiving, view.Now, TolerableGapMs)) _tries = 0;
-        var isAbandoned = _switchover.HasLasted(view.Record?.Successor is not null, view.Now, PrimaryRole.SwitchoverLimitMs);
+        var isAbandoned = IsSwitchoverAbandoned(view);
         var phase = server.Source is null ? KeeperPhase.Waiting : KeeperPhase.Following;
         if (view.Record is not { } record) return Of(phase);
         if (record.Candidate is { } candidate)
@@ -54,6 +54,13 @@ internal sealed class Follower
 
         if (view.IsUnmanaged) return Stuck(KeeperPhase.Waiting, KeeperProblems.Unmanaged);
         return server.IsDrained ? Attach(view, record, rebuilder) : Drain(view);
+    }
+
+    /// <summary>A switchover to this node starts no timer, because that would still run at the node's next demotion.</summary>
+    private bool IsSwitchoverAbandoned(KeeperView view)
+    {
+        var awaitsSuccessor = view.Record is { Successor: { } successor } && successor != view.Node;
+        return _switchover.HasLasted(awaitsSuccessor, view.Now, PrimaryRole.SwitchoverLimitMs);
     }
 
     private KeeperDecision AwaitPromotion(KeeperView view, DatabaseRecord record)

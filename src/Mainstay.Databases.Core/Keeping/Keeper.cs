@@ -128,7 +128,7 @@ public sealed class Keeper(bool wasPromoted)
         if (view.Server.State == ServerState.Writable)
         {
             _hasServed = true;
-            _primary ??= new PrimaryRole(view.Now);
+            if (_primary?.IsOutdated(view) != false) _primary = new PrimaryRole(view.Now);
             return _primary.Decide(view, _ownsRecord);
         }
 

@@ -11,11 +11,15 @@ internal sealed class PrimaryRole
 
     private readonly LagMeter _lags = new();
     private readonly ConditionTimer _yielding = new();
+    private readonly LogResetWatch _resets = new();
     private readonly SynchronousSet _set;
     private bool _isPrepared;
     private (LogPosition Position, long Time)? _served;
 
     public PrimaryRole(long now) => _set = new SynchronousSet(_lags, now);
+
+    /// <summary>Whether the role has to begin again, because the positions that it has noted are void.</summary>
+    public bool IsOutdated(KeeperView view) => _resets.IsRecorded(view.Record);
 
     public KeeperDecision Decide(KeeperView view, bool ownsRecord)
     {
@@ -29,6 +33,7 @@ internal sealed class PrimaryRole
         };
         if (server.HasForeignAcknowledger) report = report with { Problem = KeeperProblems.ForeignReplica };
         if (view.Record is not { } record) return new KeeperDecision(report);
+        if (_resets.Observe(view, record) is { } afterReset) return Write(report, afterReset);
         if (record.Candidate is not null) return Write(report, record with { Generation = record.Generation + 1, Candidate = null });
 
         // An earlier change with an unknown outcome could still arrive, and contradict the next rule. A new version rules that out.

@@ -62,6 +62,9 @@ public sealed record ServerFacts(ServerState State)
     /// <summary>Whether a start of this engine can drop commits, so that a local write then takes the number of one of them.</summary>
     public bool CanReuseNumbers { get; init; }
 
+    /// <summary>Whether an administrator can make this primary forget its position, as with RESET MASTER.</summary>
+    public bool CanResetLog { get; init; }
+
     /// <summary>Why replication has stopped.</summary>
     public ReplicationFault Fault { get; init; }
 

@@ -266,6 +266,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         {
             Rule = rule,
             IsSettled = true,
+            CanResetLog = true,
             HasForeignAcknowledger = hasForeigner,
             Applied = Dialect.Applied(Session, isPrimary: true),
             Links = _poller.Links(rule.Standbys ?? []),

@@ -1,0 +1,82 @@
+using Mainstay.Databases.Core.Keeping;
+using static Mainstay.Databases.Tests.KeeperHost;
+
+namespace Mainstay.Databases.Tests;
+
+/// <summary>What the keeper of n1 has measured earlier must not mislead it later.</summary>
+public sealed class PrimaryHistoryTests
+{
+    private static readonly KeeperPeer s_standby = new("n2", new KeeperReport(KeeperPhase.Following), IsDown: false);
+
+    private readonly KeeperHost _host = new(DatabaseRecord.First("n1") with { Members = ["n2"] }, s_standby) { IsPromoted = true };
+
+    [Fact]
+    public void A_reset_log_ends_the_promise_until_the_standby_has_a_new_copy()
+    {
+        _host.Observe(Serving(own: 500, stored: 500));
+        Pass(Serving(own: 3, stored: 500));
+
+        Assert.Empty(_host.Record.Members);
+        Assert.True(_host.Record.FitsPrimary(Position(3)));
+        var suspect = Assert.Single(_host.Record.Suspects);
+        Assert.Equal(("n2", SurplusKind.Unknown, false), (suspect.Node, suspect.Surplus, suspect.Fork?.Contains(Position(1))));
+
+        _host.Record = _host.Record.Clear("n2");
+        Pass(Serving(own: 9, stored: 9));
+
+        Assert.Equal(["n2"], _host.Record.Members);
+        Assert.True(_host.Report.LagOf("n2")?.HasCaughtUp);
+    }
+
+    [Fact]
+    public void A_new_keeper_notices_the_reset_by_the_record()
+    {
+        _host.Record = _host.Record with { Served = Position(500) };
+
+        Pass(Serving(own: 3, stored: 500));
+
+        Assert.Single(_host.Record.Suspects);
+        Assert.True(_host.Record.FitsPrimary(Position(3)));
+    }
+
+    [Fact]
+    public void A_change_that_was_rolled_back_is_no_reset()
+    {
+        _host.Observe(Serving(own: 500, stored: 500));
+        _host.Observe(Serving(own: 501, stored: 500));
+
+        Pass(Serving(own: 500, stored: 500));
+
+        Assert.Empty(_host.Record.Suspects);
+    }
+
+    [Fact]
+    public void A_primary_that_came_by_a_switchover_does_not_give_up_the_next_one()
+    {
+        _host.IsPromoted = false;
+        _host.Record = _host.Record with { Primary = "n2", Members = ["n1"], Successor = "n1" };
+        _host.Observe(AtRest(10));
+        _host.Now += 3_600_000;
+
+        _host.Record = _host.Record with { Primary = "n1", Members = ["n2"], Successor = "n2" };
+        _host.Observe(AtRest(10));
+
+        Assert.Equal("n2", _host.Record.Successor);
+    }
+
+    private static ServerFacts Serving(int own, int stored) => new(ServerState.Writable)
+    {
+        CanResetLog = true,
+        IsSettled = true,
+        Rule = new CommitRule(Waits: true, ["n2"]),
+        Applied = Position(own),
+        Links = [new StandbyLink("n2", Position(stored), Position(stored), Progress: 0)],
+    };
+
+    private void Pass(ServerFacts server)
+    {
+        _host.Observe(server);
+        _host.Now += 1000;
+        _host.Observe(server);
+    }
+}
