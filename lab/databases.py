@@ -6,10 +6,12 @@ eng/install-databases.sh installs the servers.
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from pathlib import Path
 
 from labkit import Lab, evidence, excuses, scenario
 from labkit.excuses import Excuse
-from scenarios.replicated import administration, disks, failures, mysql_family, postgresql, rebuilds, replicas, restores
+from scenarios.replicated import (administration, disks, failures, mysql_family, postgresql, rebuilds, replicas,
+                                  restores, upgrades)
 from scenarios.replicated.cluster import SERVERS, DatabaseCluster
 
 Case = Callable[[DatabaseCluster], None]
@@ -50,17 +52,23 @@ LAYOUTS = {
     "hardened-mysql": Layout({"n1": "n1", "n2": "n2"}, [
         mysql_family.nothing_to_report, mysql_family.flush_on_standby, mysql_family.filters,
         mysql_family.weakened_settings, mysql_family.persisted_settings, mysql_family.events, mysql_family.full_server,
-        mysql_family.changed_settings, mysql_family.verified_tls,
+        mysql_family.changed_settings, mysql_family.routine_work, mysql_family.unfit_persisted_setting,
+        mysql_family.persisted_identity, mysql_family.uncopied_rows, mysql_family.skipped_change,
+        mysql_family.reset_log, mysql_family.limits_for_clients, mysql_family.verified_tls,
     ], before_creation=mysql_family.harden),
     "archive": Layout({"n1": "n1", "n2": "n2"}, [
         postgresql.archive_stays_whole, postgresql.limits_follow, postgresql.unfit_setting, postgresql.missing_library,
-        postgresql.slot_survives, postgresql.verified_tls, postgresql.point_in_time,
+        postgresql.misspelt_library, postgresql.short_sessions, postgresql.slot_survives, postgresql.verified_tls,
+        postgresql.point_in_time,
     ], before_creation=postgresql.with_archive),
     "disks": Layout({"n1": "n1", "n2": "n2"}, [
         disks.copies_have_the_layout, disks.old_data_stays_whole, rebuilds.ordinary_rejoin,
         rebuilds.hidden_write_on_former_primary, restores.restored_primary, disks.interrupted_move,
         disks.late_tablespace, disks.release_and_return,
     ], before_creation=disks.spread_data),
+    "upgrade": Layout({"n1": "n1", "n2": "n2", "n3": "n3"}, [
+        upgrades.upgrade_in_place, failures.power_cut, upgrades.new_commands,
+    ]),
 }
 
 ONLY_POSTGRESQL: list[Case] = [rebuilds.failing_rewind, disks.late_tablespace, restores.primary_served_outside]
@@ -68,7 +76,8 @@ NOT_POSTGRESQL: list[Case] = [rebuilds.hidden_write_on_standby, rebuilds.hidden_
 ONLY_SERVER: dict[Case, str] = {
     postgresql.slot_survives: "postgresql-18", postgresql.point_in_time: "postgresql",
     rebuilds.write_at_start: "mariadb", rebuilds.write_on_former_primary: "mysql",
-    mysql_family.persisted_settings: "mysql",
+    mysql_family.persisted_settings: "mysql", mysql_family.unfit_persisted_setting: "mysql",
+    mysql_family.persisted_identity: "mysql", mysql_family.uncopied_rows: "mysql",
 }
 
 
@@ -90,7 +99,10 @@ def main() -> None:
     parser.add_argument("--layout", choices=LAYOUTS, default="three", help="the nodes of the cluster (%(default)s)")
     parser.add_argument("--only", nargs="*", choices=names, metavar="CASE", help=f"of {', '.join(names)}")
     parser.add_argument("--resume", choices=names, metavar="CASE", help="go on with this case in a lab that was kept")
+    parser.add_argument("--upgrade-from", type=Path, metavar="FILE", help="the first package of the layout 'upgrade'")
     options = parser.parse_args()
+    if (options.layout == "upgrade") != (options.upgrade_from is not None):
+        parser.error("the layout 'upgrade' and --upgrade-from need each other")
     layout = LAYOUTS[options.layout]
     if options.layout == "archive" and not SERVERS[options.server].is_postgresql:
         parser.error("the layout 'archive' needs PostgreSQL")
@@ -105,7 +117,7 @@ def main() -> None:
         play_all(cluster, cases[[case.__name__ for case in cases].index(options.resume):])
         return
     with scenario.running(cluster.lab, keep=options.keep):
-        cluster.build_cluster(layout.arbiter)
+        cluster.build_cluster(layout.arbiter, options.upgrade_from)
         if layout.before_creation:
             layout.before_creation(cluster)
         cluster.create()

@@ -9,6 +9,17 @@ public sealed class PostgreSqlIncludesTests : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     [Fact]
+    public void Access_rules_include_other_rules_and_lists_of_names()
+    {
+        File.WriteAllText($"{_folder}/pg_hba.conf", "include \"more rules\"\n# host all @off all md5\nhost shop,@bases @admins all md5\n");
+        foreach (var name in new[] { "more rules", "off", "bases", "admins" }) File.WriteAllText($"{_folder}/{name}", "");
+
+        var files = PostgreSqlIncludes.OfRules($"{_folder}/pg_hba.conf", path => File.Exists(path) ? File.ReadAllText(path) : null);
+
+        Assert.Equal(["pg_hba.conf", "more rules", "bases", "admins"], files.Select(Path.GetFileName));
+    }
+
+    [Fact]
     public void A_file_without_settings_is_included_too()
     {
         Directory.CreateDirectory($"{_folder}/conf.d");

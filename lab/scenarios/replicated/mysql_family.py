@@ -147,9 +147,67 @@ def unfit_persisted_setting(cluster: DatabaseCluster) -> None:
     cluster.switch_on(*hosts)
     primary, *_ = cluster.await_whole()
     _await_value(cluster, primary, "SELECT @@time_zone", "+02:00")
-    expect_text("would not start", cluster.refusal(primary, "mainstay database release race --yes"))
+    expect_text("may not start", cluster.refusal(primary, "mainstay database release race --yes"))
     cluster.sql(primary, "RESET PERSIST innodb_data_file_path")
     nothing_to_report(cluster)
+
+
+def persisted_identity(cluster: DatabaseCluster) -> None:
+    primary, *_ = cluster.await_whole()
+    cluster.sql(primary, "SET PERSIST server_id = 5")
+    cluster.lab.until(primary, "sql <<<'SELECT @@server_id' | grep -vx 5")
+
+
+def uncopied_rows(cluster: DatabaseCluster) -> None:
+    """A clone lacks the rows of MyISAM, also after the table has become one of InnoDB."""
+    primary, standby, *_ = cluster.await_whole()
+    rebuild = f"mainstay database rebuild race {cluster.names[standby]} --discard --yes"
+    cluster.sql(primary, "CREATE TABLE old (n int) ENGINE=MyISAM; INSERT INTO old VALUES (7)")
+    cluster.run(rebuild)
+    cluster.sql(primary, "ALTER TABLE old ENGINE=InnoDB")
+    expect_text("lacks the rows", cluster.refusal(primary, "mainstay database switchover race"))
+    cluster.run(rebuild)
+    _await_value(cluster, standby, "SELECT n FROM old", "7")
+    nothing_to_report(cluster)
+
+
+def skipped_change(cluster: DatabaseCluster) -> None:
+    """A standby whose data does not fit a change stays held, also after somebody has made its replication go on."""
+    primary, standby, *_ = cluster.await_whole()
+    cluster.sql(primary, "CREATE TABLE apart (n int PRIMARY KEY)")
+    _await_value(cluster, standby, "SHOW TABLES LIKE 'apart'", "apart")
+    lift = cluster.choose("", "", "SET GLOBAL super_read_only = 0;")
+    cluster.lab.until(standby, f"sql race <<<'{lift} SET sql_log_bin = 0; INSERT IGNORE INTO apart VALUES (1)'")
+    cluster.sql(primary, "INSERT INTO apart VALUES (1), (2)")
+    _await_report(cluster, standby, "mysql-data-differs")
+    cluster.lab.run(standby, "grep Diverged /var/lib/mainstay/databases/race.json")
+    cluster.run(f"mainstay database rebuild race {cluster.names[standby]} --discard --yes")
+
+
+def reset_log(cluster: DatabaseCluster) -> None:
+    """The primary forgets its position. It survives a restart, and a rebuilt standby protects it again."""
+    primary, standby, *_ = cluster.await_whole()
+
+    # MySQL refuses the reset while commits wait for standbys.
+    switch_off = cluster.choose("", "", "SET GLOBAL rpl_semi_sync_source_enabled = 0;")
+    reset = cluster.choose("", "RESET MASTER", "RESET BINARY LOGS AND GTIDS")
+    cluster.lab.until(primary, f"sql <<<'{switch_off} {reset}'")
+    cluster.await_activity(standby, "held")
+    cluster.run(f"mainstay database rebuild race {cluster.names[standby]} --discard --yes")
+    cluster.await_whole()
+    cluster.signal_server(primary, "KILL")
+    cluster.await_writes()
+
+
+def limits_for_clients(cluster: DatabaseCluster) -> None:
+    hosts = cluster.await_whole()
+    for host in hosts:
+        cluster.sql(host, "SET GLOBAL wait_timeout = 2, GLOBAL max_join_size = 1000000")
+        cluster.lab.run(host, "pkill -KILL -f 'mainstay-database [k]eeper'")
+    nothing_to_report(cluster)
+    cluster.run("sleep 4; mainstay database reload race")
+    for host in hosts:
+        cluster.sql(host, "SET GLOBAL wait_timeout = DEFAULT, GLOBAL max_join_size = DEFAULT")
 
 
 def routine_work(cluster: DatabaseCluster) -> None:

@@ -59,9 +59,28 @@ def unfit_setting(cluster: DatabaseCluster) -> None:
     cluster.lab.until(standby, f"grep missing {cluster.server.data}/postgresql.auto.conf")
     cluster.signal_server(standby, "KILL")
     cluster.lab.until(primary, "mainstay health | grep 'did not start with.* shared_preload_libraries'")
-    expect_text("would not start", cluster.refusal(primary, "mainstay database release race --yes"))
+    expect_text("may not start", cluster.refusal(primary, "mainstay database release race --yes"))
     cluster.sql(primary, "ALTER SYSTEM RESET shared_preload_libraries")
     cluster.lab.until(primary, "mainstay database status | grep 'loses no commit.$'")
+
+
+def misspelt_library(cluster: DatabaseCluster) -> None:
+    primary, _ = cluster.await_whole()
+    cluster.lab.run(primary, f"""echo "shared_preload_libraries = 'pg_stat_statement'" >>{cluster.server.settings}""")
+    expect_text("lacks pg_stat_statement", cluster.refusal(primary, "mainstay database reload race"))
+    cluster.lab.run(primary, f"sed -i /pg_stat_statement/d {cluster.server.settings}")
+
+
+def short_sessions(cluster: DatabaseCluster) -> None:
+    """The limit for idle clients does not end the sessions of the keepers. Version 13 does not have it."""
+    primary, _ = cluster.await_whole()
+    if cluster.server.name == "postgresql-13":
+        return
+    _alter(cluster, primary, idle_session_timeout="2s")
+    for _ in range(3):
+        cluster.run("mainstay database reload race; sleep 3")
+    cluster.sql(primary, "ALTER SYSTEM RESET idle_session_timeout")
+    cluster.run("mainstay database reload race")
 
 
 def missing_library(cluster: DatabaseCluster) -> None:

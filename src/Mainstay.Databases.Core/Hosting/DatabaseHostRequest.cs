@@ -101,6 +101,9 @@ public sealed record SourceDescription(
 {
     /// <summary>Where its data lies.</summary>
     public DataLayout? Layout { get; init; }
+
+    /// <summary>The libraries, certificates and keys without which it does not start. Mainstay does not copy them.</summary>
+    public IReadOnlyList<string>? Needs { get; init; }
 }
 
 /// <summary>The answer of a host. The request has failed if there is an obstacle.</summary>

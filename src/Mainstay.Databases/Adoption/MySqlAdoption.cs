@@ -148,7 +148,7 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
         if (ServerChecks.UnboundAccounts(session, _dialect) is { } accounts) Warnings.Add(accounts);
 
         // A standby would lack these rows from the start, and would stop at the first change of one.
-        var uncopied = tables.FindAll(table => !_dialect.IsMariaDb && table.Engine is "MyISAM" or "ARCHIVE" or "CSV" && HasRows(table));
+        var uncopied = tables.FindAll(table => !_dialect.IsMariaDb && table.IsLeftOutOfClone && HasRows(table));
         if (uncopied.Count == 0) return;
         var names = ServerChecks.Some(uncopied.ConvertAll(table => $"{table}"));
         Obstacles.Add(Message.Of("mysql-rows-not-copied", $"MySQL cannot copy the rows of {names:tables}: convert them to InnoDB"));

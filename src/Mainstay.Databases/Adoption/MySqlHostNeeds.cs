@@ -57,8 +57,7 @@ internal static partial class MySqlHostNeeds
         var missing = paths.OfType<string>().Concat(Libraries(database, options)).Distinct(StringComparer.Ordinal)
             .Where(path => !Path.Exists(path) && !FolderFacts.IsBelow(path, server.DataFolder))
             .Where(path => path != Path.GetDirectoryName(server.Socket));
-        return missing.Select(path => Message.Of(
-            "mysql-path-missing", $"the source's settings name {path:path}, which this host lacks: provide it as on the source"));
+        return missing.Select(ServerAdoption.MissingPath);
     }
 
     /// <summary>MySQL's own program receives a copy, and AppArmor goes by its path. Returns null if nothing stands in the way.</summary>

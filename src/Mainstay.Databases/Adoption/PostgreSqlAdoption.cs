@@ -19,6 +19,8 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
         UNION SELECT current_setting('hba_file') || ':' || line_number FROM pg_hba_file_rules WHERE error IS NOT NULL AND type IS NULL
         """;
 
+    private static readonly string[] s_tlsFiles = ["ssl_cert_file", "ssl_key_file", "ssl_ca_file", "ssl_crl_file", "ssl_dh_params_file"];
+
     private readonly SettingsFiles _files = new(database);
 
     public override string[] Tools => ["psql", "pg_basebackup", "pg_controldata", "pg_rewind"];
@@ -55,12 +57,14 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
             LogMegabytes = Math.Max(int.Parse(settings["wal_keep_size"]), LogMegabytesFor(found)),
         };
         var named = PostgreSqlIncludes.Of(settings["config_file"], TextOf);
-        var included = Query("SELECT DISTINCT sourcefile FROM pg_file_settings").Concat(named);
+        var rules = new[] { settings["hba_file"], settings["ident_file"] }.SelectMany(file => PostgreSqlIncludes.OfRules(file, TextOf));
+        var included = Query("SELECT DISTINCT sourcefile FROM pg_file_settings").Concat(named).Concat(rules);
         var files = _files.ReadOutsideData([settings["config_file"], settings["hba_file"], settings["ident_file"], .. included]);
         return found with
         {
             Server = server,
             Identity = SystemId(),
+            Needs = NeedsOf(settings),
             Files = files.ConvertAll(file => file.Path == settings["hba_file"] ? AccessRules.Change(file, AddRules) : file),
         };
     }
@@ -87,6 +91,9 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
             ? StandbyContent.Data
             : StandbyContent.Nothing;
     }
+
+    public override IEnumerable<Message> LacksFor(SourceDescription source) =>
+        (source.Needs ?? []).Where(path => !Path.Exists(path)).Select(MissingPath);
 
     public override void CreateAccounts()
     {
@@ -151,6 +158,17 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
         }
 
         return options;
+    }
+
+    private List<string> NeedsOf(Dictionary<string, string> settings)
+    {
+        var folder = Query(PreloadedLibraries.FolderQuery)[0];
+        var libraries = PreloadedLibraries.In(settings["shared_preload_libraries"], folder).Select(found => found.File).OfType<string>();
+        var keys = settings["ssl"] == "on" ? s_tlsFiles.Select(name => settings[name]) : [];
+
+        // A relative path lies in the data folder, which the copy brings.
+        var outside = libraries.Concat(keys).Where(path => path.StartsWith('/') && !FolderFacts.IsBelow(path, database.Server.DataFolder));
+        return [.. outside.Where(File.Exists)];
     }
 
     private void Check(Dictionary<string, string> settings)

@@ -18,6 +18,9 @@ internal abstract class ServerAdoption
             ? new PostgreSqlAdoption(database)
             : new MySqlAdoption(database, request.LoginFile);
 
+    public static Message MissingPath(string path) => Message.Of(
+        "database-path-missing", $"the source's settings name {path:path}, which this host lacks: provide it as on the source");
+
     /// <summary>Completes the description of a running server, and fills the lists of findings.</summary>
     public abstract SourceDescription Describe(SourceDescription found, string[] arguments);
 

@@ -16,6 +16,9 @@ internal sealed class NodeOrigins(Func<string, string> addressOf)
 
     /// <summary>The value is null for a keeper that reports no origins.</summary>
     private readonly ConcurrentDictionary<string, IReadOnlyList<string>?> _reported = new(StringComparer.Ordinal);
+
+    /// <summary>The addresses of the nodes' names. They stand in for the report of a node that has run no keeper.</summary>
+    private readonly ConcurrentDictionary<string, IReadOnlyList<string>> _resolved = new(StringComparer.Ordinal);
     private volatile IReadOnlyList<string> _own = [];
     private volatile string[] _nodes = [];
     private Task _probe = Task.CompletedTask;
@@ -36,7 +39,7 @@ internal sealed class NodeOrigins(Func<string, string> addressOf)
     /// <summary>The origins of a node; null if they are unknown.</summary>
     public List<IPAddress>? Of(string node)
     {
-        var reported = _reported.GetValueOrDefault(node, []);
+        var reported = _reported.GetValueOrDefault(node, _resolved.GetValueOrDefault(node, []));
         var origins = reported?.Append(addressOf(node)).Select(Parse).OfType<IPAddress>().ToList();
         return origins is [_, ..] ? origins : null;
     }
@@ -67,11 +70,13 @@ internal sealed class NodeOrigins(Func<string, string> addressOf)
     /// <summary>This ends at once unless a name has to be resolved. To connect a datagram socket sends nothing.</summary>
     private async Task ProbeAsync(string[] nodes)
     {
-        foreach (var target in nodes.Skip(1).Select(addressOf))
+        foreach (var node in nodes.Skip(1))
         {
             try
             {
-                foreach (var address in await NameResolution.ResolveAsync(target, CancellationToken.None))
+                var addresses = await NameResolution.ResolveAsync(addressOf(node), CancellationToken.None);
+                _resolved[node] = [.. addresses.Select(address => $"{address}")];
+                foreach (var address in addresses)
                 {
                     using var socket = new Socket(address.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
                     await socket.ConnectAsync(address, AnyPort);

@@ -67,6 +67,19 @@ internal sealed class SqlSession(Func<DbConnection> create, string? opening = nu
         _connection = null;
     }
 
+    /// <summary>The server may have restarted or ended the session since its last use. The next statement then opens another.</summary>
+    public void CloseIfEnded()
+    {
+        try
+        {
+            if (_connection is not null) Run("SELECT 1");
+        }
+        catch (Exception error) when (DatabaseException.IsExpected(error))
+        {
+            Close();
+        }
+    }
+
     private DbConnection Open()
     {
         if (_connection is { State: ConnectionState.Open }) return _connection;

@@ -35,6 +35,8 @@ internal sealed class DatabasePromise(DatabaseFacts facts)
     /// <summary>The sentences about what a failover would change or leave behind, apart from commits.</summary>
     public List<Message> Reservations => Sentences(ConcernKind.ServesDifferently, ConcernKind.Slot);
 
+    public List<Message> AboutSlots => Sentences(ConcernKind.Slot);
+
     public static Message Describe(string node, ServerConcern concern) => concern.Kind == ConcernKind.Unwatched
         ? Message.Of("database-survey-failed", $"The server on {node:node} could not be checked: {concern.Text:reason}.")
         : Message.Of("database-concern", $"On {node:node}, {concern.Text:reason}.");

@@ -12,6 +12,9 @@ public sealed class DatabaseRelease(HostSession session, string name)
 
     private readonly OperationContext _context = session.Context;
 
+    /// <summary>Whether the release goes on although the plain server may not start.</summary>
+    public bool IsForced { get; init; }
+
     /// <summary>Returns the node of the plain server. This also works if somebody has deleted the resources.</summary>
     public string Run(Action<Message> confirm)
     {
@@ -67,8 +70,10 @@ public sealed class DatabaseRelease(HostSession session, string name)
         foreach (var node in facts.Nodes.Where(node => node.Name == primary || pending is not null))
         {
             if (node.Report?.Survey?.StartObstacle is not { } obstacle) continue;
-            throw CommandFailure.Of(
-                "database-release-unstartable", $"a plain server would not start. On {node.Name:node}, {obstacle:reason}");
+            var report = Report.Error(
+                "database-release-unstartable", $"a plain server may not start. On {node.Name:node}, {obstacle:reason}");
+            if (!IsForced) throw new CommandFailure(report.AsForceable());
+            session.Emit(report.AsWarning());
         }
 
         if (pending is null) return;

@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Databases.Core;
 using Mainstay.Databases.Core.Hosting;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Resources;
@@ -14,7 +15,7 @@ namespace Mainstay.Operations.Databases;
 /// <param name="wait">Follows the keepers.</param>
 public sealed class DatabaseRestart(OperationContext context, string name, DatabaseWait wait)
 {
-    /// <summary>Whether the primary may move although that can lose commits.</summary>
+    /// <summary>Whether the restart may go on although it can lose commits or the last standby.</summary>
     public bool IsForced { get; init; }
 
     /// <summary>Checks that each server can be restarted. Returns the present primary and the standbys that run.</summary>
@@ -54,6 +55,7 @@ public sealed class DatabaseRestart(OperationContext context, string name, Datab
                 + $"'mainstay resource restart {facts.Database.Service:resource}'");
         }
 
+        ProtectLastStandby(facts, primary, nodes);
         new DatabaseReload(context, name).On(nodes);
         var switchover = new DatabaseSwitchover(context, name) { IsForced = IsForced };
         if (nodes.Contains(primary)) switchover.RequirePromise([primary]);
@@ -66,6 +68,27 @@ public sealed class DatabaseRestart(OperationContext context, string name, Datab
     // A copy would begin again.
     private static bool Runs(DatabaseCopyView copy) =>
         copy.Activity is CopyActivity.Serving or CopyActivity.Replicating or CopyActivity.CatchingUp or CopyActivity.Waiting;
+
+    private void ProtectLastStandby(DatabaseFacts facts, string primary, List<string> nodes)
+    {
+        var standbys = facts.View().Copies.Where(copy => copy.Node != primary).ToList();
+        if (IsForced || standbys.FindAll(DatabaseWait.IsReady) is not [var last]) return;
+        if (!nodes.Contains(last.Node) && !nodes.Contains(primary)) return;
+
+        // A strict primary would wait for good if its last standby did not come back.
+        if (facts.Database.Policy.Mode == ReplicationMode.Strict)
+        {
+            throw new CommandFailure(Report.Error(
+                "database-restart-blocks",
+                $"only {last.Node:node} stores the commits of {name:resource}, so they would wait during the restart").AsForceable());
+        }
+
+        if (standbys.Find(copy => copy.Activity == CopyActivity.Failing) is not { } failing) return;
+        throw new CommandFailure(Report.Error(
+            "database-restart-risks-last",
+            $"{DatabaseVerdict.Describe(name, failing):reason} The last standby {last.Node:node} could fail in the same way")
+            .AsForceable());
+    }
 
     private CommandFailure Changing() =>
         CommandFailure.Of("database-changing", $"the primary of {name:resource} is changing: try again afterwards");

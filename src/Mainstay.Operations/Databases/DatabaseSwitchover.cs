@@ -25,6 +25,15 @@ public sealed class DatabaseSwitchover(OperationContext context, string name)
         return (view, node is not null && node == view.Primary ? node : Choose(facts, view, node));
     }
 
+    /// <summary>Names the replication slots that a move would leave behind. A standby drops them.</summary>
+    public void WarnOfSlots()
+    {
+        foreach (var sentence in new DatabasePromise(DatabaseFacts.Read(context, name)).AboutSlots)
+        {
+            context.Emit(new Report(ReportSeverity.Warning, sentence));
+        }
+    }
+
     /// <summary>Switches over to a node, or to the best standby.</summary>
     /// <exception cref="CommandFailure">The target is not fit, or the cluster has not promoted it.</exception>
     public DatabaseView Run(string? node, DatabaseWait wait)

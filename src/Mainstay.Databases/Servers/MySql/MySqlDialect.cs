@@ -6,8 +6,11 @@ namespace Mainstay.Databases.Servers.MySql;
 internal sealed class MySqlDialect(LocalDatabase database)
 {
     /// <summary>The keeper's statements must reach neither the replicas nor a log, because some have the password.</summary>
-    private const string Opening =
-        "SET sql_log_off = 1, sql_log_bin = 0, long_query_time = 31536000, sql_mode = '', lock_wait_timeout = 2, autocommit = 1";
+    private const string Unlogged = "sql_log_off = 1, sql_log_bin = 0, long_query_time = 31536000";
+
+    /// <summary>The limits for an administrator's clients would end the keeper's sessions, or cut their answers short.</summary>
+    private const string Unlimited =
+        "wait_timeout = 31536000, sql_select_limit = 18446744073709551615, sql_big_selects = 1, sql_safe_updates = 0";
 
     private static readonly string[] s_filterColumns =
     [
@@ -28,6 +31,9 @@ internal sealed class MySqlDialect(LocalDatabase database)
 
     /// <summary>The clause that gives an account the password.</summary>
     public string Identified => NewHash().Clause(this);
+
+    private string Opening => $"SET {Unlogged}, {Unlimited}, {(IsMariaDb ? "max_statement_time" : "max_execution_time")} = 0, "
+        + "sql_mode = '', lock_wait_timeout = 2, autocommit = 1";
 
     /// <summary>Quotes a text for a local session, in which a backslash escapes.</summary>
     public static string Quote(string text) => $"'{MySqlHelper.EscapeString(text)}'";

@@ -1,5 +1,4 @@
 using Mainstay.Agents.Processes;
-using MySqlConnector;
 
 namespace Mainstay.Databases.Servers.MySql;
 
@@ -15,6 +14,7 @@ internal sealed class MySqlSurveyor : ServerSurveyor
     private readonly OptionChanges _options;
     private readonly UnsafeTableScan _tables;
     private readonly PersistedFallback _fallback;
+    private readonly UncopiedTables _uncopied;
     private (string Source, List<Message> Texts)? _differences;
     private (ProcessIdentity? Process, bool IsFiltered)? _log;
     private bool _needsTls;
@@ -33,11 +33,13 @@ internal sealed class MySqlSurveyor : ServerSurveyor
         _options = new OptionChanges(database, _session);
         _tables = new UnsafeTableScan(database, _dialect);
         _fallback = new PersistedFallback(database);
+        _uncopied = new UncopiedTables(database);
     }
 
     /// <summary>The keeper's sessions write no binary log, so none of this takes a transaction id.</summary>
     public override void Reload()
     {
+        _session.CloseIfEnded();
         var variables = ServerVariables.Read(_session, _dialect);
         _options.Apply(variables);
         _session.Run("FLUSH LOCAL PRIVILEGES", SlowSeconds);
@@ -49,10 +51,10 @@ internal sealed class MySqlSurveyor : ServerSurveyor
 
     protected override ServerSurvey Query(SurveyOrder order)
     {
-        Reconnect();
+        _session.CloseIfEnded();
         var persistedAt = _fallback.WriteTime;
         var variables = ServerVariables.Read(_session, _dialect);
-        if (order.MayRepair && _fallback.Restore(_session, variables)) variables = ServerVariables.Read(_session, _dialect);
+        if (order.MayRepair && !_dialect.IsMariaDb) variables = TendFallback(variables, persistedAt);
         _needsTls = variables["require_secure_transport"] == "ON";
         if (order.Source != _source) _seenPersisted = [];
         _source = order.Source;
@@ -65,8 +67,9 @@ internal sealed class MySqlSurveyor : ServerSurveyor
             .. Differences(order, variables, primary).Select(text => new ServerConcern(ConcernKind.ServesDifferently, text)),
             .. variables.IsPrimary ? ConcernsOfPrimary(sources) : [],
         ];
+        if (order.MayRepair && variables.IsPrimary) _uncopied.Forget();
+        if (!variables.IsPrimary && _uncopied.Concern() is { } uncopied) concerns.Add(uncopied);
         var untried = PersistedVariables.Pending(Database, _session, variables).ToList();
-        if (order.MayRepair && !_dialect.IsMariaDb && untried.Count == 0) _fallback.Prove(persistedAt);
         var refused = _fallback.RefusedOf(untried, variables);
         var obstacle = refused.Count == 0 ? null : Refusal(refused);
         if (obstacle is not null) concerns.Add(new ServerConcern(ConcernKind.ServesDifferently, obstacle));
@@ -84,17 +87,12 @@ internal sealed class MySqlSurveyor : ServerSurveyor
         $"the server did not start with the persisted values of {ServerChecks.Some(names):names}, and runs with earlier ones: "
         + $"see its log, and correct them on the primary with SET PERSIST_ONLY or RESET PERSIST");
 
-    /// <summary>The server may have restarted or ended the session since the last survey, which is no concern.</summary>
-    private void Reconnect()
+    /// <summary>This comes before a standby takes over untried values, so that a new clone has a proven file too.</summary>
+    private ServerVariables TendFallback(ServerVariables variables, DateTime persistedAt)
     {
-        try
-        {
-            _session.Run("DO 1");
-        }
-        catch (MySqlException)
-        {
-            _session.Close();
-        }
+        if (_fallback.Restore(_session, variables)) return ServerVariables.Read(_session, _dialect);
+        if (!PersistedVariables.Pending(Database, _session, variables).Any()) _fallback.Prove(persistedAt);
+        return variables;
     }
 
     private MySqlProfile ProfileOf(SqlSession session) => MySqlProfile.Read(session, _dialect, ServerVariables.Read(session, _dialect));

@@ -48,6 +48,7 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
     {
         Start(dropsWaitingCommits: false);
         AwaitStart(cancellation);
+        new UncopiedTables(Database).Note(new UnsafeTableScan(Database, Dialect).Find(Session));
     }
 
     protected override List<string> PrepareStart(bool dropsWaitingCommits)

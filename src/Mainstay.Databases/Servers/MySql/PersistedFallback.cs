@@ -1,4 +1,6 @@
+using System.Text;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Mainstay.Databases.Adoption;
 
 namespace Mainstay.Databases.Servers.MySql;
@@ -36,12 +38,11 @@ internal sealed class PersistedFallback(LocalDatabase database)
         echo done
         """;
 
-    private const string ProveScript = $"""
-        cd "$1"
+    private const string WriteScript = """
         umask 077
-        base64 -d >{Proven}.new
-        sync {Proven}.new
-        mv {Proven}.new {Proven}
+        base64 -d >"$1.new"
+        sync "$1.new"
+        mv "$1.new" "$1"
         """;
 
     private bool _isAttempting;
@@ -51,20 +52,16 @@ internal sealed class PersistedFallback(LocalDatabase database)
     public DateTime WriteTime => File.GetLastWriteTimeUtc(database.InData(ServersFile));
 
     /// <summary>The values in a file of any version of MySQL.</summary>
-    public static Dictionary<string, string> ValuesIn(byte[] content)
-    {
-        var values = new Dictionary<string, string>(StringComparer.Ordinal);
-        try
-        {
-            using var document = JsonDocument.Parse(content);
-            Collect(document.RootElement, values);
-        }
-        catch (JsonException)
-        {
-            // A damaged file has no value to keep.
-        }
+    public static Dictionary<string, string> ValuesIn(byte[] content) =>
+        Entries(Parse(content)).DistinctBy(entry => entry.Name).ToDictionary(entry => entry.Name, entry => entry.Value);
 
-        return values;
+    /// <summary>A file without the values that would override the keeper's command line; null if it has none.</summary>
+    public static byte[]? WithoutConflicts(byte[] content, MySqlDialect dialect)
+    {
+        var root = Parse(content);
+        var conflicts = Entries(root).Where(entry => KeptSettings.Conflicts(dialect, entry.Name, entry.Value)).ToList();
+        foreach (var conflict in conflicts) conflict.Group.Remove(conflict.Name);
+        return conflicts.Count == 0 ? null : Encoding.UTF8.GetBytes(root!.ToJsonString());
     }
 
     /// <summary>Starts take turns between the two files, because a failure can have another cause.</summary>
@@ -74,6 +71,7 @@ internal sealed class PersistedFallback(LocalDatabase database)
         _isAttempting = !fallsBack;
         if (fallsBack) new DatabaseJournal(database).Write("The server has not started, and now gets its earlier persisted values");
         else if (Has(SetAside) || Has(Refused)) Run(BringBackScript);
+        if (WithoutConflicts(Read(ServersFile), new MySqlDialect(database)) is { } content) Write(ServersFile, content);
     }
 
     /// <summary>The server has answered.</summary>
@@ -85,7 +83,7 @@ internal sealed class PersistedFallback(LocalDatabase database)
         if ((writeTime == _provenTime && Has(Proven)) || Has(SetAside) || FolderFacts.IsFull(database.Server.DataFolder)) return;
         var content = Read(ServersFile);
         if (WriteTime != writeTime) return;
-        Run(ProveScript, Convert.ToBase64String(content));
+        Write(Proven, content);
         _provenTime = writeTime;
     }
 
@@ -117,19 +115,33 @@ internal sealed class PersistedFallback(LocalDatabase database)
         if (Has(Proven)) Run($"{BringBackScript}\nrm {Proven}");
     }
 
-    private static void Collect(JsonElement group, Dictionary<string, string> values)
+    private static JsonObject? Parse(byte[] content)
     {
-        if (group.ValueKind != JsonValueKind.Object) return;
-        foreach (var member in group.EnumerateObject().Where(member => member.Value.ValueKind == JsonValueKind.Object))
+        try
         {
-            if (member.Value.TryGetProperty("Value", out var value)) values[member.Name.ToLowerInvariant()] = value.ToString();
-            else Collect(member.Value, values);
+            return content.Length == 0 ? null : JsonNode.Parse(content) as JsonObject;
+        }
+        catch (JsonException)
+        {
+            // A damaged file has no value to keep.
+            return null;
         }
     }
+
+    private static IEnumerable<Entry> Entries(JsonObject? section) =>
+        from member in section ?? []
+        let inner = member.Value as JsonObject
+        from entry in inner?["Value"] is JsonValue value ? [new Entry(section!, member.Key, $"{value}")] : Entries(inner)
+        select entry;
 
     private bool Has(string file) => File.Exists(database.InData(file));
 
     private byte[] Read(string file) => new SettingsFiles(database).Read(database.InData(file))?.Content ?? [];
 
-    private string Run(string script, string input = "") => ServerTool.Run(database.User.Script(script, database.Server.DataFolder), input);
+    private void Write(string file, byte[] content) =>
+        ServerTool.Run(database.User.Script(WriteScript, database.InData(file)), Convert.ToBase64String(content));
+
+    private string Run(string script) => ServerTool.Run(database.User.Script(script, database.Server.DataFolder));
+
+    private sealed record Entry(JsonObject Group, string Name, string Value);
 }

@@ -71,5 +71,8 @@ internal sealed class UnsafeTableScan(LocalDatabase database, MySqlDialect diale
 
 internal sealed record UnsafeTable(string Schema, string Name, string Engine)
 {
+    /// <summary>Whether MySQL's clone has this table without its rows.</summary>
+    public bool IsLeftOutOfClone => Engine is "MyISAM" or "ARCHIVE" or "CSV";
+
     public override string ToString() => $"{Schema}.{Name} ({Engine})";
 }

@@ -56,6 +56,10 @@ internal static class PostgreSqlConcerns
         "postgresql-reverted",
         $"the server did not start with the ALTER SYSTEM values of {List(names):names}, and runs with earlier ones: see its log");
 
+    public static Message MissingLibraries(IEnumerable<string> names) => Message.Of(
+        "postgresql-missing-libraries",
+        $"the server would not start again, because it lacks {List(names):names}: install that, or correct shared_preload_libraries");
+
     public static Message MissingSockets(IEnumerable<string> folders) => Message.Of(
         "postgresql-missing-sockets",
         $"the server runs without a socket in {List(folders):paths}: create the folder with tmpfiles.d, and restart the server");

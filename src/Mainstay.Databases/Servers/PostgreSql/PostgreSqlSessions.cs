@@ -15,16 +15,24 @@ internal static class PostgreSqlSessions
 
     private const string SuperuserOptions = $"{Options} -c session_preload_libraries= -c local_preload_libraries=";
 
+    /// <summary>Earlier versions lack some of these settings, and would refuse a login that names them.</summary>
+    private const string NoTimeouts = """
+        SELECT set_config(name, '0', false)
+        FROM unnest(ARRAY['idle_session_timeout', 'transaction_timeout', 'idle_in_transaction_session_timeout']) AS name
+        WHERE current_setting(name, true) <> '0'
+        """;
+
     /// <summary>A session with this host's server, as the keeper.</summary>
     public static SqlSession Local(LocalDatabase database, string name = UsualDatabase) =>
         Open(database, new Login(database.Server.Socket, name, DatabaseNames.KeeperAccount, SuperuserOptions));
 
     /// <summary>Sessions with the servers of the other nodes, as a replica.</summary>
-    public static PeerSessions Remote(LocalDatabase database, PeerDirectory peers) => new(peers, address => Open(
+    public static PeerSessions Remote(LocalDatabase database, PeerDirectory peers, bool prefersTls = false) => new(peers, address => Open(
         database,
         new Login(address, UsualDatabase, DatabaseNames.ReplicaAccount, Options)
         {
             VerifiedName = database.Server.TlsAuthority is null ? null : peers.NodeAt(address),
+            PrefersTls = prefersTls,
         }));
 
     /// <summary>The words of a connection string that name a node's server, and have it verified if the resource asks for that.</summary>
@@ -62,9 +70,14 @@ internal static class PostgreSqlSessions
             builder.EnableTransportSecurity();
             builder.UseSslClientAuthenticationOptionsCallback((SslClientAuthenticationOptions options) => options.TargetHost = name);
         }
+        else if (login.PrefersTls)
+        {
+            settings.SslMode = SslMode.Prefer;
+            builder.EnableTransportSecurity();
+        }
 
         var source = builder.Build();
-        return new SqlSession(source.CreateConnection, owner: source)
+        return new SqlSession(source.CreateConnection, NoTimeouts, source)
         {
             Detour = (error, sql, seconds) => error is PostgresException { SqlState: PostgresErrorCodes.TooManyConnections }
                 ? RunAsSender(database, login, sql, seconds)
@@ -107,5 +120,8 @@ internal static class PostgreSqlSessions
     {
         /// <summary>The node whose certificate the server must have.</summary>
         public string? VerifiedName { get; init; }
+
+        /// <summary>Whether the session uses TLS if the server has it. One that carries only positions saves that time.</summary>
+        public bool PrefersTls { get; init; }
     }
 }

@@ -30,8 +30,8 @@ internal sealed class PostgreSqlSurveyor : ServerSurveyor
 
     public override void Reload()
     {
-        List<string> errors = [.. _files.Read(_session).Errors, .. SettingsCheck.RuleErrors(_session)];
-        if (errors.Count > 0) throw new DatabaseException(PostgreSqlConcerns.FileErrors(errors));
+        _session.CloseIfEnded();
+        if (FaultsOfFiles(_files.Read(_session)).FirstOrDefault() is { } fault) throw new DatabaseException(fault);
 
         // A file that was copied from elsewhere may lack the lines without which the keepers cannot log in.
         AccessRules.Enforce(Database, _session.Row("SHOW hba_file")["hba_file"], origins: null);
@@ -66,7 +66,8 @@ internal sealed class PostgreSqlSurveyor : ServerSurveyor
             """);
         var files = _files.Read(_session);
         var ofHost = OfHost(server, order).ToList();
-        var obstacles = StartObstacles(files).ToList();
+        var obstacles = FaultsOfFiles(files).ToList();
+        if (files.Reverted.Count > 0) obstacles.Add(PostgreSqlConcerns.Reverted(files.Reverted));
         List<ServerConcern> concerns = [.. obstacles.Concat(ofHost).Select(text => new ServerConcern(ConcernKind.ServesDifferently, text))];
         var survey = new ServerSurvey(concerns)
         {
@@ -87,11 +88,11 @@ internal sealed class PostgreSqlSurveyor : ServerSurveyor
         return survey with { Timeline = TimelineHistory.TimelineOfSegment(server["segment"]), Backlogs = Backlogs(standbys) };
     }
 
-    private IEnumerable<Message> StartObstacles(FileState files)
+    private IEnumerable<Message> FaultsOfFiles(FileState files)
     {
         List<string> errors = [.. files.Errors, .. SettingsCheck.RuleErrors(_session)];
         if (errors.Count > 0) yield return PostgreSqlConcerns.FileErrors(errors);
-        if (files.Reverted.Count > 0) yield return PostgreSqlConcerns.Reverted(files.Reverted);
+        if (PreloadedLibraries.Missing(_session) is [_, ..] libraries) yield return PostgreSqlConcerns.MissingLibraries(libraries);
     }
 
     private IEnumerable<Message> OfHost(SqlRow server, SurveyOrder order)

@@ -31,6 +31,11 @@ internal sealed class SettingsCheck(LocalDatabase database)
         return _last.Value.State;
     }
 
+    /// <summary>Whether a restart would try nothing but other limits.</summary>
+    public bool AwaitsOnlyLimits(SqlSession session) => Read(session) is { Errors: [], Pending: var pending }
+        && pending.TrueForAll(PostgreSqlFiles.LimitNames.Contains)
+        && RuleErrors(session).Count == 0;
+
     /// <summary>An invalid value has the same error as one that needs a restart. Only a dry start tells them apart.</summary>
     private FileState Examine(SqlSession session)
     {

@@ -3,7 +3,8 @@ namespace Mainstay.Databases.Servers.PostgreSql;
 /// <summary>Compares a standby with the primary that it follows, and takes over what the log does not carry.</summary>
 internal sealed class StandbySurvey(LocalDatabase database, PeerDirectory peers, ArchiveHandover archive)
 {
-    private readonly PeerSessions _sources = PostgreSqlSessions.Remote(database, peers);
+    // Settings such as archive_command can have secrets.
+    private readonly PeerSessions _sources = PostgreSqlSessions.Remote(database, peers, prefersTls: true);
     private readonly CatalogNeeds _needs = new(database);
     private (string Source, List<ServerConcern> Concerns)? _last;
 

@@ -72,6 +72,7 @@ internal static class DatabaseCommands
         {
             var restart = new DatabaseRestart(session.Context, name, wait) { IsForced = session.Options.Has("force") };
             var primary = restart.Plan().Primary;
+            if ((node ?? primary) == primary) new DatabaseSwitchover(session.Context, name).WarnOfSlots();
             Confirmation.Require(session, (node ?? primary) == primary
                 ? Message.Of("database-confirm-restart", $"This ends the sessions of all clients of {name:resource}, and moves its primary")
                 : Message.Of("database-confirm-standby", $"This restarts the standby of {name:resource} on {node:node}"));
@@ -109,7 +110,8 @@ internal static class DatabaseCommands
     {
         if (args is not [var name]) throw new UsageFailure();
         session.RequireLive();
-        var node = new DatabaseRelease(session.Hosts, name).Run(warning => Confirmation.Require(session, warning));
+        var release = new DatabaseRelease(session.Hosts, name) { IsForced = session.Options.Has("force") };
+        var node = release.Run(warning => Confirmation.Require(session, warning));
         session.Emit(Report.Info(
             "database-released", $"{name:resource} is a plain server on {node:node} again. The other nodes keep their stopped copies."));
         return 0;
@@ -137,9 +139,12 @@ internal static class DatabaseCommands
         _ => throw new UsageFailure(),
     };
 
-    private static int RunSwitchover(PcsSession session, SwitchDatabaseStep step) =>
-        Follow(session, step.Database, wait =>
-            new DatabaseSwitchover(session.Context, step.Database) { IsForced = session.Options.Has("force") }.Run(step.Node, wait));
+    private static int RunSwitchover(PcsSession session, SwitchDatabaseStep step) => Follow(session, step.Database, wait =>
+    {
+        var switchover = new DatabaseSwitchover(session.Context, step.Database) { IsForced = session.Options.Has("force") };
+        switchover.WarnOfSlots();
+        return switchover.Run(step.Node, wait);
+    });
 
     private static CreateDatabaseStep ReadCreation(PcsSession session, IReadOnlyList<string> args)
     {

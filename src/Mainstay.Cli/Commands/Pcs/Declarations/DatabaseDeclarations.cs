@@ -87,7 +87,7 @@ internal static class DatabaseDeclarations
             The primary moves to a restarted standby, so clients must connect again once. If a standby does not come back, the
             command ends, and leaves the primary alone. With NODE, only that node's server restarts.
             """,
-        Options = [MayLoseCommits, Yes],
+        Options = [Flag("force", "Go on although that can lose commits or the last standby."), Yes],
         Examples = [new("database restart shop")],
     };
 
@@ -148,7 +148,7 @@ internal static class DatabaseDeclarations
             Restarts the primary with its own systemd unit, and removes the addresses and Mainstay's accounts. The standbys
             keep their data, and their units stay blocked. If the command is interrupted, run it again.
             """,
-        Options = [SkipOffline, Yes],
+        Options = [Flag("force", "Go on although the plain server may not start with its settings."), SkipOffline, Yes],
         Examples = [new("database release shop")],
     };
 
