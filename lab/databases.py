@@ -50,11 +50,11 @@ LAYOUTS = {
         rebuilds.without_auto_rebuild,
     ], before_creation=replicas.replicate_by_hand),
     "hardened-mysql": Layout({"n1": "n1", "n2": "n2"}, [
-        mysql_family.nothing_to_report, mysql_family.flush_on_standby, mysql_family.filters,
-        mysql_family.weakened_settings, mysql_family.persisted_settings, mysql_family.events, mysql_family.full_server,
-        mysql_family.changed_settings, mysql_family.routine_work, mysql_family.unfit_persisted_setting,
-        mysql_family.persisted_identity, mysql_family.uncopied_rows, mysql_family.skipped_change,
-        mysql_family.reset_log, mysql_family.limits_for_clients, mysql_family.verified_tls,
+        mysql_family.nothing_to_report, mysql_family.reset_log_unseen, mysql_family.flush_on_standby,
+        mysql_family.filters, mysql_family.weakened_settings, mysql_family.persisted_settings, mysql_family.events,
+        mysql_family.full_server, mysql_family.changed_settings, mysql_family.routine_work,
+        mysql_family.unfit_persisted_setting, mysql_family.persisted_identity, mysql_family.uncopied_rows,
+        mysql_family.skipped_change, mysql_family.reset_log, mysql_family.limits_for_clients, mysql_family.verified_tls,
     ], before_creation=mysql_family.harden),
     "archive": Layout({"n1": "n1", "n2": "n2"}, [
         postgresql.archive_stays_whole, postgresql.limits_follow, postgresql.unfit_setting, postgresql.missing_library,

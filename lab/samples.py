@@ -78,6 +78,8 @@ def lose_primary() -> None:
     lab.power_off("n3")
     lab.until("n1", "mainstay database status | grep 'shop runs on n[12]'")
     lab.until("n1", "mainstay database status | grep 'n[12] *standby *replicating'")
+    lab.run("n1", "mainstay database reload shop")
+    lab.until("n1", f"grep served {STATE}/cib/records.json")
     status.await_idle(lab)
 
 
@@ -129,9 +131,11 @@ def keep_from_stopped_cluster(folder: Path) -> None:
     copy("/etc/corosync/corosync.conf", folder)
     for name in ["access", "audit.log"]:
         copy(f"/var/lib/pcsd/{name}", folder / "agent")
-    for name in ["cib", "databases/shop.json", "fence-times.json", "incidents/entries.v1", "promises.json",
-                 "ring/ringid_1", "watchdog/evidence.json", f"flight/{newest_segment('n1').name}"]:
+    for name in ["cib", "databases/shop.json", "databases/shop.seal", "fence-times.json", "incidents/entries.v1",
+                 "promises.json", "ring/ringid_1", "watchdog/evidence.json",
+                 f"flight/{newest_segment('n1').name}"]:
         copy(f"{STATE}/{name}", (folder / "node1" / name).parent)
+    copy("/var/lib/postgresql/15/main/mainstay.seal", folder / "node1/databases")
     for name in ["state.json", "revision", "contents"]:
         copy(f"{STATE}/files/of-site/{name}", folder / "node1/files/of-site")
     shutil.copy(newest_segment("n2"), folder / "checkpoint.flight")

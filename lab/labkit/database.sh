@@ -40,6 +40,9 @@ loose_innodb_redo_log_capacity=16M
 innodb_data_home_dir=/var/lib/mysql/
 innodb_log_group_home_dir=/var/lib/mysql
 END
+        # This build of conda-forge does not find its own files.
+        [ "$server" != mysql-8.0 ] ||
+            printf 'plugin_dir=%s/lib/plugin\nlc_messages_dir=%s/share/mysql\n' "${programs%/bin}" "${programs%/bin}" >>/etc/my.cnf
         write_unit mysql "$programs/mysqld"
         write_client "$programs/mysql -N -uroot -S /run/mysqld/mysqld.sock \"\$@\""
         ;;

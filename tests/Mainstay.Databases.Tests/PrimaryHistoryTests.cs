@@ -1,4 +1,5 @@
 using Mainstay.Databases.Core.Keeping;
+using Mainstay.Databases.Servers.MySql;
 using static Mainstay.Databases.Tests.KeeperHost;
 
 namespace Mainstay.Databases.Tests;
@@ -40,6 +41,49 @@ public sealed class PrimaryHistoryTests
     }
 
     [Fact]
+    public void A_reset_counts_once_although_the_numbers_have_passed_the_old_ones()
+    {
+        _host.Observe(Serving(own: 50, stored: 50));
+        var generation = _host.Record.Generation;
+
+        Pass(Serving(own: 200, stored: 50) with { LogResets = 1 });
+
+        Assert.Equal((generation + 1, 0, 1), (_host.Record.Generation, _host.Record.Members.Count, _host.Record.Suspects.Count));
+    }
+
+    [Theory]
+    [InlineData(7, 'a', 0)]
+    [InlineData(8, 'b', 0)]
+    [InlineData(7, 'b', 1)]
+    [InlineData(1, 'b', 1)]
+    public void The_files_tell_a_reset_from_a_purge(int number, char content, int resets)
+    {
+        var folder = Directory.CreateTempSubdirectory();
+        var watch = new BinaryLogWatch(folder.FullName);
+
+        var counts = (Look(7, 'a'), Look(number, content));
+
+        folder.Delete(recursive: true);
+        Assert.Equal((0, resets), counts);
+
+        int Look(int newest, char letter)
+        {
+            File.WriteAllText($"{folder.FullName}/bin.00000{newest}", new string(letter, 200));
+            File.WriteAllText($"{folder.FullName}/bin.index", $"./bin.00000{newest}\n");
+            return watch.Count("bin.index");
+        }
+    }
+
+    [Theory]
+    [InlineData("0-2-63", true)]
+    [InlineData("0-1-135,0-2-200", false)]
+    [InlineData("0-2-136", false)]
+    [InlineData("5-2-1", false)]
+    [InlineData("", false)]
+    public void Only_lower_numbers_in_the_same_domain_outdate_the_position_of_a_former_standby(string logged, bool isOutdated) =>
+        Assert.Equal(isOutdated, GtidText.HasBegunAgain(GtidText.ParseMariaDb(logged), GtidText.ParseMariaDb("0-1-135")));
+
+    [Fact]
     public void A_change_that_was_rolled_back_is_no_reset()
     {
         _host.Observe(Serving(own: 500, stored: 500));
@@ -66,7 +110,7 @@ public sealed class PrimaryHistoryTests
 
     private static ServerFacts Serving(int own, int stored) => new(ServerState.Writable)
     {
-        CanResetLog = true,
+        LogResets = 0,
         IsSettled = true,
         Rule = new CommitRule(Waits: true, ["n2"]),
         Applied = Position(own),

@@ -139,8 +139,8 @@ def persisted_settings(cluster: DatabaseCluster) -> None:
 def unfit_persisted_setting(cluster: DatabaseCluster) -> None:
     """All nodes get a value with which no server starts. They come back with all other persisted values."""
     primary, standby, *_ = hosts = cluster.await_whole()
-    cluster.sql(primary, "SET PERSIST_ONLY innodb_data_file_path = 'ibdata1:900M:autoextend'")
-    _await_report(cluster, standby, '["innodb_data_file_path"]')
+    cluster.sql(primary, "SET PERSIST_ONLY lower_case_table_names = 1")
+    _await_report(cluster, standby, '["lower_case_table_names"]')
     expect_text("did not start with", cluster.refusal(primary, "mainstay database restart race --yes"))
     expect(cluster.primary() == primary, "the restart has not left the primary alone")
     cluster.switch_off(*hosts)
@@ -148,7 +148,7 @@ def unfit_persisted_setting(cluster: DatabaseCluster) -> None:
     primary, *_ = cluster.await_whole()
     _await_value(cluster, primary, "SELECT @@time_zone", "+02:00")
     expect_text("may not start", cluster.refusal(primary, "mainstay database release race --yes"))
-    cluster.sql(primary, "RESET PERSIST innodb_data_file_path")
+    cluster.sql(primary, "RESET PERSIST lower_case_table_names")
     nothing_to_report(cluster)
 
 
@@ -197,6 +197,24 @@ def reset_log(cluster: DatabaseCluster) -> None:
     cluster.await_whole()
     cluster.signal_server(primary, "KILL")
     cluster.await_writes()
+
+
+def reset_log_unseen(cluster: DatabaseCluster) -> None:
+    """The standby is away, and the new numbers pass its own before the primary's keeper looks again."""
+    primary, standby, *_ = cluster.await_whole()
+    name = cluster.names[standby]
+    keeper = "-f 'mainstay-database [k]eeper'"
+    cluster.run(f"mainstay node standby {name} --wait")
+    cluster.await_condition("degraded")
+    cluster.await_writes()
+    count = len(cluster.rows(primary)) + 100
+    reset = cluster.choose("", "RESET MASTER", "RESET BINARY LOGS AND GTIDS")
+    cluster.sql(primary, "CREATE TABLE filler (n int PRIMARY KEY)")
+    inserts = "".join(f"INSERT INTO filler VALUES ({number});" for number in range(count))
+    cluster.lab.run(primary, f"pkill -STOP {keeper}; sql race; pkill -CONT {keeper}", stdin=f"{reset}; {inserts}")
+    cluster.run(f"mainstay node unstandby {name}")
+    cluster.await_activity(standby, "held")
+    cluster.run(f"mainstay database rebuild race {name} --discard --yes")
 
 
 def limits_for_clients(cluster: DatabaseCluster) -> None:

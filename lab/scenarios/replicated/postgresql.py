@@ -123,7 +123,7 @@ def slot_survives(cluster: DatabaseCluster) -> None:
 
 
 def verified_tls(cluster: DatabaseCluster) -> None:
-    """Each node has a certificate for its name. The standby refuses a primary with that of another node."""
+    """Each node has a certificate for its name. The status names a standby with another, and such a primary is refused."""
     lab = cluster.lab
     request = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
     authority = _shared(cluster, "authority")
@@ -145,6 +145,9 @@ def verified_tls(cluster: DatabaseCluster) -> None:
     sessions = "FROM pg_stat_ssl JOIN pg_stat_activity USING (pid) WHERE usename = 'mainstay_replica'"
     lab.until(primary, f"""sql -c "SELECT bool_and(ssl) AND count(*) > 1 {sessions}" | grep -x t""")
     expect_text("sslmode=verify-full", cluster.sql(standby, "SHOW primary_conninfo"))
+    certify(standby, "other")
+    lab.until(primary, f"mainstay database status | grep 'the certificate of {cluster.names[standby]} is out of date'")
+    certify(standby, cluster.names[standby])
     certify(primary, "other")
     cluster.sql(primary, f"SELECT pg_terminate_backend(pid) {sessions}")
     cluster.await_condition("degraded")

@@ -10,6 +10,7 @@ internal sealed class LogResetWatch
 
     private readonly ConditionTimer _loss = new();
     private LogPosition _last = LogPosition.Empty;
+    private int? _resets;
 
     /// <summary>A position that a standby has stored. Unlike the last one, it has no change that could still be rolled back.</summary>
     private LogPosition _stored = LogPosition.Empty;
@@ -26,8 +27,11 @@ internal sealed class LogResetWatch
         var server = view.Server;
         if (server.Links.Any(link => link.Stored.Contains(_last)) && _last.Contains(_stored)) _stored = _last;
         _last = server.Applied;
-        var hasLost = server.CanResetLog && !(_last.Contains(_stored) && record.FitsPrimary(_last));
-        if (_loss.HasLasted(hasLost, view.Now, ConfirmationMs)) _generation ??= record.Generation;
+        _resets ??= server.LogResets;
+
+        // The position also shows a reset from before this keeper's time.
+        var hasLost = server.LogResets is not null && !(_last.Contains(_stored) && record.FitsPrimary(_last));
+        if (_loss.HasLasted(hasLost, view.Now, ConfirmationMs) || server.LogResets > _resets) _generation ??= record.Generation;
         if (_generation is null) return null;
         return record with
         {

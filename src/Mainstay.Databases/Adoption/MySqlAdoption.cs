@@ -138,6 +138,13 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
                 "database-old-plugins", "the server has the plug-in rpl_semi_sync_master or rpl_semi_sync_slave: uninstall it"));
         }
 
+        var plugins = OracleMySqlServer.Plugins.Select(library => Path.Join(variables["plugin_dir"], library));
+        if (plugins.FirstOrDefault(path => !File.Exists(path)) is { } missing)
+        {
+            Obstacles.Add(Message.Of(
+                "mysql-plugin-missing", $"replication needs the plug-in {missing:path}: install it, or correct plugin_dir and restart"));
+        }
+
         Obstacles.AddRange(PersistedVariables.Conflicts(variables, _dialect).Select(name => ServerChecks.Persisted([name])));
     }
 

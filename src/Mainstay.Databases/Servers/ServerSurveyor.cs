@@ -25,6 +25,8 @@ internal abstract class ServerSurveyor(LocalDatabase database) : IDisposable
 
     protected LocalDatabase Database => database;
 
+    private OwnCertificate Certificate => field ??= new OwnCertificate(ConnectAsOtherNode);
+
     public static ServerSurveyor Of(LocalDatabase database, PeerDirectory peers) => database.Server.Engine == DatabaseEngine.PostgreSQL
         ? new PostgreSqlSurveyor(database, peers)
         : new MySqlSurveyor(database, peers);
@@ -36,7 +38,9 @@ internal abstract class ServerSurveyor(LocalDatabase database) : IDisposable
         {
             var survey = Query(order);
             var strays = _strays.Find().Select(text => new ServerConcern(ConcernKind.Layout, text));
-            return survey with { Concerns = [.. survey.Concerns, .. strays, .. _kept.Concerns()], RunsOldProgram = RunsOldProgram() };
+            List<ServerConcern> concerns = [.. survey.Concerns, .. strays, .. _kept.Concerns()];
+            if (database.Server.TlsAuthority is not null && Certificate.Concern() is { } unfit) concerns.Add(unfit);
+            return survey with { Concerns = concerns, RunsOldProgram = RunsOldProgram() };
         }
         catch (Exception error)
         {
@@ -51,6 +55,7 @@ internal abstract class ServerSurveyor(LocalDatabase database) : IDisposable
         try
         {
             Reload();
+            Certificate.Forget();
             return null;
         }
         catch (Exception error)
@@ -66,6 +71,9 @@ internal abstract class ServerSurveyor(LocalDatabase database) : IDisposable
     public abstract void Dispose();
 
     protected abstract ServerSurvey Query(SurveyOrder order);
+
+    /// <summary>A session with this node's server at the address that the others use.</summary>
+    protected abstract SqlSession ConnectAsOtherNode();
 
     private bool RunsOldProgram() => database.Process.Main is { } main
         && FileStatus.Find($"/proc/{main.Pid}/exe") is { } running

@@ -21,12 +21,17 @@ internal static class GtidText
 
     /// <summary>The value for <c>gtid_slave_pos</c>, which is the newest transaction of each domain.</summary>
     public static string MariaDbPosition(LogPosition position) =>
-        Join(
-            position.Ranges.OrderByDescending(range => range.Last).DistinctBy(range => range.Origin.Split('-')[0], StringComparer.Ordinal));
+        Join(position.Ranges.OrderByDescending(range => range.Last).DistinctBy(DomainOf, StringComparer.Ordinal));
+
+    /// <summary>Whether MariaDB's log has only lower numbers in some domain than an earlier position.</summary>
+    public static bool HasBegunAgain(LogPosition logged, LogPosition earlier) => earlier.Ranges.Any(old =>
+        logged.Ranges.Where(range => DomainOf(range) == DomainOf(old)).Max(range => (ulong?)range.Last) < old.Last);
 
     /// <summary>The value for MySQL's <c>gtid_purged</c>.</summary>
     public static string MySqlSet(LogPosition position) =>
         string.Join(',', position.Ranges.Select(range => $"{range.Origin}:{range.First}-{range.Last}"));
+
+    private static string DomainOf(LogRange range) => range.Origin.Split('-')[0];
 
     private static string Join(IEnumerable<LogRange> ranges) => string.Join(',', ranges.Select(range => $"{range.Origin}-{range.Last}"));
 

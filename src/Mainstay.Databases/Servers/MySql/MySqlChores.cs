@@ -19,7 +19,9 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
     private readonly Chore _roomChore = new(database, "make room for a standby");
     private readonly Chore _portChore = new(database, "close its extra port to other hosts");
     private readonly Chore _statementChore = new(database, "examine the server's own transactions");
+    private readonly Chore _positionChore = new(database, "drop the position from before a reset of the log");
     private ProcessIdentity? _private;
+    private int? _tendedResets;
     private long _lastAccounts;
     private long _lastPromotion;
 
@@ -42,12 +44,14 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
 
     /// <param name="runsEvents">Whether the scheduler runs.</param>
     /// <param name="connected">The standbys that are logged in.</param>
-    public void OfPrimary(bool runsEvents, IReadOnlyList<string> connected)
+    /// <param name="logResets">How often its binary log was reset.</param>
+    public void OfPrimary(bool runsEvents, IReadOnlyList<string> connected, int logResets)
     {
         Statements.Reset();
 
         // Somebody may have made a standby writable.
         if (!File.Exists(_promoted) || Stopwatch.GetElapsedTime(_lastPromotion) < s_restAfterPromotion) return;
+        if (dialect.IsMariaDb && logResets != _tendedResets) _positionChore.Try(() => DropOldPosition(logResets));
         var isAwaited = peers.Reports.Any(peer =>
             peer.Report?.Phase is KeeperPhase.Waiting or KeeperPhase.Following or KeeperPhase.Copying
             && !connected.Contains(peer.Node, StringComparer.Ordinal));
@@ -75,6 +79,33 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
         // If this fails, so does the look. The keeper would otherwise see these transactions, and hold the copy for good.
         if (areDue) Statements.TakeBack(status);
         return areDue;
+    }
+
+    /// <summary>
+    /// RESET MASTER begins the numbers again, but leaves the position that MariaDB had as a standby. A copy would get that higher
+    /// number, and would refuse all later changes.
+    /// </summary>
+    private void DropOldPosition(int logResets)
+    {
+        var row = session.Row("SELECT @@gtid_slave_pos AS old, @@gtid_binlog_state AS logged");
+        var logged = GtidText.ParseMariaDb(row["logged"]);
+        var old = GtidText.ParseMariaDb(row["old"]);
+
+        // An adopted replica may not have logged its old position, but its own numbers have gone on from there.
+        var isStale = logResets > (_tendedResets ?? 0) || GtidText.HasBegunAgain(logged, old);
+        if (isStale)
+        {
+            try
+            {
+                session.Run("SET GLOBAL gtid_strict_mode = 0; SET GLOBAL gtid_slave_pos = ''");
+            }
+            finally
+            {
+                session.Run("SET GLOBAL gtid_strict_mode = 1");
+            }
+        }
+
+        _tendedResets = logResets;
     }
 
     private void TendAccounts(bool isPrimary)

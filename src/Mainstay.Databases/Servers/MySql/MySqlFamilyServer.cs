@@ -12,6 +12,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
     private readonly PeerSessions _sessions;
     private readonly ReplicaPoller _poller;
     private readonly BinaryLogLimit _logLimit;
+    private readonly BinaryLogWatch _log;
     private readonly FilterWatch _filters;
     private readonly MySqlChores _chores;
     private long? _lastRetry;
@@ -26,6 +27,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         _sessions = new PeerSessions(peers, address => Dialect.ConnectTo(address, _needsTls));
         _poller = new ReplicaPoller(Dialect, peers, _sessions);
         _logLimit = new BinaryLogLimit(database, Dialect);
+        _log = new BinaryLogWatch(database.Server.DataFolder);
         _filters = new FilterWatch(Hold);
         _chores = new MySqlChores(database, Dialect, Session, peers);
     }
@@ -205,8 +207,10 @@ internal abstract class MySqlFamilyServer : DatabaseServer
 
     protected override ServerFacts Query()
     {
-        var row = Session.Row(
-            "SELECT @@read_only AS standby, @@global.server_id AS id, @@require_secure_transport AS tls, @@event_scheduler AS events");
+        var row = Session.Row("""
+            SELECT @@read_only AS standby, @@global.server_id AS id, @@require_secure_transport AS tls, @@event_scheduler AS events,
+                @@log_bin_index AS logs
+            """);
         var state = row["standby"] is "0" or "OFF" ? ServerState.Writable : ServerState.ReadOnly;
         if (row.Number("id") != DatabaseNames.ServerId(Peers.Own)) return new ServerFacts(state) { IsForeign = true };
         _needsTls = row.IsOn("tls");
@@ -214,8 +218,9 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         _chores.OfAnyServer();
         if (state == ServerState.ReadOnly) return QueryStandby();
         _filters.Reset();
-        _chores.OfPrimary(row.IsOn("events"), _rule.Connected);
-        return QueryPrimary();
+        var resets = _log.Count(row["logs"]);
+        _chores.OfPrimary(row.IsOn("events"), _rule.Connected, resets);
+        return QueryPrimary() with { LogResets = resets };
     }
 
     protected override ServerState StateAfter(Exception error) =>
@@ -266,7 +271,6 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         {
             Rule = rule,
             IsSettled = true,
-            CanResetLog = true,
             HasForeignAcknowledger = hasForeigner,
             Applied = Dialect.Applied(Session, isPrimary: true),
             Links = _poller.Links(rule.Standbys ?? []),
@@ -275,6 +279,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
 
     private ServerFacts QueryStandby()
     {
+        _log.Forget();
         var status = Dialect.StatusOf(Session);
         var applied = Dialect.Applied(Session, isPrimary: false);
         _filters.Observe(status, applied);

@@ -82,6 +82,8 @@ internal sealed class MySqlSurveyor : ServerSurveyor
         };
     }
 
+    protected override SqlSession ConnectAsOtherNode() => _dialect.ConnectTo(_peers.AddressOf(_peers.Own), needsTls: true);
+
     private static Message Refusal(List<string> names) => Message.Of(
         "mysql-reverted",
         $"the server did not start with the persisted values of {ServerChecks.Some(names):names}, and runs with earlier ones: "

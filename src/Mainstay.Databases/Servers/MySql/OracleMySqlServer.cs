@@ -6,9 +6,10 @@ namespace Mainstay.Databases.Servers.MySql;
 /// <summary>MySQL 8. It keeps its relay log through a crash, and copies a primary with its clone plug-in.</summary>
 internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory peers) : MySqlFamilyServer(database, peers)
 {
-    private const string ClonePlugin = "--plugin-load-add=mysql_clone.so";
-
     private readonly PersistedFallback _persisted = new(database);
+
+    /// <summary>The libraries that each server has to load.</summary>
+    public static IReadOnlyList<string> Plugins { get; } = ["semisync_source.so", "semisync_replica.so", "mysql_clone.so"];
 
     protected override string ReadOnlyVariable => "super_read_only";
 
@@ -56,7 +57,8 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
         _persisted.PrepareStart();
         return
         [
-            .. base.PrepareStart(dropsWaitingCommits), .. Plugins(), "--gtid-mode=ON", "--enforce-gtid-consistency=ON",
+            .. base.PrepareStart(dropsWaitingCommits), .. Plugins.Select(library => $"--plugin-load-add={library}"),
+            "--gtid-mode=ON", "--enforce-gtid-consistency=ON",
 
             // A former primary whose data was turned back has to get its own transactions again.
             "--replicate-same-server-id",
@@ -86,8 +88,6 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
     protected override void ChangeSource(string options) => Session.Run(
         $"CHANGE REPLICATION SOURCE TO {options}, SOURCE_AUTO_POSITION = 1, SOURCE_RETRY_COUNT = 0, GET_SOURCE_PUBLIC_KEY = 1",
         SlowSeconds);
-
-    private static string[] Plugins() => ["--plugin-load-add=semisync_source.so", "--plugin-load-add=semisync_replica.so", ClonePlugin];
 
     private static bool Answers(SqlSession session)
     {

@@ -21,7 +21,8 @@ internal sealed class VerifiedConnections
     {
         var address = settings.Server;
         var (count, time) = _refusals.GetValueOrDefault(address);
-        if (Stopwatch.GetElapsedTime(time).TotalSeconds < Math.Min(count, PauseSecondsMax)) throw Refusal(address, authorities);
+        var isPaused = Stopwatch.GetElapsedTime(time).TotalSeconds < Math.Min(count, PauseSecondsMax);
+        if (isPaused) throw OwnCertificate.Refusal(address, authorities);
         var isRefused = false;
         var connection = new MySqlConnection(settings.ConnectionString)
         {
@@ -41,13 +42,9 @@ internal sealed class VerifiedConnections
         {
             connection.Dispose();
             _refusals[address] = (count + 1, Stopwatch.GetTimestamp());
-            throw Refusal(address, authorities);
+            throw OwnCertificate.Refusal(address, authorities);
         }
     }
-
-    private static DatabaseException Refusal(string address, string authorities) => new(Message.Of(
-        "mysql-certificate-refused",
-        $"the certificate of {address:address} is out of date, lacks that address, or is not from {authorities:path}"));
 
     private static bool IsValid(X509Certificate? certificate, X509Chain? presented, string authorities, string address)
     {

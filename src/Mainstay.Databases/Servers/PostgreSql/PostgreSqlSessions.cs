@@ -1,4 +1,5 @@
 using System.Net.Security;
+using System.Security.Authentication;
 using Npgsql;
 
 namespace Mainstay.Databases.Servers.PostgreSql;
@@ -27,13 +28,16 @@ internal static class PostgreSqlSessions
         Open(database, new Login(database.Server.Socket, name, DatabaseNames.KeeperAccount, SuperuserOptions));
 
     /// <summary>Sessions with the servers of the other nodes, as a replica.</summary>
-    public static PeerSessions Remote(LocalDatabase database, PeerDirectory peers, bool prefersTls = false) => new(peers, address => Open(
+    public static PeerSessions Remote(LocalDatabase database, PeerDirectory peers, bool prefersTls = false) =>
+        new(peers, address => ToNode(database, peers.NodeAt(address), address, prefersTls));
+
+    public static SqlSession ToNode(LocalDatabase database, string node, string address, bool prefersTls) => Open(
         database,
         new Login(address, UsualDatabase, DatabaseNames.ReplicaAccount, Options)
         {
-            VerifiedName = database.Server.TlsAuthority is null ? null : peers.NodeAt(address),
+            VerifiedName = database.Server.TlsAuthority is null ? null : node,
             PrefersTls = prefersTls,
-        }));
+        });
 
     /// <summary>The words of a connection string that name a node's server, and have it verified if the resource asks for that.</summary>
     public static string Target(ServerInstallation server, string node, string address)
@@ -77,12 +81,24 @@ internal static class PostgreSqlSessions
         }
 
         var source = builder.Build();
-        return new SqlSession(source.CreateConnection, NoTimeouts, source)
+        return new SqlSession(() => Connect(source, login, database.Server.TlsAuthority), NoTimeouts, source)
         {
             Detour = (error, sql, seconds) => error is PostgresException { SqlState: PostgresErrorCodes.TooManyConnections }
                 ? RunAsSender(database, login, sql, seconds)
                 : null,
         };
+    }
+
+    private static NpgsqlConnection Connect(NpgsqlDataSource source, Login login, string? authorities)
+    {
+        try
+        {
+            return source.OpenConnection();
+        }
+        catch (NpgsqlException error) when (error.InnerException is AuthenticationException && login.VerifiedName is { } node)
+        {
+            throw OwnCertificate.Refusal(node, authorities!);
+        }
     }
 
     /// <summary>

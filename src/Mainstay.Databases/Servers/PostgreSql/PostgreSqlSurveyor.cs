@@ -53,6 +53,9 @@ internal sealed class PostgreSqlSurveyor : ServerSurveyor
         }
     }
 
+    protected override SqlSession ConnectAsOtherNode() =>
+        PostgreSqlSessions.ToNode(Database, _peers.Own, _peers.AddressOf(_peers.Own), prefersTls: true);
+
     private ServerSurvey Survey(SurveyOrder order)
     {
         var server = _session.Row($"""
