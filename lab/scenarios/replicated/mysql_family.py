@@ -165,6 +165,7 @@ def uncopied_rows(cluster: DatabaseCluster) -> None:
     cluster.sql(primary, "CREATE TABLE old (n int) ENGINE=MyISAM; INSERT INTO old VALUES (7)")
     cluster.run(rebuild)
     cluster.sql(primary, "ALTER TABLE old ENGINE=InnoDB")
+    _await_report(cluster, primary, "race.old", is_present=False)
     expect_text("lacks the rows", cluster.refusal(primary, "mainstay database switchover race"))
     cluster.run(rebuild)
     _await_value(cluster, standby, "SELECT n FROM old", "7")

@@ -49,7 +49,7 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
     {
         Start(dropsWaitingCommits: false);
         AwaitStart(cancellation);
-        new UncopiedTables(Database).Note(new UnsafeTableScan(Database, Dialect).Find(Session));
+        new UncopiedTables(Database).Note(UnsafeTableScan.Ask(Session));
     }
 
     protected override List<string> PrepareStart(bool dropsWaitingCommits)

@@ -1,3 +1,5 @@
+using Mainstay.Agents.Processes;
+
 namespace Mainstay.Databases.Servers.MySql;
 
 /// <summary>
@@ -14,6 +16,7 @@ internal sealed class UnsafeTableScan(LocalDatabase database, MySqlDialect diale
 
     private Dictionary<string, Schema> _schemas = new(StringComparer.Ordinal);
     private (int Mark, List<UnsafeTable> Tables)? _last;
+    private (ProcessIdentity? Process, List<UnsafeTable> Tables)? _inherited;
 
     public static List<UnsafeTable> Ask(SqlSession session, string condition = "") => session.Rows(
         $"""
@@ -23,7 +26,24 @@ internal sealed class UnsafeTableScan(LocalDatabase database, MySqlDialect diale
         """,
         SlowSeconds).ConvertAll(row => new UnsafeTable(row["TABLE_SCHEMA"], row["TABLE_NAME"], row["ENGINE"]));
 
-    public List<UnsafeTable> Find(SqlSession session)
+    public List<UnsafeTable> Find(SqlSession session) =>
+        [.. FindByFiles(session).Union(FindInherited(session)).OrderBy(table => $"{table}", StringComparer.Ordinal)];
+
+    private static string HasName(IEnumerable<string> names) =>
+        $"AND TABLE_NAME IN ({string.Join(", ", names.Select(MySqlDialect.Quote))})";
+
+    /// <summary>The tables that a clone of MySQL has inherited lack their file .sdi, so each run of that server is asked once.</summary>
+    private List<UnsafeTable> FindInherited(SqlSession session)
+    {
+        if (dialect.IsMariaDb) return [];
+        var process = database.Process.Main;
+        if (_inherited is not var (asked, tables) || asked != process) tables = Ask(session);
+        else if (tables.Count > 0) tables = Ask(session, tables.Count > NamedMax ? "" : HasName(tables.Select(table => table.Name)));
+        _inherited = (process, tables);
+        return tables;
+    }
+
+    private List<UnsafeTable> FindByFiles(SqlSession session)
     {
         _schemas = Directory.EnumerateDirectories(database.Server.DataFolder)
             .Where(folder => Path.GetFileName(folder) is not ("mysql" or "sys" or "performance_schema" or "lost+found" or ['#' or '.', ..]))
@@ -35,7 +55,7 @@ internal sealed class UnsafeTableScan(LocalDatabase database, MySqlDialect diale
 
         // MySQL shortens the names of its files, and MariaDB encodes most characters.
         var areNamed = dialect.IsMariaDb && names.Count <= NamedMax && names.TrueForAll(SettingValue.IsName);
-        var found = Ask(session, areNamed ? $"AND TABLE_NAME IN ({string.Join(", ", names.Select(MySqlDialect.Quote))})" : "");
+        var found = Ask(session, areNamed ? HasName(names) : "");
 
         // A table's files appear before the server shows it.
         _last = _schemas.Values.All(schema => schema.IsSettled) ? (mark, found) : null;
