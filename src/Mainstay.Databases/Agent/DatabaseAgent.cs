@@ -16,9 +16,11 @@ internal sealed class DatabaseAgent
     private readonly KeeperFiles _files;
     private readonly KeeperClient _keeper;
     private readonly TimeSpan _timeout;
+    private readonly bool _hasValidParameters;
 
-    private DatabaseAgent(LocalDatabase database, DatabasePolicy policy)
+    private DatabaseAgent(LocalDatabase database, DatabasePolicy policy, bool hasValidParameters)
     {
+        _hasValidParameters = hasValidParameters;
         _database = database;
         _files = new KeeperFiles(database.Name);
         _keeper = new KeeperClient(database, _files, policy);
@@ -38,7 +40,7 @@ internal sealed class DatabaseAgent
         var canStart = parameters.Problems.Count == 0;
 
         // A mistyped policy has its default, because an error here would stop the database on all nodes.
-        var agent = new DatabaseAgent(database, parameters.ReadPolicy());
+        var agent = new DatabaseAgent(database, parameters.ReadPolicy(), canStart);
         try
         {
             return action switch
@@ -72,13 +74,17 @@ internal sealed class DatabaseAgent
         if (File.Exists(file)) File.Delete(file);
     }
 
+    private static bool IsManagedMonitor() => AgentVariables.Parameter("CRM_meta_interval") is not (null or "" or "0")
+        && AgentVariables.Parameter("CRM_meta_is_managed")?.ToLowerInvariant() is null or "true" or "yes" or "y" or "on" or "1"
+        && AgentVariables.Parameter("CRM_meta_maintenance")?.ToLowerInvariant() is null or "false" or "no" or "n" or "off" or "0";
+
     private int Start()
     {
         var begun = Stopwatch.GetTimestamp();
         if (_database.Note.Read() is { } note) Adoption.DatabaseHost.TakeOver(_database, note, _timeout / 2);
         _database.CreateRunFolder();
         Directory.CreateDirectory(_files.Folder, LocalDatabase.PrivateFolder);
-        File.Create(_files.Started).Dispose();
+        new StartedSettings(_files).Write(_database.Server);
 
         // A failed start keeps the node out for minutes, so a slow host gets nearly all of the timeout.
         var rest = (_timeout * 0.9) - Stopwatch.GetElapsedTime(begun);
@@ -119,6 +125,7 @@ internal sealed class DatabaseAgent
         }
 
         _keeper.RenewsProgram = true;
+        if (IsManagedMonitor()) ApplyMissedChange();
 
         // A manager that has just restarted needs the score before this result, or it would demote the primary.
         var answer = _keeper.Await(_timeout / 2, answer => answer.IsPublished);
@@ -133,6 +140,18 @@ internal sealed class DatabaseAgent
         return Fail(FailureReason(), isPromoted ? OcfExitCode.FailedPromoted : OcfExitCode.Generic);
     }
 
+    /// <summary>Stops a standby that runs with outdated parameters. The next keeper starts it with the present ones.</summary>
+    private void ApplyMissedChange()
+    {
+        const int ShareOfTimeout = 8;
+        var settings = new StartedSettings(_files);
+        if (!_hasValidParameters || File.Exists(_files.Promoted) || settings.Outdated(_database.Server) is not { } started) return;
+        new DatabaseJournal(_database).Write("The server restarts, because the parameters of its resource have changed.");
+        _keeper.Kill();
+        if (OwnsServer()) new LocalDatabase(_database.Name, started, password: "").Process.Stop(_timeout / ShareOfTimeout);
+        settings.Write(_database.Server);
+    }
+
     /// <summary>Each question carries the policy, so the next monitor makes up for a lost one.</summary>
     private int Reload()
     {
@@ -143,8 +162,11 @@ internal sealed class DatabaseAgent
     private int Promote()
     {
         if (!File.Exists(_files.Started)) return Fail("the resource is not started", OcfExitCode.NotRunning);
+        var begun = Stopwatch.GetTimestamp();
+        ApplyMissedChange();
         File.Create(_files.Promoted).Dispose();
-        var answer = _keeper.Await(_timeout * 0.9, answer => answer is { Report.Phase: KeeperPhase.Primary, IsPublished: true });
+        var rest = (_timeout * 0.9) - Stopwatch.GetElapsedTime(begun);
+        var answer = _keeper.Await(rest, answer => answer is { Report.Phase: KeeperPhase.Primary, IsPublished: true });
         if (answer is null || File.Exists(_files.Failed)) return Fail(FailureReason());
         return answer.Report.Phase == KeeperPhase.Primary
             ? OcfExitCode.Success

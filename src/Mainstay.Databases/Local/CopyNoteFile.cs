@@ -83,6 +83,7 @@ internal sealed class CopyNoteFile(string database, string folder = CopyNoteFile
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
 [JsonSerializable(typeof(CopyNote))]
 [JsonSerializable(typeof(SealNote))]
+[JsonSerializable(typeof(ServerInstallation))]
 [JsonSerializable(typeof(FailedPromotions))]
 [JsonSerializable(typeof(DatabasePolicy))]
 [JsonSerializable(typeof(KeeperAnswer))]
