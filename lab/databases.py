@@ -54,12 +54,13 @@ LAYOUTS = {
         mysql_family.filters, mysql_family.weakened_settings, mysql_family.persisted_settings, mysql_family.events,
         mysql_family.full_server, mysql_family.changed_settings, mysql_family.routine_work,
         mysql_family.unfit_persisted_setting, mysql_family.persisted_identity, mysql_family.uncopied_rows,
-        mysql_family.skipped_change, mysql_family.reset_log, mysql_family.limits_for_clients, mysql_family.verified_tls,
+        mysql_family.skipped_change, mysql_family.reset_log, mysql_family.limits_for_clients,
+        mysql_family.foreign_source, mysql_family.verified_tls,
     ], before_creation=mysql_family.harden),
     "archive": Layout({"n1": "n1", "n2": "n2"}, [
         postgresql.archive_stays_whole, postgresql.limits_follow, postgresql.unfit_setting, postgresql.missing_library,
-        postgresql.misspelt_library, postgresql.short_sessions, postgresql.slot_survives, postgresql.verified_tls,
-        postgresql.point_in_time,
+        postgresql.misspelt_library, postgresql.short_sessions, postgresql.slot_survives,
+        postgresql.lost_slot_leaves_no_copy, postgresql.new_parameter, postgresql.verified_tls, postgresql.point_in_time,
     ], before_creation=postgresql.with_archive),
     "disks": Layout({"n1": "n1", "n2": "n2"}, [
         disks.copies_have_the_layout, disks.old_data_stays_whole, rebuilds.ordinary_rejoin,
@@ -74,7 +75,8 @@ LAYOUTS = {
 ONLY_POSTGRESQL: list[Case] = [rebuilds.failing_rewind, disks.late_tablespace, restores.primary_served_outside]
 NOT_POSTGRESQL: list[Case] = [rebuilds.hidden_write_on_standby, rebuilds.hidden_write_on_former_primary]
 ONLY_SERVER: dict[Case, str] = {
-    postgresql.slot_survives: "postgresql-18", postgresql.point_in_time: "postgresql",
+    postgresql.slot_survives: "postgresql-18", postgresql.lost_slot_leaves_no_copy: "postgresql-18",
+    postgresql.point_in_time: "postgresql",
     rebuilds.write_at_start: "mariadb", rebuilds.write_on_former_primary: "mysql",
     mysql_family.persisted_settings: "mysql", mysql_family.unfit_persisted_setting: "mysql",
     mysql_family.persisted_identity: "mysql", mysql_family.uncopied_rows: "mysql",

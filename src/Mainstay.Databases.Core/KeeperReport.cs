@@ -115,6 +115,9 @@ public static class KeeperScores
     /// <summary>The node is a member that has caught up.</summary>
     public const int CaughtUp = 100;
 
+    /// <summary>The same, but the node would lack a slot or serve differently.</summary>
+    public const int WithReservation = 50;
+
     /// <summary>The node is a member that may have to catch up during its promotion.</summary>
     public const int Behind = 10;
 }

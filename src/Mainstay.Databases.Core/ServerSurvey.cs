@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Mainstay.Databases.Core;
 
 /// <summary>What a <see cref="ServerConcern"/> costs. Reports carry the names, so they must never change.</summary>
@@ -27,7 +29,7 @@ public enum ConcernKind
     /// <summary>An account can write on a standby, which holds that copy.</summary>
     Access,
 
-    /// <summary>A tablespace lies where a new copy cannot have it. It hinders no failover.</summary>
+    /// <summary>A tablespace or a port is not where the cluster needs it. It hinders no failover.</summary>
     Layout,
 }
 
@@ -62,6 +64,10 @@ public sealed record ServerSurvey(IReadOnlyList<ServerConcern> Concerns)
     /// <summary>PostgreSQL's timeline.</summary>
     public uint? Timeline { get; init; }
 
+    /// <summary>Whether a standby has copies of logical slots. Only a physical slot on the primary lets it drop them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasSlotCopies { get; init; }
+
     /// <summary>The backlogs that this node knows: those of its standbys, or its own.</summary>
     public IReadOnlyList<StandbyBacklog>? Backlogs { get; init; }
 
@@ -73,6 +79,9 @@ public sealed record ServerSurvey(IReadOnlyList<ServerConcern> Concerns)
 
     /// <summary>The survey of a server that could not be asked.</summary>
     public static ServerSurvey Failed(Message reason) => new([new ServerConcern(ConcernKind.Unwatched, reason)]);
+
+    /// <summary>Whether clients would miss something if this standby took over.</summary>
+    public bool HasReservation() => Concerns.Any(concern => concern.Kind is ConcernKind.Slot or ConcernKind.ServesDifferently);
 
     /// <summary>Whether the server has to be restarted.</summary>
     public bool NeedsRestart() => RunsOldProgram || PendingSettings is [_, ..];

@@ -22,6 +22,8 @@ internal sealed class KeeperHost(DatabaseRecord record, KeeperPeer peer)
 
     public bool MayHaveRunOutside { get; init; }
 
+    public ServerSurvey? Survey { get; set; }
+
     public long Now { get; set; }
 
     public KeeperReport Report { get; private set; } = new(KeeperPhase.Stopped);
@@ -43,6 +45,7 @@ internal sealed class KeeperHost(DatabaseRecord record, KeeperPeer peer)
             var decision = _keeper.Decide(new KeeperView(Now, "n1", DatabasePolicy.Default, Record, [Peer], server)
             {
                 Copy = Copy,
+                Survey = Survey,
                 IsPromoted = IsPromoted,
                 StartsSinceRole = Starts,
                 MayHaveRunOutside = MayHaveRunOutside,

@@ -108,6 +108,24 @@ public sealed class PrimaryHistoryTests
         Assert.Equal("n2", _host.Record.Successor);
     }
 
+    [Fact]
+    public void A_standby_without_a_slot_stays_the_second_choice_once_its_primary_is_lost()
+    {
+        var serving = new KeeperReport(KeeperPhase.Primary) { Standbys = [new StandbyLag("n1", Seconds: 0, HasCaughtUp: true)] };
+        var standby = AtRest(10) with { Source = new ReplicationSource("n2", Acknowledges: true), IsReceiving = true };
+        _host.IsPromoted = false;
+        _host.Record = _host.Record with { Primary = "n2", Members = ["n1"] };
+        _host.Peer = new KeeperPeer("n2", serving, IsDown: false);
+        _host.Survey = new ServerSurvey([new ServerConcern(ConcernKind.Slot, Reports.Message.Verbatim("no copy"))]);
+        _host.Observe(standby);
+
+        _host.Peer = new KeeperPeer("n2", Report: null, IsDown: true);
+        _host.Survey = new ServerSurvey([]);
+        _host.Observe(standby);
+
+        Assert.Equal(KeeperScores.WithReservation, _host.Report.Score);
+    }
+
     private static ServerFacts Serving(int own, int stored) => new(ServerState.Writable)
     {
         LogResets = 0,

@@ -132,7 +132,15 @@ def persisted_settings(cluster: DatabaseCluster) -> None:
     cluster.sql(primary, "SET PERSIST sql_mode = 'ANSI_QUOTES', PERSIST_ONLY ft_min_word_len = 3")
     _await_value(cluster, standby, "SELECT CONCAT(@@time_zone, @@sql_mode)", "+02:00ANSI_QUOTES")
     _await_report(cluster, standby, '["ft_min_word_len"]')
+    cluster.run(f"mainstay node standby {cluster.names[standby]} --wait")
     cluster.sql(primary, "RESET PERSIST ft_min_word_len")
+    cluster.run(f"mainstay node unstandby {cluster.names[standby]}")
+    persisted = "SELECT COUNT(*) FROM performance_schema.persisted_variables WHERE VARIABLE_NAME = 'ft_min_word_len'"
+    cluster.await_whole()
+    _await_value(cluster, standby, persisted, "0")
+
+    # The standby has started with the value in the meantime.
+    cluster.run(f"mainstay database restart race {cluster.names[standby]} --yes")
     nothing_to_report(cluster)
 
 
@@ -218,6 +226,23 @@ def reset_log_unseen(cluster: DatabaseCluster) -> None:
     cluster.run(f"mainstay database rebuild race {name} --discard --yes")
 
 
+def foreign_source(cluster: DatabaseCluster) -> None:
+    """The primary replicates from outside, and somebody drops the account of its standby."""
+    primary, standby, *_ = cluster.await_whole()
+    host = cluster.lab.address(254)
+    cluster.sql(primary, cluster.choose(
+        "", f"CHANGE MASTER 'legacy' TO MASTER_HOST = '{host}', MASTER_USER = 'old'; START REPLICA 'legacy'",
+        f"""CHANGE REPLICATION SOURCE TO SOURCE_HOST = '{host}', SOURCE_USER = 'old' FOR CHANNEL 'legacy';
+            START REPLICA FOR CHANNEL 'legacy'"""))
+    _switch_over(cluster, standby)
+    cluster.await_whole()
+    account = cluster.sql(standby, """SELECT CONCAT(QUOTE(User), '@', QUOTE(Host)) FROM mysql.user
+        WHERE User LIKE 'mainstay\\_\\_%' ORDER BY 1""")
+    cluster.sql(standby, f"DROP USER {', '.join(account.split())}")
+    cluster.await_whole()
+    cluster.sql(primary, cluster.choose("", "RESET REPLICA 'legacy' ALL", "DO 1"))
+
+
 def limits_for_clients(cluster: DatabaseCluster) -> None:
     hosts = cluster.await_whole()
     for host in hosts:
@@ -287,7 +312,6 @@ def full_server(cluster: DatabaseCluster) -> None:
 def verified_tls(cluster: DatabaseCluster) -> None:
     cluster.await_whole()
     cluster.run(f"mainstay resource update race tls_ca={KEYS}/ca.pem --wait")
-    cluster.run("mainstay resource restart race-clone")
     _, standby, *_ = cluster.await_whole()
     cluster.run(f"mainstay database rebuild race {cluster.names[standby]} --discard --yes")
     cluster.await_whole()

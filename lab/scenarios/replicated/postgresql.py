@@ -1,5 +1,6 @@
 """What only PostgreSQL has: ALTER SYSTEM, an archive, slots, and limits that a standby must meet."""
 import os
+from functools import partial
 import shutil
 
 from labkit import expect, expect_text, wait_for
@@ -100,12 +101,7 @@ def slot_survives(cluster: DatabaseCluster) -> None:
     cluster.sql(primary, "CREATE TABLE fed (number int)")
     cluster.sql(primary, "SELECT pg_create_logical_replication_slot('feed', 'test_decoding', failover => true)")
     for number, is_planned in enumerate([True, False]):
-        def is_copied() -> bool:
-            cluster.sql(primary, "SELECT pg_log_standby_snapshot()")
-            cluster.sql(primary, "SELECT count(*) FROM pg_logical_slot_get_changes('feed', NULL, NULL)")
-            return cluster.sql(standby, "SELECT synced AND NOT temporary FROM pg_replication_slots") == "t"
-
-        wait_for("the standby to copy the slot", is_copied, pause=2)
+        wait_for("the standby to copy the slot", partial(_is_copied, cluster, primary, standby), pause=2)
         cluster.lab.until(primary, "sql -c 'SHOW synchronized_standby_slots' | grep mainstay__")
         cluster.sql(primary, f"INSERT INTO fed VALUES ({number})")
         if is_planned:
@@ -120,6 +116,30 @@ def slot_survives(cluster: DatabaseCluster) -> None:
     cluster.sql(primary, "SELECT pg_drop_replication_slot('feed')")
     for host in cluster.hosts:
         cluster.lab.until(host, "sql -c 'SELECT count(*) FROM pg_replication_slots' | grep -x 0")
+
+
+def lost_slot_leaves_no_copy(cluster: DatabaseCluster) -> None:
+    """The slot is dropped while the standby is away, so that standby's copy has no original when it returns."""
+    primary, standby = cluster.await_whole()
+    count = "sql -c 'SELECT count(*) FROM pg_replication_slots' | grep -x 0"
+    cluster.sql(primary, "SELECT pg_create_logical_replication_slot('feed', 'test_decoding', failover => true)")
+    wait_for("the standby to copy the slot", partial(_is_copied, cluster, primary, standby), pause=2)
+    cluster.run(f"mainstay node standby {cluster.names[standby]} --wait")
+    cluster.sql(primary, "SELECT pg_drop_replication_slot('feed')")
+    cluster.lab.until(primary, count)
+    cluster.run(f"mainstay node unstandby {cluster.names[standby]}")
+    for host in standby, primary:
+        cluster.lab.until(host, count)
+
+
+def new_parameter(cluster: DatabaseCluster) -> None:
+    """The change reaches the primary, and a server that a switchover has demoted."""
+    cluster.await_whole()
+    cluster.run("mainstay database switchover race")
+    cluster.await_whole()
+    cluster.run("mainstay resource update race log_size=777")
+    for host in cluster.hosts:
+        cluster.lab.until(host, "sql -c 'SHOW wal_keep_size' | grep -x 777MB")
 
 
 def verified_tls(cluster: DatabaseCluster) -> None:
@@ -140,7 +160,6 @@ def verified_tls(cluster: DatabaseCluster) -> None:
     _alter(cluster, cluster.await_whole()[0], ssl="on",
            ssl_cert_file="/etc/tls/server.crt", ssl_key_file="/etc/tls/server.key")
     cluster.run("mainstay database reload race; mainstay resource update race tls_ca=/etc/tls/ca.crt --wait=200")
-    cluster.run("mainstay resource restart race-clone")
     primary, standby = cluster.await_whole()
     sessions = "FROM pg_stat_ssl JOIN pg_stat_activity USING (pid) WHERE usename = 'mainstay_replica'"
     lab.until(primary, f"""sql -c "SELECT bool_and(ssl) AND count(*) > 1 {sessions}" | grep -x t""")
@@ -177,6 +196,12 @@ def point_in_time(cluster: DatabaseCluster) -> None:
     cluster.forgive(cluster.lost_rows(primary))
     lab.run(primary, f"{CREATE} --from {cluster.names[primary]} --replace {cluster.names[standby]} --yes", limit=300)
     cluster.sql(standby, "TABLE wanted")
+
+
+def _is_copied(cluster: DatabaseCluster, primary: str, standby: str) -> bool:
+    cluster.sql(primary, "SELECT pg_log_standby_snapshot()")
+    cluster.sql(primary, "SELECT count(*) FROM pg_logical_slot_get_changes('feed', NULL, NULL)")
+    return cluster.sql(standby, "SELECT synced AND NOT temporary FROM pg_replication_slots") == "t"
 
 
 def _shared(cluster: DatabaseCluster, name: str) -> str:

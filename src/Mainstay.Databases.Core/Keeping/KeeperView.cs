@@ -28,6 +28,9 @@ public sealed record KeeperView(
     /// <summary>This node's promotions that have failed one after the other; null if the last one has not.</summary>
     public FailedPromotions? FailedPromotions { get; init; }
 
+    /// <summary>The last survey of this node's server; null if there is no recent one.</summary>
+    public ServerSurvey? Survey { get; init; }
+
     /// <summary>What the keeper's <see cref="DataWatch"/> says.</summary>
     internal bool IsDataWatched { get; init; }
 

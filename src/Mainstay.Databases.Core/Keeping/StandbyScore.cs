@@ -10,6 +10,7 @@ internal sealed class StandbyScore
 
     private long? _born;
     private bool _hasSeenPrimary;
+    private bool _hasReservation;
     private int? _last;
 
     /// <summary>What the last primary has said about this node.</summary>
@@ -29,6 +30,9 @@ internal sealed class StandbyScore
         {
             _hasSeenPrimary = true;
             HasCaughtUp = primary.LagOf(view.Node) is { HasCaughtUp: true };
+
+            // A survey compares the server with its primary, so the result stays once that is lost.
+            _hasReservation = view.Survey?.HasReservation() == true;
         }
 
         var isRecorded = record.Primary == view.Node;
@@ -39,7 +43,8 @@ internal sealed class StandbyScore
         var isPossible = view.ServingPrimary is null ? MayReplacePrimary(view, record) : HasCaughtUp;
         if (!isPossible || view.Server.Fault == ReplicationFault.CannotApply) return null;
         if (record.Successor == view.Node) return KeeperScores.Successor;
-        return HasCaughtUp ? KeeperScores.CaughtUp : KeeperScores.Behind;
+        if (!HasCaughtUp) return KeeperScores.Behind;
+        return _hasReservation ? KeeperScores.WithReservation : KeeperScores.CaughtUp;
     }
 
     private bool MayReplacePrimary(KeeperView view, DatabaseRecord record)

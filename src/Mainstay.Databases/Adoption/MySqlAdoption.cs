@@ -99,9 +99,11 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
         }
     }
 
+    /// <summary>The plain server takes its socket from its files, and no longer from the resource.</summary>
     public override void DropAccounts()
     {
-        using var session = LogIn();
+        var server = database.Process.Main is { } main ? Locate(database.Server, main.Pid) : database.Server;
+        using var session = new MySqlAdoption(new LocalDatabase(database.Name, server, database.Password), loginFile).LogIn();
         var names = MySqlAccounts.Read(session, _dialect).OrderBy(row => row.User == DatabaseNames.KeeperAccount).Select(row => row.Name);
         if (string.Join(", ", names) is { Length: > 0 } list) session.Run($"DROP USER IF EXISTS {list}", SlowSeconds);
     }

@@ -120,16 +120,9 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
         AccessRules.Enforce(database, ServerTool.Run(command).Trim(), origins: null);
     }
 
-    public override void DropAccounts()
-    {
-        foreach (var role in Query($"SELECT rolname FROM pg_roles WHERE rolname IN ('{Keeper}', '{Replica}')"))
-        {
-            Query($"DROP OWNED BY {role}; DROP ROLE {role}");
-        }
-
-        Query($"SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE {FailoverSlots.IsOwn} AND NOT active");
-        ChangeRules(AccessRules.RemoveFrom);
-    }
+    /// <summary>The plain server takes its port and its socket from its files, and no longer from the resource.</summary>
+    public override void DropAccounts() =>
+        new PostgreSqlAdoption(new LocalDatabase(database.Name, Locate(database.Server), database.Password)).DropAccountsHere();
 
     public override List<string> PreparePlainStart()
     {
@@ -158,6 +151,17 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
         }
 
         return options;
+    }
+
+    private void DropAccountsHere()
+    {
+        foreach (var role in Query($"SELECT rolname FROM pg_roles WHERE rolname IN ('{Keeper}', '{Replica}')"))
+        {
+            Query($"DROP OWNED BY {role}; DROP ROLE {role}");
+        }
+
+        Query($"SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE {FailoverSlots.IsOwn} AND NOT active");
+        ChangeRules(AccessRules.RemoveFrom);
     }
 
     private List<string> NeedsOf(Dictionary<string, string> settings)

@@ -172,6 +172,7 @@ internal sealed class KeeperLoop : IDisposable
             IsPromoted = isPromoted,
             IsUnmanaged = _cluster.IsUnmanaged,
             Copy = copy,
+            Survey = _surveys.Current,
         };
     }
 

@@ -17,6 +17,9 @@ internal sealed class SurveyLoop(ServerSurveyor surveyor, Action ended) : IDispo
     private long? _seenRound;
     private (long? Round, Message? ReloadFailure) _answer;
 
+    /// <summary>The result of the last <see cref="Update"/>.</summary>
+    public ServerSurvey? Current { get; private set; }
+
     /// <summary>Begins a survey if one is due. Returns null while the server does not answer, and before its first survey.</summary>
     public ServerSurvey? Update(KeeperView view, KeeperReport report)
     {
@@ -51,7 +54,8 @@ internal sealed class SurveyLoop(ServerSurveyor surveyor, Action ended) : IDispo
             _ = _running.ContinueWith(_ => ended(), TaskScheduler.Default);
         }
 
-        return _last is var (survey, time) && view.Now - time < AgeMaxMs ? survey : null;
+        Current = _last is var (survey, time) && view.Now - time < AgeMaxMs ? survey : null;
+        return Current;
     }
 
     public void Dispose()

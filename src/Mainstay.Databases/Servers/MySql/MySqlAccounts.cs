@@ -80,7 +80,9 @@ internal sealed class MySqlAccounts(SqlSession session, MySqlDialect dialect, Pe
     {
         if (peers.Others.Count == 0) return;
         var rows = Read();
-        var standbys = peers.Others.Append(peers.Own).Select(DatabaseNames.Standby).Where(user => rows.Exists(row => row.User == user));
+
+        // Each server has all accounts, so that it can apply an administrator's statement about one of them.
+        var standbys = peers.Others.Append(peers.Own).Select(DatabaseNames.Standby);
         List<string> statements =
         [
             .. Changes(rows, DatabaseNames.ReplicaAccount, isLocked: false),

@@ -115,6 +115,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         try
         {
             KeptSettings.Enforce(Session, [("event_scheduler", "OFF")]);
+            StopOtherSources();
 
             // A candidate may still fetch from a standby. If that is promoted next, this server must not acknowledge its commits.
             if (Dialect.StatusOf(Session) is { HasReceiver: true }) Session.Run("STOP REPLICA IO_THREAD", SlowSeconds);
@@ -173,6 +174,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
     /// <summary>Drops the relay log, which the server has applied.</summary>
     protected virtual void ForgetSource()
     {
+        StopOtherSources();
         if (Dialect.StatusOf(Session) is { HasApplier: true }) Session.Run("STOP REPLICA", SlowSeconds);
         Session.Run("RESET REPLICA ALL", SlowSeconds);
     }
@@ -250,6 +252,17 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         if (status.Filter is not null || status.IsDelayed || (status.IsLoginRefused && !_hasFollowed)) return false;
         var settings = KeptSettings.Condition([($"rpl_semi_sync_{Dialect.Replica}_enabled", "1"), .. StandbySettings]);
         return status.User == DatabaseNames.Standby(Peers.Own) && Session.Row($"SELECT {settings} AS sound").IsOn("sound");
+    }
+
+    /// <summary>A channel from outside the cluster would write on a standby, and keeps MariaDB from following.</summary>
+    private void StopOtherSources()
+    {
+        var running = ServerChecks.Sources(Session, Dialect)
+            .Where(row => row[$"{Dialect.Replica}_IO_Running"] != "No" || row.IsOn($"{Dialect.Replica}_SQL_Running"));
+        foreach (var name in running.Select(row => row["Connection_name"] + row["Channel_Name"]).Where(name => name.Length > 0))
+        {
+            Session.Run($"STOP REPLICA {(Dialect.IsMariaDb ? "" : "FOR CHANNEL ")}{MySqlDialect.Quote(name)}", SlowSeconds);
+        }
     }
 
     private void EndClients()

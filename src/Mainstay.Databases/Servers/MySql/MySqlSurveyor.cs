@@ -15,13 +15,10 @@ internal sealed class MySqlSurveyor : ServerSurveyor
     private readonly UnsafeTableScan _tables;
     private readonly PersistedFallback _fallback;
     private readonly UncopiedTables _uncopied;
+    private readonly SeenVariables _seen;
     private (string Source, List<Message> Texts)? _differences;
     private (ProcessIdentity? Process, bool IsFiltered)? _log;
     private bool _needsTls;
-
-    /// <summary>A standby drops only what it has seen its primary drop. A new primary may merely have missed the value.</summary>
-    private List<string> _seenPersisted = [];
-    private string? _source;
 
     public MySqlSurveyor(LocalDatabase database, PeerDirectory peers)
         : base(database)
@@ -34,6 +31,7 @@ internal sealed class MySqlSurveyor : ServerSurveyor
         _tables = new UnsafeTableScan(database, _dialect);
         _fallback = new PersistedFallback(database);
         _uncopied = new UncopiedTables(database);
+        _seen = new SeenVariables(database);
     }
 
     /// <summary>The keeper's sessions write no binary log, so none of this takes a transaction id.</summary>
@@ -56,10 +54,8 @@ internal sealed class MySqlSurveyor : ServerSurveyor
         var variables = ServerVariables.Read(_session, _dialect);
         if (order.MayRepair && !_dialect.IsMariaDb) variables = TendFallback(variables, persistedAt);
         _needsTls = variables["require_secure_transport"] == "ON";
-        if (order.Source != _source) _seenPersisted = [];
-        _source = order.Source;
         var primary = order.Source is { } source && !variables.IsPrimary ? TryAsk(source, ProfileOf) : null;
-        if (order.MayRepair && Repair(variables, primary?.Variables)) variables = ServerVariables.Read(_session, _dialect);
+        if (order.MayRepair && Repair(variables, order.Source, primary?.Variables)) variables = ServerVariables.Read(_session, _dialect);
         var sources = ServerChecks.Sources(_session, _dialect);
         List<ServerConcern> concerns =
         [
@@ -114,7 +110,7 @@ internal sealed class MySqlSurveyor : ServerSurveyor
     }
 
     /// <summary>All of this is right in both roles, so a promotion may come in between. Returns whether it has changed anything.</summary>
-    private bool Repair(ServerVariables variables, ServerVariables? primary)
+    private bool Repair(ServerVariables variables, string? source, ServerVariables? primary)
     {
         var conflicts = PersistedVariables.Conflicts(variables, _dialect);
         foreach (var name in conflicts)
@@ -123,15 +119,22 @@ internal sealed class MySqlSurveyor : ServerSurveyor
             new DatabaseJournal(Database).Write($"The persisted value of {name} is removed, because the keeper sets this variable");
         }
 
-        var mirrored = primary is { IsPrimary: true } ? PersistedVariables.Differences(variables, primary) : [];
-        mirrored.RemoveAll(name => !primary!.Persisted.ContainsKey(name) && !_seenPersisted.Contains(name));
-        foreach (var name in mirrored) PersistedVariables.Mirror(_session, name, primary!);
-        if (primary is not null) _seenPersisted = [.. primary.Persisted.Keys];
+        var hasMirrored = source is not null && primary is { IsPrimary: true } && Mirror(variables, source, primary);
+        if (variables.IsPrimary) _seen.Forget();
 
         // The keeper's thread does this for a standby, which has to stop its applier first.
         var isWeak = variables.IsPrimary && WeakSettings(variables).Count > 0;
         if (isWeak) KeptSettings.Enforce(_session, KeptSettings.Required(_dialect));
-        return isWeak || conflicts.Count + mirrored.Count > 0;
+        return isWeak || hasMirrored || conflicts.Count > 0;
+    }
+
+    private bool Mirror(ServerVariables variables, string source, ServerVariables primary)
+    {
+        var names = PersistedVariables.Differences(variables, primary)
+            .FindAll(name => primary.Persisted.ContainsKey(name) || _seen.On(source).Contains(name, StringComparer.Ordinal));
+        foreach (var name in names) PersistedVariables.Mirror(_session, name, primary);
+        _seen.Note(source, primary.Persisted.Keys);
+        return names.Count > 0;
     }
 
     private List<string> WeakSettings(ServerVariables variables) =>

@@ -11,9 +11,18 @@ internal static class FailoverSlots
     public const string IsOwn = $"starts_with(slot_name::text, '{DatabaseNames.StandbyPrefix}')";
     private const string AreNeeded = "EXISTS (SELECT FROM pg_replication_slots WHERE failover)";
 
-    /// <summary>The names of the slots that a primary offers to its standbys.</summary>
-    public static List<string> Offered(SqlSession primary) =>
-        Names(primary, $"{IsOwn} AND wal_status IS DISTINCT FROM 'lost' AND {AreNeeded}");
+    /// <summary>Whether a primary has a physical slot for a node, and whether one of its logical slots needs that.</summary>
+    public static (bool Exists, bool IsNeeded) OfferTo(string node, SqlSession primary)
+    {
+        var row = primary.Row($"""
+            SELECT count(*) > 0 AS present, {AreNeeded} AS needed FROM pg_replication_slots
+            WHERE slot_name = '{DatabaseNames.Standby(node)}' AND wal_status IS DISTINCT FROM 'lost'
+            """);
+        return (row.IsOn("present"), row.IsOn("needed"));
+    }
+
+    /// <summary>A copy holds the standby's log for good, until the server itself finds that the primary lacks its slot.</summary>
+    public static bool HasCopies(SqlSession standby) => Names(standby, "synced").Count > 0;
 
     public static string StandbySettings(string node) =>
         $"primary_slot_name = '{DatabaseNames.Standby(node)}'\nsync_replication_slots = on\nhot_standby_feedback = on\n";
@@ -24,15 +33,18 @@ internal static class FailoverSlots
         : "";
 
     /// <summary>Creates and drops the physical slots of a primary. A slot holds no log before its standby uses it.</summary>
-    public static void Tend(SqlSession session, IEnumerable<string> connected) => session.Run($"""
-        SELECT pg_drop_replication_slot(slot_name)::text FROM pg_replication_slots
-        WHERE {IsOwn} AND NOT active
-            AND (NOT {AreNeeded} OR wal_status = 'lost' OR (restart_lsn IS NOT NULL AND inactive_since < now() - interval '1 minute'));
-        SELECT pg_create_physical_replication_slot(name::name)::text
-        FROM unnest(string_to_array('{string.Join(',', connected.Select(DatabaseNames.Standby))}', ',')) AS name
-        WHERE {AreNeeded} AND name NOT IN (SELECT slot_name::text FROM pg_replication_slots)
-            AND (SELECT count(*) FROM pg_replication_slots) < current_setting('max_replication_slots')::int
-        """);
+    public static void Tend(SqlSession session, IEnumerable<string> connected, IEnumerable<string> withCopies)
+    {
+        var slotsForCopies = ArrayOf(withCopies);
+        session.Run($"""
+            SELECT pg_drop_replication_slot(slot_name)::text FROM pg_replication_slots
+            WHERE {IsOwn} AND NOT active AND (NOT ({AreNeeded} OR slot_name::text = ANY ({slotsForCopies}))
+                OR wal_status = 'lost' OR (restart_lsn IS NOT NULL AND inactive_since < now() - interval '1 minute'));
+            SELECT pg_create_physical_replication_slot(name::name)::text FROM unnest({ArrayOf(connected)}) AS name
+            WHERE ({AreNeeded} OR name = ANY ({slotsForCopies})) AND name NOT IN (SELECT slot_name::text FROM pg_replication_slots)
+                AND (SELECT count(*) FROM pg_replication_slots) < current_setting('max_replication_slots')::int
+            """);
+    }
 
     /// <summary>The logical slots that the standbys should have.</summary>
     public static List<string> Followed(SqlSession primary) => Names(primary, "failover AND invalidation_reason IS NULL");
@@ -63,6 +75,9 @@ internal static class FailoverSlots
         foreach (var slot in slots) standby.Run($"SELECT pg_drop_replication_slot('{slot}')::text WHERE pg_is_in_recovery()");
         return slots;
     }
+
+    private static string ArrayOf(IEnumerable<string> nodes) =>
+        $"string_to_array('{string.Join(',', nodes.Select(DatabaseNames.Standby))}', ',')";
 
     /// <summary>The name of a slot has only small letters, digits and underscores.</summary>
     private static List<string> Names(SqlSession session, string condition) =>

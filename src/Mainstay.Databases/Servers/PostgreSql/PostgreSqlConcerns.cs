@@ -60,6 +60,11 @@ internal static class PostgreSqlConcerns
         "postgresql-missing-libraries",
         $"the server would not start again, because it lacks {List(names):names}: install that, or correct shared_preload_libraries");
 
+    public static Message OtherPort(string database, string wanted, int port) => Message.Of(
+        "postgresql-other-port",
+        $"the files name the port {wanted:wanted}, but the resource has {port:port}: "
+        + $"correct them, or run 'mainstay resource update {database:resource} port={wanted:_}'");
+
     public static Message MissingSockets(IEnumerable<string> folders) => Message.Of(
         "postgresql-missing-sockets",
         $"the server runs without a socket in {List(folders):paths}: create the folder with tmpfiles.d, and restart the server");

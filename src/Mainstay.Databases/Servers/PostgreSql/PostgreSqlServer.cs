@@ -118,8 +118,8 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
 
     public override CopyRelation Compare(string source, LogPosition own) => _sources.Ask(source, session =>
     {
-        var offered = _files.Version >= FailoverSlots.FirstVersion ? FailoverSlots.Offered(session) : [];
-        _slot = new SlotOffer(source, offered.Contains(DatabaseNames.Standby(Peers.Own), StringComparer.Ordinal));
+        var (exists, isNeeded) = _files.Version >= FailoverSlots.FirstVersion ? FailoverSlots.OfferTo(Peers.Own, session) : default;
+        _slot = new SlotOffer(source, exists, isNeeded);
         return PostgreSqlSource.Read(session).RelationOf(own);
     });
 
@@ -296,7 +296,8 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
     private string? SlotSettingsFor(ReplicationSource source)
     {
         if (_slot is not { } slot || slot.Source != source.Node) return null;
-        return slot.Exists && source.Acknowledges ? FailoverSlots.StandbySettings(Peers.Own) : "";
+        var isUsed = slot.Exists && source.Acknowledges && (slot.IsNeeded || FailoverSlots.HasCopies(Session));
+        return isUsed ? FailoverSlots.StandbySettings(Peers.Own) : "";
     }
 
     private void TendSlots(ServerFacts facts)
@@ -432,5 +433,5 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
         }
     }
 
-    private sealed record SlotOffer(string Source, bool Exists);
+    private sealed record SlotOffer(string Source, bool Exists, bool IsNeeded);
 }

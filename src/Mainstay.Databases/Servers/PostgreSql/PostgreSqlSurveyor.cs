@@ -72,6 +72,7 @@ internal sealed class PostgreSqlSurveyor : ServerSurveyor
         var obstacles = FaultsOfFiles(files).ToList();
         if (files.Reverted.Count > 0) obstacles.Add(PostgreSqlConcerns.Reverted(files.Reverted));
         List<ServerConcern> concerns = [.. obstacles.Concat(ofHost).Select(text => new ServerConcern(ConcernKind.ServesDifferently, text))];
+        if (OtherPortInFiles() is { } port) concerns.Add(new ServerConcern(ConcernKind.Layout, port));
         var survey = new ServerSurvey(concerns)
         {
             PendingSettings = files.Pending is [] ? null : files.Pending,
@@ -80,7 +81,8 @@ internal sealed class PostgreSqlSurveyor : ServerSurveyor
         if (server.IsOn("standby"))
         {
             if (order.Source is { } source) concerns.AddRange(_standby.Take(_session, source, order.MayRepair));
-            return survey with { Timeline = (uint)server.Number("timeline") };
+            var hasCopies = server.Number("version") / 10_000 >= FailoverSlots.FirstVersion && FailoverSlots.HasCopies(_session);
+            return survey with { Timeline = (uint)server.Number("timeline"), HasSlotCopies = hasCopies };
         }
 
         var standbys = Sender.ReadAll(_session, _peers)
@@ -89,6 +91,15 @@ internal sealed class PostgreSqlSurveyor : ServerSurveyor
             .OrderBy(sender => sender.Node, StringComparer.Ordinal).ToList();
         concerns.AddRange(OfPrimary(server, standbys, order.MayRepair));
         return survey with { Timeline = TimelineHistory.TimelineOfSegment(server["segment"]), Backlogs = Backlogs(standbys) };
+    }
+
+    private Message? OtherPortInFiles()
+    {
+        var rows = _session.Rows("SELECT setting FROM pg_file_settings WHERE name = 'port' ORDER BY seqno DESC LIMIT 1");
+        var isOther = rows is [var row] && row.Number("setting") != (ulong)Database.Server.Port;
+        var isOverridden = Database.Server.Options?.Any(word => word.StartsWith("-p", StringComparison.Ordinal)
+            || word.StartsWith("--port", StringComparison.Ordinal)) == true;
+        return isOther && !isOverridden ? PostgreSqlConcerns.OtherPort(Database.Name, rows[0]["setting"], Database.Server.Port) : null;
     }
 
     private IEnumerable<Message> FaultsOfFiles(FileState files)
@@ -110,7 +121,7 @@ internal sealed class PostgreSqlSurveyor : ServerSurveyor
     {
         var version = (int)(server.Number("version") / 10_000);
         if (mayRepair && PostgreSqlAccounts.Enforce(_session)) new DatabaseJournal(Database).Write("Gave Mainstay's accounts their rights");
-        if (mayRepair && version >= FailoverSlots.FirstVersion) FailoverSlots.Tend(_session, standbys.Select(sender => sender.Node));
+        if (mayRepair && version >= FailoverSlots.FirstVersion) TendSlots(standbys);
         if (WeakCommits() is [_, ..] places)
         {
             yield return new ServerConcern(ConcernKind.LosesCommits, PostgreSqlConcerns.WeakCommits(places));
@@ -149,6 +160,12 @@ internal sealed class PostgreSqlSurveyor : ServerSurveyor
                where replayed > 0
                select new StandbyBacklog(sender.Node, Round((long)(end - Math.Min(end, replayed)))),
         ];
+    }
+
+    private void TendSlots(List<Sender> standbys)
+    {
+        var withCopies = _peers.Reports.Where(peer => peer.Report?.Survey?.HasSlotCopies == true).Select(peer => peer.Node);
+        FailoverSlots.Tend(_session, standbys.Select(sender => sender.Node), withCopies);
     }
 
     private Message? EnforceRules(string path)
