@@ -308,6 +308,11 @@ public sealed class VerdictTests
         _cluster.IsBusy = true;
         Assert.Equal(Unknown, Web.Runs.Answer);
 
+        // The probe has begun, and has no result yet.
+        _cluster.Record("monitor", result: 193);
+        _cluster.Cib.Descendants("lrm_rsc_op").First().SetAttributeValue("op-status", "-1");
+        Assert.Equal(Unknown, Web.Runs.Answer);
+
         _cluster.Record("stop", result: 0);
 
         Assert.Equal(No, Web.Runs.Answer);

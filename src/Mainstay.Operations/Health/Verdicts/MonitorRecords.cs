@@ -20,9 +20,10 @@ internal sealed class MonitorRecords(ClusterFacts cluster)
         .SelectMany(node => node.Descendants("lrm_resource"), (node, history) => (Node: node.Text("uname"), History: history))
         .ToLookup(entry => (entry.Node, ResourceStatus.BaseId(entry.History.Id())), entry => entry.History);
 
-    /// <summary>Whether a node has reported anything about an instance. A manager that has just started has not.</summary>
+    /// <summary>Whether a node has reported a result about an instance. A manager that has just started has not.</summary>
     public bool HasHistory(ClusterResource instance, ClusterNode node) =>
-        _histories.Contains((node.Name, ResourceFamily.ConfiguredId(instance)));
+        _histories[(node.Name, ResourceFamily.ConfiguredId(instance))].Elements("lrm_rsc_op")
+            .Any(entry => entry.Text("op-status") != "-1");
 
     /// <summary>The monitors that have reported on an instance in its present role since its start.</summary>
     public List<MonitorRecord> Of(ClusterResource instance, ClusterNode node)
