@@ -83,6 +83,9 @@ public sealed record ServerSurvey(IReadOnlyList<ServerConcern> Concerns)
     /// <summary>Whether clients would miss something if this standby took over.</summary>
     public bool HasReservation() => Concerns.Any(concern => concern.Kind is ConcernKind.Slot or ConcernKind.ServesDifferently);
 
+    /// <summary>Whether this standby may lack rows that its position counts.</summary>
+    public bool MayLackRows() => Concerns.Any(concern => concern.Kind is ConcernKind.UnsafeTables or ConcernKind.LosesCommits);
+
     /// <summary>Whether the server has to be restarted.</summary>
     public bool NeedsRestart() => RunsOldProgram || PendingSettings is [_, ..];
 }

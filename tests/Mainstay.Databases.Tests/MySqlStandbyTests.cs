@@ -23,6 +23,18 @@ public sealed class MySqlStandbyTests
         Assert.Equal(isHeld, _isHeld);
     }
 
+    [Theory]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    public void Only_the_keeper_may_bring_an_applier_past_its_failure(bool isKeeper, bool isHeld)
+    {
+        _watch.Observe(s_plain with { HasApplier = false, ApplierError = 1062 }, Position(10));
+        if (isKeeper) _watch.NoteRetry();
+        _watch.Observe(s_plain, Position(11));
+
+        Assert.Equal(isHeld, _isHeld);
+    }
+
     [Fact]
     public void A_filter_of_a_stopped_applier_has_skipped_nothing()
     {

@@ -74,15 +74,6 @@ public sealed class PrimaryHistoryTests
         }
     }
 
-    [Theory]
-    [InlineData("0-2-63", true)]
-    [InlineData("0-1-135,0-2-200", false)]
-    [InlineData("0-2-136", false)]
-    [InlineData("5-2-1", false)]
-    [InlineData("", false)]
-    public void Only_lower_numbers_in_the_same_domain_outdate_the_position_of_a_former_standby(string logged, bool isOutdated) =>
-        Assert.Equal(isOutdated, GtidText.HasBegunAgain(GtidText.ParseMariaDb(logged), GtidText.ParseMariaDb("0-1-135")));
-
     [Fact]
     public void A_change_that_was_rolled_back_is_no_reset()
     {

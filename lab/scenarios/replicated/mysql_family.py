@@ -188,8 +188,16 @@ def skipped_change(cluster: DatabaseCluster) -> None:
     lift = cluster.choose("", "", "SET GLOBAL super_read_only = 0;")
     cluster.lab.until(standby, f"sql race <<<'{lift} SET sql_log_bin = 0; INSERT IGNORE INTO apart VALUES (1)'")
     cluster.sql(primary, "INSERT INTO apart VALUES (1), (2)")
-    _await_report(cluster, standby, "mysql-data-differs")
-    cluster.lab.run(standby, "grep Diverged /var/lib/mainstay/databases/race.json")
+    cluster.await_activity(standby, "held")
+    workers = "performance_schema.replication_applier_status_by_worker"
+    failed = f"SELECT MAX(APPLYING_TRANSACTION) FROM {workers} WHERE LAST_ERROR_NUMBER = 1062"
+    skip = cluster.choose("", "STOP REPLICA; SET GLOBAL sql_slave_skip_counter = 1; START REPLICA",
+                          f"{lift} SET gtid_next = '$(sql <<<'{failed}')'; BEGIN; COMMIT")
+
+    # The skip must fall between two tries of the keeper.
+    keeper = "-f 'mainstay-database [k]eeper'"
+    cluster.lab.run(standby, f'sleep 4; pkill -STOP {keeper}; sql <<<"{skip}"; sleep 1; pkill -CONT {keeper}')
+    _await_report(cluster, standby, "mysql-change-skipped")
     cluster.run(f"mainstay database rebuild race {cluster.names[standby]} --discard --yes")
 
 

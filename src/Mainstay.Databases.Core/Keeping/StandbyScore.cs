@@ -10,7 +10,7 @@ internal sealed class StandbyScore
 
     private long? _born;
     private bool _hasSeenPrimary;
-    private bool _hasReservation;
+    private ServerSurvey? _survey;
     private int? _last;
 
     /// <summary>What the last primary has said about this node.</summary>
@@ -32,7 +32,7 @@ internal sealed class StandbyScore
             HasCaughtUp = primary.LagOf(view.Node) is { HasCaughtUp: true };
 
             // A survey compares the server with its primary, so the result stays once that is lost.
-            _hasReservation = view.Survey?.HasReservation() == true;
+            _survey = view.Survey;
         }
 
         var isRecorded = record.Primary == view.Node;
@@ -43,8 +43,8 @@ internal sealed class StandbyScore
         var isPossible = view.ServingPrimary is null ? MayReplacePrimary(view, record) : HasCaughtUp;
         if (!isPossible || view.Server.Fault == ReplicationFault.CannotApply) return null;
         if (record.Successor == view.Node) return KeeperScores.Successor;
-        if (!HasCaughtUp) return KeeperScores.Behind;
-        return _hasReservation ? KeeperScores.WithReservation : KeeperScores.CaughtUp;
+        if (!HasCaughtUp || _survey?.MayLackRows() == true) return KeeperScores.Behind;
+        return _survey?.HasReservation() == true ? KeeperScores.WithReservation : KeeperScores.CaughtUp;
     }
 
     private bool MayReplacePrimary(KeeperView view, DatabaseRecord record)

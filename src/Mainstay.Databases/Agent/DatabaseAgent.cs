@@ -74,10 +74,6 @@ internal sealed class DatabaseAgent
         if (File.Exists(file)) File.Delete(file);
     }
 
-    private static bool IsManagedMonitor() => AgentVariables.Parameter("CRM_meta_interval") is not (null or "" or "0")
-        && AgentVariables.Parameter("CRM_meta_is_managed")?.ToLowerInvariant() is null or "true" or "yes" or "y" or "on" or "1"
-        && AgentVariables.Parameter("CRM_meta_maintenance")?.ToLowerInvariant() is null or "false" or "no" or "n" or "off" or "0";
-
     private int Start()
     {
         var begun = Stopwatch.GetTimestamp();
@@ -125,7 +121,8 @@ internal sealed class DatabaseAgent
         }
 
         _keeper.RenewsProgram = true;
-        if (IsManagedMonitor()) ApplyMissedChange();
+        var isProbe = AgentVariables.Parameter("CRM_meta_interval") is null or "" or "0";
+        if (!isProbe) ApplyMissedChange();
 
         // A manager that has just restarted needs the score before this result, or it would demote the primary.
         var answer = _keeper.Await(_timeout / 2, answer => answer.IsPublished);
@@ -146,6 +143,9 @@ internal sealed class DatabaseAgent
         const int ShareOfTimeout = 8;
         var settings = new StartedSettings(_files);
         if (!_hasValidParameters || File.Exists(_files.Promoted) || settings.Outdated(_database.Server) is not { } started) return;
+
+        // No keeper starts the server of an unmanaged resource, whose monitors still run.
+        if (!new KeeperLink(_database.Name).IsKnownToBeManaged()) return;
         new DatabaseJournal(_database).Write("The server restarts, because the parameters of its resource have changed.");
         _keeper.Kill();
         if (OwnsServer()) new LocalDatabase(_database.Name, started, password: "").Process.Stop(_timeout / ShareOfTimeout);

@@ -79,6 +79,8 @@ internal sealed class KeeperLink(string database)
         _configurationVersion = null;
     }
 
+    public bool IsKnownToBeManaged() => TryCall(ReadAsync) && !IsUnmanaged;
+
     /// <summary>Returns whether the cluster has the report. The score goes first, because the report tells the others of it.</summary>
     public bool Publish(KeeperReport report, int? readersScore) => TryCall(async limit =>
     {

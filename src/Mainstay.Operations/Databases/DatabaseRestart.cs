@@ -102,7 +102,9 @@ public sealed class DatabaseRestart(OperationContext context, string name, Datab
         wait.Until([node], (_, view) => DatabaseWait.IsReady(DatabaseRepair.CopyOf(view, node)));
         var survey = new DatabaseInquiry(context, name).Of([node], reloads: false).ReportOf(node)?.Survey;
         if (survey?.StartObstacle is not { } obstacle) return;
-        throw CommandFailure.Of("database-restart-unfit", $"the restart ends at {node:node}, because {obstacle:reason}");
+        var report = Report.Error("database-restart-unfit", $"on {node:node}, {obstacle:reason}");
+        if (!IsForced) throw new CommandFailure(report.AsForceable());
+        context.Emit(report.AsWarning());
     }
 
     /// <summary>A standby of PostgreSQL can take a lower limit only after its primary has.</summary>
@@ -111,7 +113,7 @@ public sealed class DatabaseRestart(OperationContext context, string name, Datab
         if (database.Server.Engine != DatabaseEngine.PostgreSQL) return;
         var facts = new DatabaseInquiry(context, name).OfAll();
         if (facts.View().Primary is not { } primary || facts.ReportOf(primary)?.Survey?.NeedsRestart() != false) return;
-        var late = facts.Nodes.Where(node => node.Name != primary && node.Report?.Survey?.NeedsRestart() == true);
+        var late = facts.Nodes.Where(node => node.Report is { Phase: KeeperPhase.Following, Survey: { } survey } && survey.NeedsRestart());
         foreach (var node in late) RestartStandby(database.Service, node.Name);
     }
 

@@ -88,7 +88,9 @@ public sealed class DatabaseSwitchover(OperationContext context, string name)
     {
         var copies = node is null ? [.. view.Copies.Where(copy => copy.Node != view.Primary)] : new[] { DatabaseRepair.CopyOf(view, node) };
         if (!view.CanFailOver) throw new CommandFailure(new Report(ReportSeverity.Error, view.Verdict));
-        var fit = copies.Where(copy => copy is { IsCandidate: true, LagSeconds: 0 }).Select(copy => copy.Node).ToList();
+        var fit = copies.Where(copy => copy is { IsCandidate: true, LagSeconds: 0 }).Select(copy => copy.Node)
+            .OrderByDescending(candidate => facts.ReportOf(candidate)?.Score)
+            .ToList();
         if (fit.Count == 0)
         {
             var late = copies.Select(copy => copy.LagSeconds > 0 ? copy with { Activity = CopyActivity.CatchingUp } : copy);

@@ -1,16 +1,16 @@
 namespace Mainstay.Databases.Servers.MySql;
 
 /// <summary>
-/// Notices that a standby has applied changes under a filter that somebody has set by hand, or that its data does not fit a change.
+/// Notices that a standby has applied changes under a filter that somebody has set by hand, or has skipped a change that failed.
 /// Its position then counts changes which its data lacks, so the note on disk holds the copy until it is rebuilt.
 /// </summary>
 internal sealed class FilterWatch(Action<Message> hold)
 {
-    /// <summary>A row, a column, a table or a schema is missing or exists already. To skip that change would only hide it.</summary>
-    private static readonly ulong[] s_dataErrors = [1007, 1008, 1032, 1049, 1050, 1051, 1054, 1060, 1061, 1062, 1091, 1146, 1451, 1452];
-
     private LogPosition? _whole;
     private bool _hasRunFiltered;
+
+    /// <summary>The position at which the applier has failed, until the keeper itself lets it try again.</summary>
+    private LogPosition? _failedAt;
 
     /// <summary>Removes all filters from a server whose applier is stopped.</summary>
     public static void RemoveFilters(SqlSession session, MySqlDialect dialect)
@@ -36,17 +36,21 @@ internal sealed class FilterWatch(Action<Message> hold)
     {
         _whole = null;
         _hasRunFiltered = false;
+        _failedAt = null;
     }
+
+    /// <summary>The keeper starts the applier, and skips nothing.</summary>
+    public void NoteRetry() => _failedAt = null;
 
     /// <summary>The position must have been read after the status.</summary>
     public void Observe(ReplicaStatus? status, LogPosition applied)
     {
-        if (status is { HasApplier: false } && s_dataErrors.Contains(status.ApplierError))
+        if (_failedAt?.Contains(applied) == false)
         {
-            hold(Message.Of(
-                "mysql-data-differs", $"its data differs from the primary's (error {status.ApplierError:number} in SHOW REPLICA STATUS)"));
+            hold(Message.Of("mysql-change-skipped", "somebody has made it pass a change that it could not apply, so it may lack rows"));
         }
 
+        if (status is { HasApplier: false, ApplierError: > 0 }) _failedAt = applied;
         var isFiltered = status?.Filter is not null;
         var mayHaveSkipped = _hasRunFiltered || (isFiltered && (status!.HasApplier || status.ApplierError > 0));
         _hasRunFiltered = isFiltered && mayHaveSkipped;

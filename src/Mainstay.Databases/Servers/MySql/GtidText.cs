@@ -23,10 +23,6 @@ internal static class GtidText
     public static string MariaDbPosition(LogPosition position) =>
         Join(position.Ranges.OrderByDescending(range => range.Last).DistinctBy(DomainOf, StringComparer.Ordinal));
 
-    /// <summary>Whether MariaDB's log has only lower numbers in some domain than an earlier position.</summary>
-    public static bool HasBegunAgain(LogPosition logged, LogPosition earlier) => earlier.Ranges.Any(old =>
-        logged.Ranges.Where(range => DomainOf(range) == DomainOf(old)).Max(range => (ulong?)range.Last) < old.Last);
-
     /// <summary>The value for MySQL's <c>gtid_purged</c>.</summary>
     public static string MySqlSet(LogPosition position) =>
         string.Join(',', position.Ranges.Select(range => $"{range.Origin}:{range.First}-{range.Last}"));

@@ -19,6 +19,9 @@ internal sealed class HarmlessStatements(LocalDatabase database, MySqlDialect di
     private (ulong Id, string Uuid)? _identity;
     private bool _hasTakenBack;
 
+    /// <summary>Whether an applier may have stopped because of a harmless statement. Further ones move the position too.</summary>
+    public static bool MayExplain(ReplicaStatus? status) => status?.ApplierError == OutOfOrder;
+
     /// <summary>Whether an applier has stopped only because of an id that is gone now.</summary>
     public bool Explains(ReplicaStatus status) => _hasTakenBack && status.ApplierError == OutOfOrder;
 

@@ -19,6 +19,8 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
 
     protected override string ReadOnlyVariable => "read_only";
 
+    protected override bool IsRetrying => _recovery is { IsCompleted: false };
+
     public override IDisposable OfferCopy() => new BackupSender(Database, Dialect);
 
     public override void Fetch(string source, DataFolders folders, CancellationToken cancellation)

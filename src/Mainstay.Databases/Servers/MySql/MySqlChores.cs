@@ -21,7 +21,7 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
     private readonly Chore _statementChore = new(database, "examine the server's own transactions");
     private readonly Chore _positionChore = new(database, "drop the position from before a reset of the log");
     private ProcessIdentity? _private;
-    private int? _tendedResets;
+    private int _tendedResets;
     private long _lastAccounts;
     private long _lastPromotion;
 
@@ -51,7 +51,7 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
 
         // Somebody may have made a standby writable.
         if (!File.Exists(_promoted) || Stopwatch.GetElapsedTime(_lastPromotion) < s_restAfterPromotion) return;
-        if (dialect.IsMariaDb && logResets != _tendedResets) _positionChore.Try(() => DropOldPosition(logResets));
+        if (dialect.IsMariaDb && logResets > _tendedResets) _positionChore.Try(() => DropOldPosition(logResets));
         var isAwaited = peers.Reports.Any(peer =>
             peer.Report?.Phase is KeeperPhase.Waiting or KeeperPhase.Following or KeeperPhase.Copying
             && !connected.Contains(peer.Node, StringComparer.Ordinal));
@@ -87,22 +87,13 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
     /// </summary>
     private void DropOldPosition(int logResets)
     {
-        var row = session.Row("SELECT @@gtid_slave_pos AS old, @@gtid_binlog_state AS logged");
-        var logged = GtidText.ParseMariaDb(row["logged"]);
-        var old = GtidText.ParseMariaDb(row["old"]);
-
-        // An adopted replica may not have logged its old position, but its own numbers have gone on from there.
-        var isStale = logResets > (_tendedResets ?? 0) || GtidText.HasBegunAgain(logged, old);
-        if (isStale)
+        try
         {
-            try
-            {
-                session.Run("SET GLOBAL gtid_strict_mode = 0; SET GLOBAL gtid_slave_pos = ''");
-            }
-            finally
-            {
-                session.Run("SET GLOBAL gtid_strict_mode = 1");
-            }
+            session.Run("SET GLOBAL gtid_strict_mode = 0; SET GLOBAL gtid_slave_pos = ''");
+        }
+        finally
+        {
+            session.Run("SET GLOBAL gtid_strict_mode = 1");
         }
 
         _tendedResets = logResets;

@@ -41,6 +41,9 @@ internal abstract class MySqlFamilyServer : DatabaseServer
     /// <summary>The strongest variable that refuses writes.</summary>
     protected abstract string ReadOnlyVariable { get; }
 
+    /// <summary>Whether <see cref="ApplyBacklog"/> is still at work in the background.</summary>
+    protected virtual bool IsRetrying => false;
+
     /// <summary>The base name of the binary log, which may be relative to the data folder.</summary>
     protected string BinaryLog => Database.Server.BinaryLog ?? "mainstay-bin";
 
@@ -64,6 +67,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         var hasJustFailed = status.ApplierError != 0 && _lastRetry is { } last && Stopwatch.GetElapsedTime(last).TotalSeconds < SlowSeconds;
         if (hasJustFailed) return;
         _lastRetry = Stopwatch.GetTimestamp();
+        _filters.NoteRetry();
         ApplyBacklog(status);
 
         // A dump or a long query may hold a lock that the applier needs.
@@ -93,6 +97,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         ];
         ChangeSource(string.Join(", ", options.Select(option => $"{Dialect.Source}_{option}")));
         FilterWatch.RemoveFilters(Session, Dialect);
+        _filters.NoteRetry();
         Session.Run("START REPLICA", SlowSeconds);
         _hasFollowed = true;
     }
@@ -293,9 +298,11 @@ internal abstract class MySqlFamilyServer : DatabaseServer
     private ServerFacts QueryStandby()
     {
         _log.Forget();
+        var isRetrying = IsRetrying;
         var status = Dialect.StatusOf(Session);
         var applied = Dialect.Applied(Session, isPrimary: false);
         _filters.Observe(status, applied);
+        if (isRetrying || HarmlessStatements.MayExplain(status)) _filters.NoteRetry();
         if (_chores.OfStandby(status, applied))
         {
             status = Dialect.StatusOf(Session);

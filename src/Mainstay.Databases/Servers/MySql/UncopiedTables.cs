@@ -34,6 +34,8 @@ internal sealed class UncopiedTables(LocalDatabase database)
     /// <summary>The data of a primary is the measure for all others.</summary>
     public void Forget()
     {
-        if (File.Exists(Path)) ServerTool.Run(database.User.Prepare("rm", "-f", Path));
+        if (Concern() is not { } concern) return;
+        new DatabaseJournal(database).Write($"This node has become the primary, although {concern.Text}");
+        ServerTool.Run(database.User.Prepare("rm", "-f", Path));
     }
 }
