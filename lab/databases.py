@@ -60,7 +60,8 @@ LAYOUTS = {
     "archive": Layout({"n1": "n1", "n2": "n2"}, [
         postgresql.archive_stays_whole, postgresql.limits_follow, postgresql.unfit_setting, postgresql.missing_library,
         postgresql.misspelt_library, postgresql.short_sessions, postgresql.slot_survives,
-        postgresql.lost_slot_leaves_no_copy, postgresql.new_parameter, postgresql.verified_tls, postgresql.point_in_time,
+        postgresql.lost_slot_leaves_no_copy, postgresql.new_parameter, postgresql.verified_tls,
+        postgresql.point_in_time,
     ], before_creation=postgresql.with_archive),
     "disks": Layout({"n1": "n1", "n2": "n2"}, [
         disks.copies_have_the_layout, disks.old_data_stays_whole, rebuilds.ordinary_rejoin,

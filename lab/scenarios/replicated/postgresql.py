@@ -143,7 +143,7 @@ def new_parameter(cluster: DatabaseCluster) -> None:
 
 
 def verified_tls(cluster: DatabaseCluster) -> None:
-    """Each node has a certificate for its name. The status names a standby with another, and such a primary is refused."""
+    """Each node has a certificate for its name. A wrong one is named on a standby, and refused on a primary."""
     lab = cluster.lab
     request = "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes"
     authority = _shared(cluster, "authority")
