@@ -47,6 +47,8 @@ def _touches(world: World, impact: Impact, act: Act) -> bool:
         return True
     if act.event.minds_failures:
         return impact.interrupts or impact.disturbs_host
+    if impact.stalls_replication and _services(world, act.impact.licences) & _services(world, impact.further_licences):
+        return True
     # The loss of any worker can change where a service runs, or where it may run.
     lost = [Licence()] if impact.interrupts and impact.disturbed & set(world.layout.workers) else []
     return bool(_services(world, act.impact.licences) & _services(world, (*impact.licences, *lost)))

@@ -71,6 +71,7 @@ class Impact:
     further_licences: tuple[Licence, ...] = ()      # They apply only if another event may interrupt a service.
     unmanaged: tuple[str, ...] = ()         # Until the repair, the cluster need not recover or watch these services.
     holds_members: bool = False             # Until the repair, a member may neither fence nor connect a remote node.
+    stalls_replication: bool = False        # Work on a service with a further licence may find its standby behind.
     excuse: Excuse | None = None            # The harm and the licences are not what a user may expect of the event.
 
     @property

@@ -161,7 +161,7 @@ class LargePackets(PoorPath):
     kind = "large-packets"
 
     def impact(self, world: World) -> Impact:
-        return Impact(further_licences=replicated_services(world))
+        return Impact(further_licences=replicated_services(world), stalls_replication=True)
 
     def begin(self, world: World, shell: Shell) -> None:
         # IPv6 demands 1280 bytes of every path.
