@@ -61,7 +61,7 @@ LAYOUTS = {
         postgresql.archive_stays_whole, postgresql.limits_follow, postgresql.unfit_setting, postgresql.missing_library,
         postgresql.misspelt_library, postgresql.short_sessions, postgresql.slot_survives,
         postgresql.lost_slot_leaves_no_copy, postgresql.new_parameter, postgresql.verified_tls,
-        postgresql.point_in_time,
+        postgresql.crash_in_backup, postgresql.point_in_time,
     ], before_creation=postgresql.with_archive),
     "disks": Layout({"n1": "n1", "n2": "n2"}, [
         disks.copies_have_the_layout, disks.old_data_stays_whole, rebuilds.ordinary_rejoin,
@@ -77,7 +77,7 @@ ONLY_POSTGRESQL: list[Case] = [rebuilds.failing_rewind, disks.late_tablespace, r
 NOT_POSTGRESQL: list[Case] = [rebuilds.hidden_write_on_standby, rebuilds.hidden_write_on_former_primary]
 ONLY_SERVER: dict[Case, str] = {
     postgresql.slot_survives: "postgresql-18", postgresql.lost_slot_leaves_no_copy: "postgresql-18",
-    postgresql.point_in_time: "postgresql",
+    postgresql.point_in_time: "postgresql", postgresql.crash_in_backup: "postgresql-13",
     rebuilds.write_at_start: "mariadb", rebuilds.write_on_former_primary: "mysql",
     mysql_family.persisted_settings: "mysql", mysql_family.unfit_persisted_setting: "mysql",
     mysql_family.persisted_identity: "mysql", mysql_family.uncopied_rows: "mysql",

@@ -191,10 +191,10 @@ def skipped_change(cluster: DatabaseCluster) -> None:
     cluster.await_activity(standby, "held")
     workers = "performance_schema.replication_applier_status_by_worker"
     failed = f"SELECT MAX(APPLYING_TRANSACTION) FROM {workers} WHERE LAST_ERROR_NUMBER = 1062"
-    skip = cluster.choose("", "STOP REPLICA; SET GLOBAL sql_slave_skip_counter = 1; START REPLICA",
+    skip = cluster.choose("", "STOP REPLICA; SET GLOBAL sql_slave_skip_counter = 9; START REPLICA",
                           f"{lift} SET gtid_next = '$(sql <<<'{failed}')'; BEGIN; COMMIT")
 
-    # The skip must fall between two tries of the keeper.
+    # The keeper must not see the counter, which it would take for a filter.
     keeper = "-f 'mainstay-database [k]eeper'"
     cluster.lab.run(standby, f'sleep 4; pkill -STOP {keeper}; sql <<<"{skip}"; sleep 1; pkill -CONT {keeper}')
     _await_report(cluster, standby, "mysql-change-skipped")

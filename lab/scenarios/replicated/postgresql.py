@@ -132,6 +132,14 @@ def lost_slot_leaves_no_copy(cluster: DatabaseCluster) -> None:
         cluster.lab.until(host, count)
 
 
+def crash_in_backup(cluster: DatabaseCluster) -> None:
+    primary, _ = cluster.await_whole()
+    cluster.sql(primary, "SELECT pg_start_backup('nightly', true); SELECT pg_switch_wal(); CHECKPOINT")
+    cluster.switch_off(primary)
+    cluster.await_failover(primary)
+    cluster.switch_on(primary)
+
+
 def new_parameter(cluster: DatabaseCluster) -> None:
     """The change reaches the primary, and a server that a switchover has demoted."""
     cluster.await_whole()

@@ -102,7 +102,8 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
     /// <summary>The plain server takes its socket from its files, and no longer from the resource.</summary>
     public override void DropAccounts()
     {
-        var server = database.Process.Main is { } main ? Locate(database.Server, main.Pid) : database.Server;
+        var server = database.Server;
+        if (!Path.Exists(server.Socket) && database.Process.Main is { } main) server = Locate(server, main.Pid);
         using var session = new MySqlAdoption(new LocalDatabase(database.Name, server, database.Password), loginFile).LogIn();
         var names = MySqlAccounts.Read(session, _dialect).OrderBy(row => row.User == DatabaseNames.KeeperAccount).Select(row => row.Name);
         if (string.Join(", ", names) is { Length: > 0 } list) session.Run($"DROP USER IF EXISTS {list}", SlowSeconds);
@@ -180,8 +181,9 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
                 session.Run("SELECT 1");
                 return session;
             }
-            catch (MySqlException error)
+            catch (Exception error) when (error is MySqlException or FormatException)
             {
+                // A server that is starting may have only the socket of its X protocol, which the driver cannot read.
                 refusal ??= error.Message;
             }
         }

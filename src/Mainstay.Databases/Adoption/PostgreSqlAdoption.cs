@@ -71,7 +71,7 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
 
     public override StandbyContent ContentFor(SourceDescription source)
     {
-        if (File.Exists(database.InData("standby.signal")) && SystemId() == source.Identity && database.Process.Main is not null)
+        if (File.Exists(database.InData("standby.signal")) && SystemId() == source.Identity && AcceptsSessions())
         {
             if (Query("SHOW primary_slot_name") is [var slot])
             {
@@ -152,6 +152,10 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
 
         return options;
     }
+
+    /// <summary>A standby that is stuck in its start is no replica, and a rebuild must be able to replace it.</summary>
+    private bool AcceptsSessions() => database.Process.Main is not null
+        && new PostgreSqlFiles(database).Read("postmaster.pid")?.Contains("\nready", StringComparison.Ordinal) == true;
 
     private void DropAccountsHere()
     {

@@ -34,6 +34,20 @@ internal sealed class PostgreSqlFiles(LocalDatabase database)
         return limits;
     }
 
+    /// <summary>
+    /// Before version 15, a crash during an exclusive backup leaves its label, and the server would wait for the end of that backup for
+    /// good. A restored backup has the same label and needs it, but its seal does not fit.
+    /// </summary>
+    public void AbandonExclusiveBackup()
+    {
+        const string Label = "backup_label";
+        if (Read(Label)?.Contains("\nBACKUP METHOD: pg_start_backup\n", StringComparison.Ordinal) != true) return;
+        var seal = new DataSeal(database);
+        if (seal.Read() is not { } note || !seal.Fits(note)) return;
+        ServerTool.Run(database.User.Script("""mv "$1" "$1.old"; sync "$1.old" """, database.InData(Label)));
+        new DatabaseJournal(database).Write("The server has ended during an exclusive backup, which is therefore unusable");
+    }
+
     /// <summary>The values in the administrator's files and options. It is empty if the files have an error.</summary>
     public Dictionary<string, string> Configured(params IEnumerable<string> names)
     {

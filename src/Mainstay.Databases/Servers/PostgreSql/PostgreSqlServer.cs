@@ -186,6 +186,7 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
     protected override List<string> PrepareStart(bool dropsWaitingCommits)
     {
         PrepareFiles("standby.signal", PostgreSqlSettings.WaitForNobody);
+        _files.AbandonExclusiveBackup();
         var configured = _start.ReadConfigured();
         if (configured.TryGetValue("hba_file", out var rules)) TryEnforceRules(rules);
         return _start.AsStandby(configured);
