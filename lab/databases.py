@@ -55,7 +55,8 @@ LAYOUTS = {
         mysql_family.full_server, mysql_family.changed_settings, mysql_family.routine_work,
         mysql_family.unfit_persisted_setting, mysql_family.persisted_identity, mysql_family.uncopied_rows,
         mysql_family.skipped_change, mysql_family.reset_log, mysql_family.limits_for_clients,
-        mysql_family.foreign_source, mysql_family.verified_tls,
+        mysql_family.foreign_source, mysql_family.renamed_relay_log, mysql_family.fleeting_relay_log,
+        mysql_family.tls_comes_and_goes, mysql_family.verified_tls,
     ], before_creation=mysql_family.harden),
     "archive": Layout({"n1": "n1", "n2": "n2"}, [
         postgresql.archive_stays_whole, postgresql.limits_follow, postgresql.unfit_setting, postgresql.missing_library,
@@ -81,6 +82,7 @@ ONLY_SERVER: dict[Case, str] = {
     rebuilds.write_at_start: "mariadb", rebuilds.write_on_former_primary: "mysql",
     mysql_family.persisted_settings: "mysql", mysql_family.unfit_persisted_setting: "mysql",
     mysql_family.persisted_identity: "mysql", mysql_family.uncopied_rows: "mysql",
+    mysql_family.tls_comes_and_goes: "mariadb",
 }
 
 

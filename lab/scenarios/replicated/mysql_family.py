@@ -191,12 +191,10 @@ def skipped_change(cluster: DatabaseCluster) -> None:
     cluster.await_activity(standby, "held")
     workers = "performance_schema.replication_applier_status_by_worker"
     failed = f"SELECT MAX(APPLYING_TRANSACTION) FROM {workers} WHERE LAST_ERROR_NUMBER = 1062"
-    skip = cluster.choose("", "STOP REPLICA; SET GLOBAL sql_slave_skip_counter = 9; START REPLICA",
+    domain, number = (f"SUBSTRING_INDEX(@@gtid_slave_pos, '-', {count})" for count in (2, -1))
+    skip = cluster.choose("", f"STOP REPLICA; SET GLOBAL gtid_slave_pos = CONCAT({domain}, '-', {number} + 1)",
                           f"{lift} SET gtid_next = '$(sql <<<'{failed}')'; BEGIN; COMMIT")
-
-    # The keeper must not see the counter, which it would take for a filter.
-    keeper = "-f 'mainstay-database [k]eeper'"
-    cluster.lab.run(standby, f'sleep 4; pkill -STOP {keeper}; sql <<<"{skip}"; sleep 1; pkill -CONT {keeper}')
+    cluster.lab.run(standby, f'sql <<<"{skip}"')
     _await_report(cluster, standby, "mysql-change-skipped")
     cluster.run(f"mainstay database rebuild race {cluster.names[standby]} --discard --yes")
 
@@ -249,6 +247,56 @@ def foreign_source(cluster: DatabaseCluster) -> None:
     cluster.sql(standby, f"DROP USER {', '.join(account.split())}")
     cluster.await_whole()
     cluster.sql(primary, cluster.choose("", "RESET REPLICA 'legacy' ALL", "DO 1"))
+
+
+def renamed_relay_log(cluster: DatabaseCluster) -> None:
+    """The standby starts with a new name in its files, and with acknowledged commits in the old relay log."""
+    primary, standby, *_ = cluster.await_whole()
+    cluster.lab.until(standby, f"test -e {cluster.server.data}/mainstay-relay-place")
+    _add_settings(cluster, standby, "relay_log=renamed", "relay_log_index=renamed.index")
+    cluster.lab.run(standby, "sync")
+    cluster.hold_replay(standby)
+    cluster.await_writes()
+    cluster.switch_off(primary)
+    cluster.signal_server(standby, "KILL")
+    cluster.await_failover(primary)
+    cluster.lab.run(standby, f"sed -i /renamed/d {_settings_file(cluster)}")
+    cluster.switch_on(primary)
+
+
+def fleeting_relay_log(cluster: DatabaseCluster) -> None:
+    """A relay log does not go into the memory, and a standby without its relay log is no copy."""
+    _, standby, *_ = cluster.await_whole()
+    name = cluster.names[standby]
+    _add_settings(cluster, standby, "relay_log=/dev/shm/fleeting")
+    cluster.lab.run(standby, f"rm -f {cluster.server.data}/mainstay-relay-place; pkill -x {cluster.server.process}")
+    cluster.lab.until(standby, f"grep mainstay-relay-bin {cluster.server.data}/mainstay-relay-place")
+    cluster.run(f"mainstay node standby {name} --wait")
+    cluster.lab.run(standby, f"rm {cluster.server.data}/mainstay-relay-bin.*")
+    cluster.lab.run(standby, f"sed -i /fleeting/d {_settings_file(cluster)}")
+    cluster.run(f"mainstay node unstandby {name}")
+    _await_report(cluster, standby, "mysql-relay-log-lost")
+    cluster.run(f"mainstay database rebuild race {name} --discard --yes")
+
+
+def tls_comes_and_goes(cluster: DatabaseCluster) -> None:
+    """MariaDB loses its certificate, and gets it back together with the demand for TLS."""
+    file = _settings_file(cluster)
+    restart = "mainstay database reload race; mainstay database restart race --yes"
+    cluster.lab.run_on(cluster.await_whole(), f"sed -i 's/^ssl_/#&/' {file}")
+    cluster.run(restart)
+    primary, *_ = hosts = cluster.await_whole()
+    cluster.lab.run_on(hosts, f"sed -i 's/^#ssl_/ssl_/' {file}; echo require_secure_transport=ON >>{file}")
+    cluster.run("mainstay database reload race")
+    _await_value(cluster, primary, "SELECT @@require_secure_transport", "0")
+    cluster.run(restart)
+
+    # The client has no TLS, so it writes again only after the demand has gone.
+    _await_value(cluster, primary, "SELECT @@require_secure_transport", "1")
+    cluster.lab.run_on(hosts, f"sed -i '/^require_secure/d; s/^ssl_/#&/' {file}")
+    cluster.run(restart)
+    cluster.lab.run_on(hosts, f"sed -i 's/^#ssl_/ssl_/' {file}")
+    cluster.run(restart)
 
 
 def limits_for_clients(cluster: DatabaseCluster) -> None:

@@ -20,6 +20,9 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
     private readonly Chore _portChore = new(database, "close its extra port to other hosts");
     private readonly Chore _statementChore = new(database, "examine the server's own transactions");
     private readonly Chore _positionChore = new(database, "drop the position from before a reset of the log");
+    private readonly Chore _relayChore = new(database, "note the place of the relay log");
+    private readonly RelayLogPlace _relayPlace = new(database);
+    private ProcessIdentity? _withRelayNote;
     private ProcessIdentity? _private;
     private int _tendedResets;
     private long _lastAccounts;
@@ -52,6 +55,8 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
         // Somebody may have made a standby writable.
         if (!File.Exists(_promoted) || Stopwatch.GetElapsedTime(_lastPromotion) < s_restAfterPromotion) return;
         if (dialect.IsMariaDb && logResets > _tendedResets) _positionChore.Try(() => DropOldPosition(logResets));
+        _relayChore.Try(_relayPlace.Forget);
+        _withRelayNote = null;
         var isAwaited = peers.Reports.Any(peer =>
             peer.Report?.Phase is KeeperPhase.Waiting or KeeperPhase.Following or KeeperPhase.Copying
             && !connected.Contains(peer.Node, StringComparer.Ordinal));
@@ -71,6 +76,7 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
         {
             _eventChore.Try(() => Events.Follow(primary.Events));
             TendAccounts(isPrimary: false);
+            if (_withRelayNote != database.Process.Main) _relayChore.Try(NoteRelayPlace);
         }
 
         var areDue = false;
@@ -97,6 +103,12 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
         }
 
         _tendedResets = logResets;
+    }
+
+    private void NoteRelayPlace()
+    {
+        _relayPlace.Note(session);
+        _withRelayNote = database.Process.Main;
     }
 
     private void TendAccounts(bool isPrimary)

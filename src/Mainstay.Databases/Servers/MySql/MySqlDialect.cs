@@ -32,6 +32,9 @@ internal sealed class MySqlDialect(LocalDatabase database)
     /// <summary>The clause that gives an account the password.</summary>
     public string Identified => NewHash().Clause(this);
 
+    /// <summary>Whether another server has refused a login without TLS.</summary>
+    public bool WasAskedForTls { get; private set; }
+
     private string Opening => $"SET {Unlogged}, {Unlimited}, {(IsMariaDb ? "max_statement_time" : "max_execution_time")} = 0, "
         + "sql_mode = '', lock_wait_timeout = 2, autocommit = 1";
 
@@ -86,7 +89,10 @@ internal sealed class MySqlDialect(LocalDatabase database)
         var settings = Settings(address, DatabaseNames.ReplicaAccount, database.Password);
         settings.Port = (uint)database.Server.Port;
         var authorities = database.Server.TlsAuthority;
-        if (needsTls || authorities is not null) settings.SslMode = MySqlSslMode.Required;
+
+        // During a restart for TLS, the other server may not have it yet.
+        if (needsTls) settings.SslMode = MySqlSslMode.Preferred;
+        if (authorities is not null) settings.SslMode = MySqlSslMode.Required;
         return new SqlSession(() => authorities is null ? OpenPeer(settings) : _verified.Open(settings, authorities));
     }
 
@@ -140,8 +146,12 @@ internal sealed class MySqlDialect(LocalDatabase database)
         CancellationTimeout = -1,
     };
 
+    /// <summary>MariaDB answers a login without TLS as it does a wrong password.</summary>
+    private bool MayWantTls(MySqlException error, MySqlConnectionStringBuilder settings) =>
+        IsMariaDb && error.ErrorCode == MySqlErrorCode.AccessDenied && settings.SslMode == MySqlSslMode.None;
+
     /// <summary>A node that has no server yet cannot know that its source demands TLS.</summary>
-    private static MySqlConnection OpenPeer(MySqlConnectionStringBuilder settings)
+    private MySqlConnection OpenPeer(MySqlConnectionStringBuilder settings)
     {
         const int InsecureTransport = 3159;
         var connection = new MySqlConnection(settings.ConnectionString);
@@ -150,10 +160,11 @@ internal sealed class MySqlDialect(LocalDatabase database)
             connection.Open();
             return connection;
         }
-        catch (MySqlException error) when (error.Number == InsecureTransport)
+        catch (MySqlException error) when (error.Number == InsecureTransport || MayWantTls(error, settings))
         {
             connection.Dispose();
-            settings.SslMode = MySqlSslMode.Required;
+            settings.SslMode = MySqlSslMode.Preferred;
+            WasAskedForTls = true;
             return new MySqlConnection(settings.ConnectionString);
         }
     }

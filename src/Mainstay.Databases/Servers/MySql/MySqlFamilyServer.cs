@@ -85,7 +85,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         Session.Run($"SET GLOBAL rpl_semi_sync_{Dialect.Replica}_enabled = {(isSemiSync ? 1 : 0)}");
         KeptSettings.Enforce(Session, StandbySettings);
         var user = source.Acknowledges ? DatabaseNames.Standby(Peers.Own) : DatabaseNames.ReplicaAccount;
-        var hasTls = Session.Row("SELECT @@ssl_cert AS certificate")["certificate"].Length > 0 || _needsTls;
+        var hasTls = Session.Row("SELECT @@ssl_cert AS certificate")["certificate"].Length > 0 || _needsTls || Dialect.WasAskedForTls;
         string[] tls = Database.Server.TlsAuthority is { } authority
             ? ["SSL = 1", "SSL_VERIFY_SERVER_CERT = 1", $"SSL_CA = {MySqlDialect.Quote(authority)}"]
             : [$"SSL = {(hasTls ? 1 : 0)}", "SSL_VERIFY_SERVER_CERT = 0"];
@@ -186,6 +186,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
 
     protected override List<string> PrepareStart(bool dropsWaitingCommits)
     {
+        HoldIfRelayLogIsLost();
         var server = Database.Server;
         var lines = ServerOptions.Lines(server);
         List<ServerOption> options = [.. ServerOptions.In(lines, server), .. (server.Options ?? []).Select(ServerOption.Parse)];
@@ -208,7 +209,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         return
         [
             .. UnfilteredOptions.Arguments(Database, options), .. settings.Select(setting => $"--{setting}"),
-            .. ReservePort.Arguments(server, options),
+            .. ReservePort.Arguments(server, options), .. new RelayLogPlace(Database).Arguments(options),
         ];
     }
 
@@ -248,6 +249,21 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         if (Database.Note.Read() is not { Stage: CopyStage.Complete } note) return;
         Database.Note.Write(note with { Stage = CopyStage.Diverged, Cause = cause });
         throw new DatabaseException(cause);
+    }
+
+    private void HoldIfRelayLogIsLost()
+    {
+        var place = new RelayLogPlace(Database);
+        if (!place.IsLost()) return;
+        try
+        {
+            Hold(Message.Of("mysql-relay-log-lost", "its relay log is gone, so it may lack commits that it has acknowledged"));
+        }
+        finally
+        {
+            // The hold lasts until an administrator decides, and must not return after that.
+            if (Database.Note.Read() is not { Stage: CopyStage.Complete }) place.Forget();
+        }
     }
 
     /// <summary>Whether the server replicates as <see cref="Follow"/> would set it up now. If not, the keeper repeats that step.</summary>

@@ -39,12 +39,17 @@ internal sealed partial class OptionChanges(LocalDatabase database, SqlSession s
         Test([.. changes.Select(change => change.Option).OfType<ServerOption>()], variables);
         foreach (var option in changes.Select(change => change.Option).OfType<ServerOption>())
         {
-            if (variables.Resolve(option) is not var (name, value) || !TrySet(name, value)) continue;
+            if (variables.Resolve(option) is not var (name, value) || WouldLockOut(name, value, variables)) continue;
+            if (!TrySet(name, value)) continue;
 
             // The server may round a value, so only this note shows that it has taken it.
             NoteStart(database, [.. Baseline(), "[mysqld]", LineOf(option)]);
         }
     }
+
+    /// <summary>MariaDB gets its first certificate only at a start, but would demand TLS from each client at once.</summary>
+    private static bool WouldLockOut(string name, string value, ServerVariables variables) =>
+        name == "require_secure_transport" && SettingValue.AreEqual(value, "ON") && variables["have_ssl"] is "DISABLED" or "NO";
 
     private static string LineOf(ServerOption option) =>
         option.Value is null ? option.Name : $"{option.Name}=\"{option.Value.Replace(@"\", @"\\", StringComparison.Ordinal)}\"";

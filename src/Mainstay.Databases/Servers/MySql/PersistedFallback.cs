@@ -52,8 +52,9 @@ internal sealed class PersistedFallback(LocalDatabase database)
     public DateTime WriteTime => File.GetLastWriteTimeUtc(database.InData(ServersFile));
 
     /// <summary>The values in a file of any version of MySQL.</summary>
-    public static Dictionary<string, string> ValuesIn(byte[] content) =>
-        Entries(Parse(content)).DistinctBy(entry => entry.Name).ToDictionary(entry => entry.Name, entry => entry.Value);
+    public static Dictionary<string, string> ValuesIn(byte[] content) => Entries(Parse(content))
+        .DistinctBy(entry => entry.Name, StringComparer.Ordinal)
+        .ToDictionary(entry => entry.Name, entry => entry.Value, StringComparer.Ordinal);
 
     /// <summary>A file without the values that would override the keeper's command line; null if it has none.</summary>
     public static byte[]? WithoutConflicts(byte[] content, MySqlDialect dialect)
