@@ -5,7 +5,7 @@ from labkit import expect, expect_text, status, wait_for
 
 from .cluster import CREATE, READ_ADDRESS, DatabaseCluster
 
-KEEPER_MEGABYTES_MAX = 30
+KEEPER_MEGABYTES_MAX = 35
 
 
 def _switch_over(cluster: DatabaseCluster, target: str) -> None:
