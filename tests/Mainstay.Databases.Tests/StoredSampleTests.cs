@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Mainstay.Databases.Core.Hosting;
 using Mainstay.Databases.Local;
+using Mainstay.Databases.Storage;
 using Mainstay.Testing;
 
 namespace Mainstay.Databases.Tests;
@@ -22,6 +23,35 @@ public sealed class StoredSampleTests
         var suspect = Assert.Single(record.Suspects);
         Assert.Equal(("n3", SurplusKind.Unacknowledged, true), (suspect.Node, suspect.Surplus, suspect.WasPrimary));
         Assert.Equal(Position, suspect.Fork?.ToString());
+    }
+
+    [Fact]
+    public void A_record_opens_with_its_inquiry_and_the_position_that_was_served()
+    {
+        var records = JsonNode.Parse(File.ReadAllText(StoredSample.PathOf("0.5.0/node1/cib/records.json")))!;
+        var text = (string?)records["snapshot"]!["entries"]![0]!["value"];
+
+        var record = DatabaseJson.ReadRecord(text);
+
+        Assert.NotNull(record);
+        Assert.Equal(text, DatabaseJson.Write(record));
+        Assert.Equal(["n1"], record.Inquiry?.Reloading);
+        Assert.False(record.FitsPrimary(record.Base));
+    }
+
+    [Fact]
+    public void The_seal_of_the_host_fits_that_of_its_data()
+    {
+        var text = File.ReadAllText(StoredSample.PathOf("0.5.0/node1/databases/shop.seal"));
+        var note = DatabaseJson.TryRead(text, LocalJson.Default.SealNote);
+        var data = Path.GetDirectoryName(StoredSample.PathOf("0.5.0/node1/databases/mainstay.seal"))!;
+        var server = new ServerInstallation(DatabaseEngine.PostgreSQL, "/p", data, "postgres", 5432, "/s");
+        var seal = new DataSeal(new LocalDatabase("shop", server, password: ""));
+
+        Assert.NotNull(note);
+        Assert.Equal((5L, 0), (note.Serial, note.StartsSinceRole));
+        Assert.True(seal.Fits(note));
+        Assert.False(seal.Fits(note with { Serial = 6 }));
     }
 
     [Fact]
