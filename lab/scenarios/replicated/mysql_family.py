@@ -260,6 +260,7 @@ def renamed_relay_log(cluster: DatabaseCluster) -> None:
     cluster.switch_off(primary)
     cluster.signal_server(standby, "KILL")
     cluster.await_failover(primary)
+    cluster.lab.run(standby, f"test ! -e {cluster.server.data}/mainstay-relay-place")
     cluster.lab.run(standby, f"sed -i /renamed/d {_settings_file(cluster)}")
     cluster.switch_on(primary)
 

@@ -38,6 +38,13 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
         Statements.Reset();
     }
 
+    /// <summary>The keeper is about to drop the relay log, so the next start must not take that for a loss.</summary>
+    public void ForgetRelayLog()
+    {
+        _relayPlace.Forget();
+        _withRelayNote = null;
+    }
+
     public void OfAnyServer()
     {
         if (!dialect.IsMariaDb || database.Process.Main == _private) return;
@@ -55,8 +62,6 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
         // Somebody may have made a standby writable.
         if (!File.Exists(_promoted) || Stopwatch.GetElapsedTime(_lastPromotion) < s_restAfterPromotion) return;
         if (dialect.IsMariaDb && logResets > _tendedResets) _positionChore.Try(() => DropOldPosition(logResets));
-        _relayChore.Try(_relayPlace.Forget);
-        _withRelayNote = null;
         var isAwaited = peers.Reports.Any(peer =>
             peer.Report?.Phase is KeeperPhase.Waiting or KeeperPhase.Following or KeeperPhase.Copying
             && !connected.Contains(peer.Node, StringComparer.Ordinal));

@@ -181,6 +181,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
     {
         StopOtherSources();
         if (Dialect.StatusOf(Session) is { HasApplier: true }) Session.Run("STOP REPLICA", SlowSeconds);
+        _chores.ForgetRelayLog();
         Session.Run("RESET REPLICA ALL", SlowSeconds);
     }
 

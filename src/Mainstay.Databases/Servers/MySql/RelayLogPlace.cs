@@ -25,10 +25,10 @@ internal sealed class RelayLogPlace(LocalDatabase database)
         ServerTool.Run(database.User.Script(Script, NotePath), string.Join('\n', settings["name"], name, index));
     }
 
-    /// <summary>The server has no relay log that counts.</summary>
+    /// <summary>Removes the note. A promotion waits for this, so it starts no program. An unlink follows no link.</summary>
     public void Forget()
     {
-        if (File.Exists(NotePath)) ServerTool.Run(database.User.Prepare("rm", "-f", NotePath));
+        if (File.Exists(NotePath)) File.Delete(NotePath);
     }
 
     /// <summary>Whether the relay log of the last run is gone, with any commits that the server had not applied.</summary>
