@@ -68,7 +68,9 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
             .Where(folder => Path.GetFileName(folder) is not ("mysql" or "sys" or "performance_schema" or "lost+found" or ['#' or '.', ..]))
             .Any(folder => !_dialect.IsMariaDb || Directory.EnumerateFiles(folder, "*.frm").Any());
         if (!hasTables) return StandbyContent.Nothing;
-        if (database.Process.Main is null) return StandbyContent.Data;
+
+        // A server that is still starting is no replica, and a rebuild must be able to replace it.
+        if (database.Process.Main is null || !Path.Exists(database.Server.Socket)) return StandbyContent.Data;
         using var session = LogIn();
         var own = _dialect.Applied(session, isPrimary: false);
         var wanted = LogPosition.Parse(source.Identity);
