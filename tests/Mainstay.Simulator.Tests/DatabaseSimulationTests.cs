@@ -35,6 +35,10 @@ public sealed class DatabaseSimulationTests
         Assert.Null(new DatabaseSimulation(3391324537954339UL).Run().Violation);
 
     [Fact]
+    public void A_second_start_does_not_hide_a_write_on_a_former_primary() =>
+        Assert.Null(new DatabaseSimulation(2162515682405674UL).Run().Violation);
+
+    [Fact]
     public void The_quick_seeds_restore_a_primary_behind_a_standby_that_is_no_member() => Assert.Contains(
         Runs(40, DatabaseMutation.TrustsOutsiders), run => run.Violation?.Contains("restored primary", StringComparison.Ordinal) == true);
 

@@ -98,7 +98,7 @@ internal sealed class Follower
                 return Stuck(KeeperPhase.Waiting, _verdict?.Failure, Compare(view, record, RetryPauseMs));
             case CopyRelation.HasSurplus:
                 return hold;
-            case CopyRelation.Contained when view is { StartsSinceRole: > 0, Server.HasCommittedSinceStart: true }:
+            case CopyRelation.Contained when view.StartsSinceRole > 0 && LocalWriteWatch.MayHaveReusedNumber(view):
                 return rebuilder.Request(view, RebuildNeed.Surplus);
             case CopyRelation.LogGone:
             case CopyRelation.Contained when view.Server.Fault == ReplicationFault.LogGone && _tries >= TriesWithoutLog:
