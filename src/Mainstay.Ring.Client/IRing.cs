@@ -122,7 +122,14 @@ public sealed record RingQuorumChange(
     IReadOnlyList<uint> Members,
     uint Votes,
     uint ExpectedVotes,
-    uint Quorum) : RingEvent;
+    uint Quorum) : RingEvent
+{
+    /// <summary>
+    /// Stays the same for as long as <see cref="Ring"/> and <see cref="IsQuorate"/> do, and never returns before the next boot. It
+    /// tells a process that has restarted whether it has missed a change. It is null in a status, and from Corosync or release 0.4.0.
+    /// </summary>
+    public ulong? Period { get; init; }
+}
 
 /// <summary>The connection is gone; nothing follows.</summary>
 /// <param name="Reason">A sentence for the log.</param>

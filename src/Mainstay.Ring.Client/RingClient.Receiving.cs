@@ -103,7 +103,7 @@ public sealed partial class RingClient
                 Publish(RingFrames.ReadGroupChange(ref reader), ref reason);
                 break;
             case FrameKind.QuorumChange:
-                Publish(RingFrames.ReadQuorum(ref reader), ref reason);
+                Publish(RingFrames.ReadQuorumEvent(ref reader), ref reason);
                 break;
             case FrameKind.Welcome:
                 Complete(request, new Reply { Identity = RingFrames.ReadIdentity(ref reader) });

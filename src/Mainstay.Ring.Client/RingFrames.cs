@@ -50,6 +50,19 @@ internal static class RingFrames
         return new RingQuorumChange(ring, isQuorate, members, votes, expected, needed);
     }
 
+    /// <summary>The period follows the members, where the clients of earlier releases stop reading.</summary>
+    public static void WriteQuorumEvent(FrameWriter writer, RingQuorumChange quorum, ulong period)
+    {
+        Write(writer, quorum);
+        writer.UInt64(period);
+    }
+
+    public static RingQuorumChange ReadQuorumEvent(ref FrameReader reader)
+    {
+        var quorum = ReadQuorum(ref reader);
+        return reader.Rest.IsEmpty ? quorum : quorum with { Period = reader.UInt64() };
+    }
+
     public static RingGroupChange ReadGroupChange(ref FrameReader reader)
     {
         var members = new GroupMember[reader.Count(8)];

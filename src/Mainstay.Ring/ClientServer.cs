@@ -54,6 +54,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
     private readonly List<ClientConnection> _clients = [];
     private readonly FrameWriter _frame = new();
     private readonly ChunkPool _chunks = new();
+    private readonly QuorumPeriod _period = new();
     private readonly ClientAdmission _admission;
     private bool _isCutShort;
     private int _lastNumber;
@@ -242,7 +243,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
                 break;
             case RingOutputKind.QuorumChanged when output.Quorum is { } quorum:
                 _frame.Begin(FrameKind.QuorumChange, 0);
-                RingFrames.Write(_frame, RingViews.Of(quorum));
+                RingFrames.WriteQuorumEvent(_frame, RingViews.Of(quorum), _period.Of(quorum));
                 foreach (var client in _clients)
                 {
                     if (client.IsGreeted) client.Send(_frame.Finish());
@@ -419,7 +420,7 @@ internal sealed unsafe partial class ClientServer : IDisposable
         RingFrames.Write(_frame, _daemon.Identity);
         client.Send(_frame.Finish());
         _frame.Begin(FrameKind.QuorumChange, 0);
-        RingFrames.Write(_frame, RingViews.Of(_node.Quorum));
+        RingFrames.WriteQuorumEvent(_frame, RingViews.Of(_node.Quorum), _period.Of(_node.Quorum));
         client.Send(_frame.Finish());
     }
 

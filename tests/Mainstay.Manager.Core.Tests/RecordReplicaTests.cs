@@ -56,6 +56,24 @@ public sealed class RecordReplicaTests
     }
 
     [Fact]
+    public void A_manager_that_resumes_alone_still_waits_for_the_fencing()
+    {
+        var cluster = new Cluster(2);
+        cluster.Write(1, "old");
+        Assert.False(cluster[1].Replica!.IsLeftAlone);
+        cluster.KeepOnly(1);
+        Assert.True(cluster[1].Replica!.IsLeftAlone);
+        cluster.Boot(1);
+        Assert.False(cluster[1].Replica!.IsLeftAlone);
+
+        cluster[1].Replica!.ResumeAlone();
+
+        Assert.Null(cluster.Read(1));
+        cluster[1].Replica!.NoteFenced(2);
+        Assert.Equal(RecordOutcome.Stored, cluster.Write(1, "new"));
+    }
+
+    [Fact]
     public void A_node_that_was_away_never_trusts_its_copy()
     {
         var cluster = new Cluster(2);

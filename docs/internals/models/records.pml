@@ -14,6 +14,7 @@
  * mutant | trust-after-restart   | -DNODES=2 -DTRUST_AFTER_RESTART
  * mutant | trust-without-quorum  | -DNODES=2 -DTRUST_WITHOUT_QUORUM
  * mutant | stays-retired         | -DNODES=2 -DSTAYS_RETIRED
+ * mutant | resume-after-away     | -DNODES=2 -DFAULTS=3 -DRESUME_AFTER_AWAY
  */
 
 #ifndef CHANGES
@@ -213,6 +214,16 @@ inline Restart(n) {
 #endif
 }
 
+/* The ring daemon keeps its ring and its quorum, so the node does not count as away. */
+inline ResumeAlone(n) {
+    CopyFile(memory[n], disk[n]);
+    EndRound(rounds[n]);
+    writing = writing & ~BIT(n);
+    failing = failing & ~BIT(n);
+    trusting = trusting | BIT(n);
+    retired[n] = 0
+}
+
 inline Merge(from) {
     printf("nodes %d and %d meet\n", R.nodes, rounds[from].nodes);
     R.nodes = R.nodes | rounds[from].nodes;
@@ -229,6 +240,11 @@ inline Merge(from) {
 #define MAY_BE_HIT     (faults > 0 || _pid == NODES - 1)    /* The nodes are alike until the first fault. */
 #define RIVAL          (1 - _pid)
 #define OWN            rounds[slot[_pid]]
+#ifdef RESUME_AFTER_AWAY
+#define MAY_RESUME     true
+#else
+#define MAY_RESUME     (trusting & BIT(_pid))
+#endif
 
 active [NODES] proctype Node() provided (hasBegun) {
 end:
@@ -283,6 +299,12 @@ end:
         fi;
         retired[_pid] = BIT(RIVAL);
         EndRound(R)
+    }
+    :: d_step {
+        faults < FAULTS && R.members == BIT(_pid) && (quorate & BIT(_pid)) && MAY_RESUME ->
+        printf("the manager of node %d restarts, while the node is alone in its ring\n", _pid);
+        faults++;
+        ResumeAlone(_pid)
     }
 #endif
 

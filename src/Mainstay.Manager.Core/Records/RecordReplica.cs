@@ -40,6 +40,11 @@ public sealed class RecordReplica(uint nodeId, string incarnation, RecordFile st
     /// <summary>Whether the fencing of an absent node could let this one go on.</summary>
     public bool AwaitsFencing => Current is null && _retired is not null && _file.Snapshot.Term > 0;
 
+    /// <summary>Whether this node is alone in the group, and no absent node can have gone on without it.</summary>
+    public bool IsLeftAlone => _retired is not null && IsOnlyMember;
+
+    private bool IsOnlyMember => _members is [var only] && only == nodeId;
+
     /// <summary>The list of the cluster's nodes has changed.</summary>
     public void ChangeNodes(IReadOnlyList<uint> listed)
     {
@@ -66,6 +71,17 @@ public sealed class RecordReplica(uint nodeId, string incarnation, RecordFile st
         _isQuorate = isQuorate;
         if (!isQuorate) _retired = null;
         else if (Current?.Holders.Contains(nodeId) == true && _canStore) _retired ??= [];
+    }
+
+    /// <summary>
+    /// An earlier manager <see cref="IsLeftAlone"/>, and the node has been alone in the ring, with quorum, ever since. No other node has
+    /// seen that manager end, so this one has missed nothing.
+    /// </summary>
+    public void ResumeAlone()
+    {
+        if (_retired is not null || !IsOnlyMember || !_canStore || !_isQuorate) return;
+        _retired = [];
+        StartRound();
     }
 
     /// <summary>An absent node was fenced after it had left.</summary>

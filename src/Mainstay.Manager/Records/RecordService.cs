@@ -21,10 +21,12 @@ internal sealed class RecordService : IRingListener
     private readonly ILogger _logger;
     private readonly RecordDisk _disk;
     private readonly RecordReplica _replica;
+    private readonly SolitudeNote _solitude;
     private readonly RingSession _session;
     private readonly Channel<Action> _work = Channel.CreateUnbounded<Action>(new UnboundedChannelOptions { SingleReader = true });
     private readonly Dictionary<long, TaskCompletionSource<RecordOutcome>> _requests = [];
     private volatile Shown _shown;
+    private RingQuorumChange? _ring;
     private long _lastRequest;
     private bool _isPolling;
 
@@ -37,6 +39,7 @@ internal sealed class RecordService : IRingListener
         _replica = new RecordReplica(daemon.Identity.NodeId, daemon.Identity.Incarnation, file ?? RecordFile.Empty);
         if (file is null) _replica.NoteDiskFailure();
         _shown = new Shown(_replica.LastKnown, IsCurrent: false);
+        _solitude = new SolitudeNote(daemon.Arguments.RunDirectory);
         _session = new RingSession(connect, daemon.Arguments.RunDirectory, Group, this, logger);
         FollowNodeList();
     }
@@ -83,7 +86,11 @@ internal sealed class RecordService : IRingListener
 
     public void Disconnected(string reason, Action acknowledge)
     {
-        Post(() => _replica.ChangeMembers([], ended: []));
+        Post(() =>
+        {
+            _ring = null;
+            _replica.ChangeMembers([], ended: []);
+        });
         Post(acknowledge);
     }
 
@@ -97,6 +104,7 @@ internal sealed class RecordService : IRingListener
         await foreach (var work in _work.Reader.ReadAllAsync(stopping).ConfigureAwait(false))
         {
             work();
+            _solitude.Exchange(_replica, _ring);
             Show();
             while (_replica.Outbox.TryDequeue(out var output)) CarryOut(output);
             if (_isPolling || !_replica.AwaitsFencing) continue;
@@ -128,6 +136,7 @@ internal sealed class RecordService : IRingListener
                 _replica.ChangeMembers([.. change.Members.Select(member => member.NodeId)], ended.Select(left => left.Member.NodeId));
                 break;
             case RingQuorumChange quorum:
+                _ring = quorum;
                 _replica.ChangeQuorum(quorum.IsQuorate);
                 break;
             case RingMessage message when Decode(message) is { } decoded:
