@@ -109,7 +109,7 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
         ChangeRules(AddRules);
 
         // A restored backup can bring the note of an earlier cluster.
-        new PostgreSqlFiles(database).Delete(ArchiveHandover.Note);
+        new DataNote(database, ArchiveHandover.Note).Delete();
     }
 
     public override void AdmitAccounts()

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Mainstay.Databases.Adoption;
 
 namespace Mainstay.Databases.Servers.MySql;
 
@@ -36,13 +35,6 @@ internal sealed class PersistedFallback(LocalDatabase database)
         mv {ServersFile}.new {SetAside}
         if [ -s {Proven} ]; then cp -p {Proven} {ServersFile}; else rm {ServersFile}; fi
         echo done
-        """;
-
-    private const string WriteScript = """
-        umask 077
-        base64 -d >"$1.new"
-        sync "$1.new"
-        mv "$1.new" "$1"
         """;
 
     private bool _isAttempting;
@@ -137,10 +129,9 @@ internal sealed class PersistedFallback(LocalDatabase database)
 
     private bool Has(string file) => File.Exists(database.InData(file));
 
-    private byte[] Read(string file) => new SettingsFiles(database).Read(database.InData(file))?.Content ?? [];
+    private byte[] Read(string file) => new DataNote(database, file).Read();
 
-    private void Write(string file, byte[] content) =>
-        ServerTool.Run(database.User.Script(WriteScript, database.InData(file)), Convert.ToBase64String(content));
+    private void Write(string file, byte[] content) => new DataNote(database, file).Write(content);
 
     private string Run(string script) => ServerTool.Run(database.User.Script(script, database.Server.DataFolder));
 

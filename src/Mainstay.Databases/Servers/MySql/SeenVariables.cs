@@ -1,6 +1,3 @@
-using System.Text;
-using Mainstay.Databases.Adoption;
-
 namespace Mainstay.Databases.Servers.MySql;
 
 /// <summary>
@@ -9,14 +6,12 @@ namespace Mainstay.Databases.Servers.MySql;
 /// </summary>
 internal sealed class SeenVariables(LocalDatabase database)
 {
-    private const string FileName = "mainstay-persisted.seen";
+    private readonly DataNote _note = new(database, "mainstay-persisted.seen");
 
     /// <summary>The primary, and then the names.</summary>
     private string[]? _lines;
 
-    private string[] Lines => _lines ??= new SettingsFiles(database).Read(database.InData(FileName)) is { } file
-        ? Encoding.UTF8.GetString(file.Content).Split('\n')
-        : [];
+    private string[] Lines => _lines ??= _note.ReadLines();
 
     public IReadOnlyList<string> On(string primary) => Lines is [var node, .. var names] && node == primary ? names : [];
 
@@ -25,14 +20,14 @@ internal sealed class SeenVariables(LocalDatabase database)
         string[] lines = [primary, .. names.Order(StringComparer.Ordinal)];
         var isKnown = lines.SequenceEqual(Lines, StringComparer.Ordinal) || (lines is [_] && Lines is []);
         if (isKnown || FolderFacts.IsFull(database.Server.DataFolder)) return;
-        ServerTool.Run(database.User.Script("""cat >"$1" """, database.InData(FileName)), string.Join('\n', lines));
+        _note.WriteLines(lines);
         _lines = lines;
     }
 
     /// <summary>The server is a primary now.</summary>
     public void Forget()
     {
-        if (File.Exists(database.InData(FileName))) ServerTool.Run(database.User.Prepare("rm", "-f", database.InData(FileName)));
+        _note.Delete();
         _lines = null;
     }
 }

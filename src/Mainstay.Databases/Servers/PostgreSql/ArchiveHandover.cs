@@ -17,7 +17,7 @@ internal sealed partial class ArchiveHandover(LocalDatabase database)
     private static readonly TimeSpan s_retryPause = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan s_holeMemory = TimeSpan.FromHours(24);
 
-    private readonly PostgreSqlFiles _files = new(database);
+    private readonly DataNote _note = new(database, Note);
     private readonly ArchiveQueue _queue = new(database);
 
     /// <summary>The inherited files that need nothing more, and the failures of the others. Only the running job changes them.</summary>
@@ -96,7 +96,7 @@ internal sealed partial class ArchiveHandover(LocalDatabase database)
         _settled.Clear();
         _failures.Clear();
         _archivedAtLastTry = "";
-        if (ReadNote() != firstUnarchived) _files.Write(Note, $"{firstUnarchived}");
+        if (ReadNote() != firstUnarchived) _note.WriteLines($"{firstUnarchived}");
         var left = archivesAlways ? [] : _queue.Waiting();
         if (left.Count == 0) _stuck = null;
         if (left.Count == 0 || (_stuck is { } stuck && Stopwatch.GetElapsedTime(stuck.Time) < s_retryPause)) return;
@@ -124,10 +124,10 @@ internal sealed partial class ArchiveHandover(LocalDatabase database)
     /// <summary>A note from before the archive was switched off would later look like a hole.</summary>
     public void Forget()
     {
-        if (File.Exists(database.InData(Note))) _files.Delete(Note);
+        _note.Delete();
     }
 
-    private ulong? ReadNote() => ulong.TryParse(_files.Read(Note), out var location) ? location : null;
+    private ulong? ReadNote() => ulong.TryParse(_note.Read(), out var location) ? location : null;
 
     private void Inherit(ulong from, PostgreSqlSource own, SqlRow archiver, bool fails)
     {
@@ -140,7 +140,7 @@ internal sealed partial class ArchiveHandover(LocalDatabase database)
         if (owed.Count == 0 || isAtRisk || archiver["library"].Length > 0 || TolerantTool.IsMatch(archiver["command"]))
         {
             _queue.Add(owed);
-            _files.Delete(Note);
+            _note.Delete();
             return;
         }
 

@@ -79,13 +79,7 @@ internal sealed class PostgreSqlFiles(LocalDatabase database)
         }
     }
 
-    /// <summary>Replaces a small file of Mainstay in the data folder, which copies and rewinds carry along.</summary>
-    public void Write(string name, string text) => ServerTool.Run(
-        database.User.Script("""umask 077; cat >"$1.new"; sync "$1.new"; mv "$1.new" "$1" """, database.InData(name)), text);
-
     public string? Read(string name) => File.Exists(database.InData(name)) ? database.User.ReadFile(database.InData(name)) : null;
-
-    public void Delete(string name) => ServerTool.Run(database.User.Prepare("rm", "-f", database.InData(name)));
 
     private string[] Command(string dataFolder) =>
     [

@@ -139,7 +139,7 @@ internal sealed partial class PostgreSqlStart(LocalDatabase database)
         var altered = SettingName.Matches(_files.Read(PostgreSqlFiles.Altered) ?? "").Select(match => match.Groups["name"].Value)
             .Except([.. PostgreSqlFiles.LimitNames, Sockets], StringComparer.OrdinalIgnoreCase)
             .ToHashSet(StringComparer.OrdinalIgnoreCase);
-        var proven = (_files.Read(Proven) ?? "").Split('\n').Where(line => altered.Contains(line.Split('=')[0])).ToList();
+        var proven = new DataNote(database, Proven).ReadLines().Where(line => altered.Contains(line.Split('=')[0])).ToList();
         return proven.Count == 0 ? [] : [.. proven, $"{RevertedMark}={string.Join(',', proven.Select(line => line.Split('=')[0]))}"];
     }
 

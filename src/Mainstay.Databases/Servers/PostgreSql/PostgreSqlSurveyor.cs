@@ -191,6 +191,6 @@ internal sealed class PostgreSqlSurveyor : ServerSurveyor
         _notedStart = started;
         var rows = _session.Rows(
             "SELECT name || '=' || setting AS line FROM pg_settings WHERE context = 'postmaster' OR name ~ '^ssl($|_.*_file$)'");
-        new PostgreSqlFiles(Database).Write(PostgreSqlStart.Proven, string.Join('\n', rows.Select(row => row["line"])));
+        new DataNote(Database, PostgreSqlStart.Proven).WriteLines(rows.Select(row => row["line"]));
     }
 }
