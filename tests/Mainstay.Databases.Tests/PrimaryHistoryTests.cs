@@ -46,8 +46,10 @@ public sealed class PrimaryHistoryTests
         _host.Observe(Serving(own: 50, stored: 50));
         var generation = _host.Record.Generation;
 
-        Pass(Serving(own: 200, stored: 50) with { LogResets = 1 });
+        var step = _host.Observe(Serving(own: 200, stored: 50) with { IsLogReset = true }, rounds: 1).Single();
+        Pass(Serving(own: 200, stored: 50));
 
+        Assert.True(step is KeeperStep.WriteRecord { RecordsLogReset: true });
         Assert.Equal((generation + 1, 0, 1), (_host.Record.Generation, _host.Record.Members.Count, _host.Record.Suspects.Count));
     }
 
@@ -58,20 +60,50 @@ public sealed class PrimaryHistoryTests
     [InlineData(1, 'b', 1)]
     public void The_files_tell_a_reset_from_a_purge(int number, char content, int resets)
     {
-        var folder = Directory.CreateTempSubdirectory();
-        var watch = new BinaryLogWatch(folder.FullName);
+        using var log = new LogFiles();
+        var watch = log.NewWatch();
 
-        var counts = (Look(7, 'a'), Look(number, content));
+        var counts = (log.Show(watch, 7, 'a'), log.Show(watch, number, content));
 
-        folder.Delete(recursive: true);
         Assert.Equal((0, resets), counts);
+    }
 
-        int Look(int newest, char letter)
-        {
-            File.WriteAllText($"{folder.FullName}/bin.00000{newest}", new string(letter, 200));
-            File.WriteAllText($"{folder.FullName}/bin.index", $"./bin.00000{newest}\n");
-            return watch.Count("bin.index");
-        }
+    [Fact]
+    public void Each_new_keeper_sees_a_reset_until_one_has_recorded_it()
+    {
+        using var log = new LogFiles();
+        log.Show(log.NewWatch(), 1, 'a');
+        Assert.Equal(1, log.Show(log.NewWatch(), 1, 'b'));
+
+        var watch = log.NewWatch();
+        log.Show(watch, 2, 'c');
+        Assert.True(watch.HasUnrecordedReset);
+        watch.NoteRecorded();
+
+        Assert.False(watch.HasUnrecordedReset);
+        Assert.Equal(0, log.Show(log.NewWatch(), 2, 'c'));
+    }
+
+    [Fact]
+    public void A_new_master_key_is_no_reset()
+    {
+        using var log = new LogFiles();
+        var watch = log.NewWatch();
+        log.Show(watch, 1, 'a', first: 0xFD);
+        log.Write(1, 'b', first: 0xFD);
+
+        Assert.Equal(0, log.Show(watch, 2, 'c', first: 0xFD));
+    }
+
+    [Fact]
+    public void A_standby_may_begin_a_new_log()
+    {
+        using var log = new LogFiles();
+        log.Show(log.NewWatch(), 7, 'a');
+
+        log.NewWatch().Forget();
+
+        Assert.Equal(0, log.Show(log.NewWatch(), 1, 'b'));
     }
 
     [Fact]
@@ -119,7 +151,7 @@ public sealed class PrimaryHistoryTests
 
     private static ServerFacts Serving(int own, int stored) => new(ServerState.Writable)
     {
-        LogResets = 0,
+        IsLogReset = false,
         IsSettled = true,
         Rule = new CommitRule(Waits: true, ["n2"]),
         Applied = Position(own),
@@ -131,5 +163,24 @@ public sealed class PrimaryHistoryTests
         _host.Observe(server);
         _host.Now += 1000;
         _host.Observe(server);
+    }
+
+    private sealed class LogFiles : IDisposable
+    {
+        private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory();
+
+        public BinaryLogWatch NewWatch() => new(_folder.FullName, $"{_folder.FullName}/note");
+
+        public void Write(int number, char letter, byte first) =>
+            File.WriteAllBytes($"{_folder.FullName}/bin.00000{number}", [first, .. Enumerable.Repeat((byte)letter, 200)]);
+
+        public int Show(BinaryLogWatch watch, int newest, char letter, byte first = 0xFE)
+        {
+            Write(newest, letter, first);
+            File.WriteAllText($"{_folder.FullName}/bin.index", $"./bin.00000{newest}\n");
+            return watch.Count("bin.index");
+        }
+
+        public void Dispose() => _folder.Delete(recursive: true);
     }
 }

@@ -18,7 +18,11 @@ public sealed record KeeperDecision(KeeperReport Report, KeeperStep? Step = null
 public abstract record KeeperStep
 {
     /// <summary>Replaces the record, if it is still the one that the decision has seen.</summary>
-    public sealed record WriteRecord(DatabaseRecord Record) : KeeperStep;
+    public sealed record WriteRecord(DatabaseRecord Record) : KeeperStep
+    {
+        /// <summary>Whether its success ends <see cref="ServerFacts.IsLogReset"/>.</summary>
+        public bool RecordsLogReset { get; init; }
+    }
 
     /// <summary>Notes the state of the data on disk.</summary>
     public sealed record NoteCopy(CopyState State) : KeeperStep;

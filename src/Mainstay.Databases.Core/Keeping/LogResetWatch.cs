@@ -10,7 +10,6 @@ internal sealed class LogResetWatch
 
     private readonly ConditionTimer _loss = new();
     private LogPosition _last = LogPosition.Empty;
-    private int? _resets;
 
     /// <summary>A position that a standby has stored. Unlike the last one, it has no change that could still be rolled back.</summary>
     private LogPosition _stored = LogPosition.Empty;
@@ -27,11 +26,10 @@ internal sealed class LogResetWatch
         var server = view.Server;
         if (server.Links.Any(link => link.Stored.Contains(_last)) && _last.Contains(_stored)) _stored = _last;
         _last = server.Applied;
-        _resets ??= server.LogResets;
 
-        // The position also shows a reset from before this keeper's time.
-        var hasLost = server.LogResets is not null && !(_last.Contains(_stored) && record.FitsPrimary(_last));
-        if (_loss.HasLasted(hasLost, view.Now, ConfirmationMs) || server.LogResets > _resets) _generation ??= record.Generation;
+        // The position also shows a reset from before the first look at the files.
+        var hasLost = server.IsLogReset is not null && !(_last.Contains(_stored) && record.FitsPrimary(_last));
+        if (_loss.HasLasted(hasLost, view.Now, ConfirmationMs) || server.IsLogReset == true) _generation ??= record.Generation;
         if (_generation is null) return null;
         return record with
         {

@@ -33,7 +33,11 @@ internal sealed class PrimaryRole
         };
         if (server.HasForeignAcknowledger) report = report with { Problem = KeeperProblems.ForeignReplica };
         if (view.Record is not { } record) return new KeeperDecision(report);
-        if (_resets.Observe(view, record) is { } afterReset) return Write(report, afterReset);
+        if (_resets.Observe(view, record) is { } afterReset)
+        {
+            return new KeeperDecision(report, new KeeperStep.WriteRecord(afterReset) { RecordsLogReset = true });
+        }
+
         if (record.Candidate is not null) return Write(report, record with { Generation = record.Generation + 1, Candidate = null });
 
         // An earlier change with an unknown outcome could still arrive, and contradict the next rule. A new version rules that out.

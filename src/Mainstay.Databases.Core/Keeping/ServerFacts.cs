@@ -62,8 +62,8 @@ public sealed record ServerFacts(ServerState State)
     /// <summary>Whether a start of this engine can drop commits, so that a local write then takes the number of one of them.</summary>
     public bool CanReuseNumbers { get; init; }
 
-    /// <summary>How often this keeper has seen the primary's log reset, as by RESET MASTER. It is null if nobody can do that.</summary>
-    public int? LogResets { get; init; }
+    /// <summary>Whether the primary's log was reset, as by RESET MASTER, and no step has recorded that. Null if nobody can do it.</summary>
+    public bool? IsLogReset { get; init; }
 
     /// <summary>Why replication has stopped.</summary>
     public ReplicationFault Fault { get; init; }

@@ -249,7 +249,7 @@ internal sealed class KeeperLoop : IDisposable
     {
         switch (step)
         {
-            case KeeperStep.WriteRecord write: Write(write.Record); break;
+            case KeeperStep.WriteRecord write: Write(write); break;
             case KeeperStep.NoteCopy note:
                 _database.Note.Write(_database.Server, note.State == CopyState.Diverged ? CopyStage.Diverged : CopyStage.Complete);
                 _note = _database.Note.Read();
@@ -276,10 +276,11 @@ internal sealed class KeeperLoop : IDisposable
         surveyor.Reload();
     }
 
-    private void Write(DatabaseRecord record)
+    private void Write(KeeperStep.WriteRecord step)
     {
-        _cluster.Write(record);
-        _journal.Write($"Recorded {DatabaseJson.Write(record)}");
+        _cluster.Write(step.Record);
+        _journal.Write($"Recorded {DatabaseJson.Write(step.Record)}");
+        if (step.RecordsLogReset) _server.NoteRecordedLogReset();
     }
 
     private void Compare(KeeperStep.Compare step)

@@ -21,6 +21,9 @@ internal sealed class KeeperFiles(string database)
     /// <summary>Has the reason for which the keeper has killed its server and ended.</summary>
     public string Failed => Path.Join(Folder, "failed");
 
+    /// <summary>Describes the newest file of a primary's binary log, so that the next keeper notices a reset.</summary>
+    public string NewestLog => Path.Join(Folder, "newest-log");
+
     public string Lock => Path.Join(Folder, "lock");
 
     /// <summary>The agent sends a line with its <see cref="DatabasePolicy"/>, and gets a <see cref="KeeperAnswer"/>.</summary>

@@ -73,6 +73,11 @@ internal abstract class DatabaseServer(LocalDatabase database, PeerDirectory pee
         // Only PostgreSQL has to stop for a demotion.
     }
 
+    public virtual void NoteRecordedLogReset()
+    {
+        // Nobody can reset the log of a running PostgreSQL.
+    }
+
     public abstract void Demote(bool awaitsStandbys);
 
     /// <summary>Runs on another thread, beside all other methods.</summary>

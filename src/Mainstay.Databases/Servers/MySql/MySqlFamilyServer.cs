@@ -27,7 +27,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         _sessions = new PeerSessions(peers, address => Dialect.ConnectTo(address, _needsTls));
         _poller = new ReplicaPoller(Dialect, peers, _sessions);
         _logLimit = new BinaryLogLimit(database, Dialect);
-        _log = new BinaryLogWatch(database.Server.DataFolder);
+        _log = new BinaryLogWatch(database.Server.DataFolder, new KeeperFiles(database.Name).NewestLog);
         _filters = new FilterWatch(Hold);
         _chores = new MySqlChores(database, Dialect, Session, peers);
     }
@@ -53,6 +53,8 @@ internal abstract class MySqlFamilyServer : DatabaseServer
     /// <summary>The first words of a command line, which select the administrator's settings.</summary>
     public static string[] UsualArguments(ServerInstallation server) =>
         [.. server.Configuration is { } file ? [$"--defaults-file={file}"] : Array.Empty<string>(), .. server.Options ?? []];
+
+    public override void NoteRecordedLogReset() => _log.NoteRecorded();
 
     public override void Detach(bool hurries)
     {
@@ -229,7 +231,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         _filters.Reset();
         var resets = _log.Count(row["logs"]);
         _chores.OfPrimary(row.IsOn("events"), _rule.Connected, resets);
-        return QueryPrimary() with { LogResets = resets };
+        return QueryPrimary() with { IsLogReset = _log.HasUnrecordedReset };
     }
 
     protected override ServerState StateAfter(Exception error) =>
