@@ -36,6 +36,12 @@ internal sealed class AgentQuestions(KeeperFiles files, Action asked, Func<Messa
         return policy;
     }
 
+    /// <summary>Lets the next answer also serve the questions that have come since, unless one brings another policy.</summary>
+    public void TakeLate(DatabasePolicy policy)
+    {
+        while (_arrived.TryPeek(out var question) && question.Policy == policy && _arrived.TryDequeue(out _)) _taken.Add(question.Socket);
+    }
+
     public void Answer(KeeperAnswer answer)
     {
         foreach (var socket in _taken)

@@ -39,6 +39,7 @@ internal sealed class KeeperLoop : IDisposable
     private CopyNote? _note;
     private string? _logged;
     private bool _wasOwnServerUp;
+    private bool _hasAnsweredAsPrimary;
     private long _observed;
     private long _lastCalm = Environment.TickCount64;
 
@@ -128,10 +129,19 @@ internal sealed class KeeperLoop : IDisposable
             Log(report);
             var isPublished = _cluster.Publish(report, _keeper.ReadersScore);
             var hasActed = decision.Step is { } step && Try(step);
-            _questions.Answer(new KeeperAnswer(report, isPublished, _keeper.MayAcceptWrites) { Origin = _origin });
+            Answer(new KeeperAnswer(report, isPublished, _keeper.MayAcceptWrites) { Origin = _origin });
             if (!decision.IsUrgent && decision.Step is null) _listeners.Keep(Now);
             _wake.Wait(PauseAfter(decision, hasActed));
         }
+    }
+
+    private void Answer(KeeperAnswer answer)
+    {
+        // The address waits for the end of the promotion, so the agent need not ask again for that.
+        var isPrimary = answer is { Report.Phase: KeeperPhase.Primary, IsPublished: true };
+        if (isPrimary && !_hasAnsweredAsPrimary) _questions.TakeLate(_policy);
+        _hasAnsweredAsPrimary = isPrimary;
+        _questions.Answer(answer);
     }
 
     /// <summary>The pauses grow while a hurry lasts, so that a long recovery or a step that does not help costs little.</summary>

@@ -11,6 +11,10 @@ internal sealed class SurveyLoop(ServerSurveyor surveyor, Action ended) : IDispo
     /// <summary>The promise must be withdrawn within 30 s, so an older survey counts for nothing.</summary>
     private const long AgeMaxMs = 28_000;
 
+    /// <summary>Clients wait during an election and just after it, so a survey must not take the processor or the server then.</summary>
+    private const long RestAfterElectionMs = 1000;
+
+    private (long Generation, long RestsUntil)? _election;
     private Task<ServerSurvey>? _running;
     private (SurveyOrder Order, ServerState State, long Time)? _begun;
     private (ServerSurvey Survey, long Time)? _last;
@@ -46,7 +50,8 @@ internal sealed class SurveyLoop(ServerSurveyor surveyor, Action ended) : IDispo
         };
         var inquiry = NewInquiry(view.Record);
         var answers = state is ServerState.ReadOnly or ServerState.Writable && report.Phase != KeeperPhase.Promoting;
-        if (answers && _running is null && (inquiry is not null || IsDue(view.Now, order, state)))
+        var isDue = !IsResting(view) && IsDue(view.Now, order, state);
+        if (answers && _running is null && (inquiry is not null || isDue))
         {
             _begun = (order, state, view.Now);
             _seenRound = inquiry?.Round ?? _seenRound;
@@ -80,6 +85,16 @@ internal sealed class SurveyLoop(ServerSurveyor surveyor, Action ended) : IDispo
         }
 
         return surveyor.Take(order) with { Round = _answer.Round, ReloadFailure = _answer.ReloadFailure };
+    }
+
+    private bool IsResting(KeeperView view)
+    {
+        if (view.Record is { } record && record.Generation != _election?.Generation)
+        {
+            _election = (record.Generation, _election is null ? view.Now : view.Now + RestAfterElectionMs);
+        }
+
+        return view.Now < _election?.RestsUntil;
     }
 
     private bool IsDue(long now, SurveyOrder order, ServerState state)
