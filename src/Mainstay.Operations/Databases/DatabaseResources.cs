@@ -34,7 +34,10 @@ internal sealed class DatabaseResources(OperationContext context, XDocument orig
         var address = AddAddress(AddressId(name), request.Address, Pairs());
         ConstraintEdits.Add(
             this, ColocationEdits.Build(this, new NewColocation(address, CloneId, "INFINITY", Pairs()) { WithRole = "Promoted" }));
-        ConstraintEdits.Add(this, OrderEdits.Build(this, new NewOrderConstraint(CloneId, "promote", address, "start", Pairs())));
+        AddOrder("promote", address, "start");
+
+        // The server ends its sessions while it still has the address. Its clients would otherwise wait for a timeout of their own.
+        AddOrder("demote", address, "stop");
         if (request.ReadAddress is { } reading)
         {
             // Without stickiness, the address leaves the primary as soon as a standby has caught up.
@@ -78,6 +81,12 @@ internal sealed class DatabaseResources(OperationContext context, XDocument orig
             this, AddPrimitive(name, $"{server.Engine}", parameters, meta), new NewClone(CloneId, Pairs(), IsPromotable: true));
         AddRule(Rule(CloneId, "on-members", "#kind", "ne", "cluster") with { Discovery = "never" });
         foreach (var node in excluded) BanFrom(node);
+    }
+
+    private void AddOrder(string cloneAction, string address, string addressAction)
+    {
+        var order = new NewOrderConstraint(CloneId, cloneAction, address, addressAction, Pairs(("symmetrical", "false")));
+        ConstraintEdits.Add(this, OrderEdits.Build(this, order));
     }
 
     private void BanFrom(string node) => LocationEdits.SetPreference(this, new LocationSubject(CloneId, IsPattern: false), node, Never);
