@@ -40,9 +40,11 @@ LAYOUTS = {
     ]),
     "two": Layout({"n1": "n1", "n2": "n2"}, [
         administration.at_rest, administration.switchover, failures.power_cut, failures.harmless_crashes,
-        failures.primary_loses_its_record, administration.new_node,
+        failures.manager_restarts_alone, failures.primary_loses_its_record, administration.new_node,
     ]),
-    "arbiter": Layout({"n1": "n1", "n2": "n2"}, [failures.power_cut, failures.standby_returns_alone], arbiter="n3"),
+    "arbiter": Layout({"n1": "n1", "n2": "n2"}, [
+        failures.power_cut, failures.standby_returns_alone, failures.manager_restarts_alone,
+    ], arbiter="n3"),
     "replica": Layout({"n1": "n1", "n2": "n2", "n3": "n3"}, [
         replicas.replica_has_kept_its_data, administration.switchover, failures.power_cut, restores.restored_primary,
         restores.restored_primary_starts_alone, restores.restored_primary_is_cut_off, restores.restored_former_primary,

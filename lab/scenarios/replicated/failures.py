@@ -102,12 +102,26 @@ def standby_returns_alone(cluster: DatabaseCluster) -> None:
     cluster.switch_on(primary)
 
 
-def primary_loses_its_record(cluster: DatabaseCluster) -> None:
-    """The primary's manager restarts before the only standby is fenced, so it cannot trust its record."""
+def manager_restarts_alone(cluster: DatabaseCluster) -> None:
+    """The primary's manager restarts after it has seen the loss of the only standby, and before the fencing."""
     primary, standby = cluster.await_whole()
     cluster.lab.set_fence_mode(standby, "fail")
     cluster.switch_off(standby)
     cluster.lab.until(primary, "mainstay status | grep -i unclean")
+    cluster.lab.run(primary, KILL_MANAGER)
+    cluster.lab.until(primary, f"mainstay stonith confirm {standby} --yes")
+    cluster.lab.set_fence_mode(standby, "ok")
+    cluster.await_writes()
+    cluster.switch_on(standby)
+
+
+def primary_loses_its_record(cluster: DatabaseCluster) -> None:
+    """The primary's manager has missed the loss of the only standby, so its successor cannot trust the record."""
+    primary, standby = cluster.await_whole()
+    cluster.lab.set_fence_mode(standby, "fail")
+    cluster.lab.run(primary, "systemctl kill --kill-who=main --signal=STOP mainstay-manager")
+    cluster.switch_off(standby)
+    cluster.lab.until(primary, "corosync-quorumtool -s | grep -E '^Nodes: +1'")
     cluster.lab.run(primary, KILL_MANAGER)
     cluster.lab.until(primary, f"mainstay stonith confirm {standby} --yes")
     cluster.lab.set_fence_mode(standby, "ok")

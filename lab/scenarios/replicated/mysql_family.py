@@ -215,7 +215,7 @@ def reset_log(cluster: DatabaseCluster) -> None:
 
 
 def reset_log_unseen(cluster: DatabaseCluster) -> None:
-    """The standby is away, and the new numbers pass its own before the primary's keeper looks again."""
+    """The standby is away, and the new numbers pass its own while the primary has no keeper."""
     primary, standby, *_ = cluster.await_whole()
     name = cluster.names[standby]
     keeper = "-f 'mainstay-database [k]eeper'"
@@ -226,7 +226,7 @@ def reset_log_unseen(cluster: DatabaseCluster) -> None:
     reset = cluster.choose("", "RESET MASTER", "RESET BINARY LOGS AND GTIDS")
     cluster.sql(primary, "CREATE TABLE filler (n int PRIMARY KEY)")
     inserts = "".join(f"INSERT INTO filler VALUES ({number});" for number in range(count))
-    cluster.lab.run(primary, f"pkill -STOP {keeper}; sql race; pkill -CONT {keeper}", stdin=f"{reset}; {inserts}")
+    cluster.lab.run(primary, f"pkill -STOP {keeper}; sql race; pkill -KILL {keeper}", stdin=f"{reset}; {inserts}")
     cluster.run(f"mainstay node unstandby {name}")
     cluster.await_activity(standby, "held")
     cluster.run(f"mainstay database rebuild race {name} --discard --yes")
