@@ -39,7 +39,7 @@ internal sealed class RecordService : IRingListener
         _replica = new RecordReplica(daemon.Identity.NodeId, daemon.Identity.Incarnation, file ?? RecordFile.Empty);
         if (file is null) _replica.NoteDiskFailure();
         _shown = new Shown(_replica.LastKnown, IsCurrent: false);
-        _solitude = new SolitudeNote(daemon.Arguments.RunDirectory);
+        _solitude = new SolitudeNote(daemon.Arguments.RunDirectory, Environment.TickCount64);
         _session = new RingSession(connect, daemon.Arguments.RunDirectory, Group, this, logger);
         FollowNodeList();
     }
@@ -104,7 +104,7 @@ internal sealed class RecordService : IRingListener
         await foreach (var work in _work.Reader.ReadAllAsync(stopping).ConfigureAwait(false))
         {
             work();
-            _solitude.Exchange(_replica, _ring);
+            _solitude.Exchange(_replica, _ring, Environment.TickCount64);
             Show();
             while (_replica.Outbox.TryDequeue(out var output)) CarryOut(output);
             if (_isPolling || !_replica.AwaitsFencing) continue;

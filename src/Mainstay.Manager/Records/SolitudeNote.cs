@@ -10,40 +10,55 @@ namespace Mainstay.Manager.Records;
 /// </summary>
 internal sealed class SolitudeNote
 {
-    private readonly string _path;
-    private ulong? _noted;
+    /// <summary>If the manager stays down for longer, an administrator may have told the other node that this one is off.</summary>
+    public const long AgeMaxMs = 15_000;
 
-    public SolitudeNote(string runDirectory)
+    private const long RenewalPauseMs = 1000;
+
+    private readonly string _path;
+    private readonly ulong? _inherited;
+    private (ulong Period, long Time)? _written;
+
+    /// <param name="runDirectory">The folder of the note.</param>
+    /// <param name="now">The milliseconds since the boot.</param>
+    public SolitudeNote(string runDirectory, long now)
     {
         _path = Path.Combine(runDirectory, "records-alone");
+        if (Read() is var (period, time) && now - time <= AgeMaxMs) _inherited = period;
+    }
+
+    /// <summary>Passes the note on to the replica, and the replica's state to the note.</summary>
+    public void Exchange(RecordReplica replica, RingQuorumChange? ring, long now)
+    {
+        if (ring is not { IsQuorate: true, Members.Count: 1, Period: { } period }) return;
+        if (period == _inherited) replica.ResumeAlone();
+        var isFresh = _written is { } written && written.Period == period && now - written.Time < RenewalPauseMs;
+        if (replica.IsLeftAlone && !isFresh) Write(period, now);
+    }
+
+    private (ulong Period, long Time)? Read()
+    {
         try
         {
-            // The line end proves that the number is whole.
-            if (File.Exists(_path) && File.ReadAllText(_path).Split('\n') is [var line, ""] && ulong.TryParse(line, out var period))
-            {
-                _noted = period;
-            }
+            // The line end proves that the numbers are whole.
+            var words = File.Exists(_path) ? File.ReadAllText(_path).Split(' ', '\n') : [];
+            return words is [var first, var second, ""] && ulong.TryParse(first, out var period) && long.TryParse(second, out var time)
+                ? (period, time)
+                : null;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             // Without the note, the records wait for another node.
+            return null;
         }
     }
 
-    /// <summary>Passes the note on to the replica, or the replica's state to the note.</summary>
-    public void Exchange(RecordReplica replica, RingQuorumChange? ring)
+    private void Write(ulong period, long now)
     {
-        if (ring is not { IsQuorate: true, Members.Count: 1, Period: { } period }) return;
-        if (period == _noted) replica.ResumeAlone();
-        else if (replica.IsLeftAlone) Write(period);
-    }
-
-    private void Write(ulong period)
-    {
-        _noted = period;
+        _written = (period, now);
         try
         {
-            File.WriteAllText(_path, string.Create(CultureInfo.InvariantCulture, $"{period}\n"));
+            File.WriteAllText(_path, string.Create(CultureInfo.InvariantCulture, $"{period} {now}\n"));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
