@@ -34,10 +34,11 @@ internal sealed class DatabaseResources(OperationContext context, XDocument orig
         var address = AddAddress(AddressId(name), request.Address, Pairs());
         ConstraintEdits.Add(
             this, ColocationEdits.Build(this, new NewColocation(address, CloneId, "INFINITY", Pairs()) { WithRole = "Promoted" }));
-        AddOrder("promote", address, "start");
+        AddOrder("promote", address, "start", "Mandatory");
 
         // The server ends its sessions while it still has the address. Its clients would otherwise wait for a timeout of their own.
-        AddOrder("demote", address, "stop");
+        // A mandatory order would keep the address from stopping while no instance is promoted.
+        AddOrder("demote", address, "stop", "Optional");
         if (request.ReadAddress is { } reading)
         {
             // Without stickiness, the address leaves the primary as soon as a standby has caught up.
@@ -83,9 +84,9 @@ internal sealed class DatabaseResources(OperationContext context, XDocument orig
         foreach (var node in excluded) BanFrom(node);
     }
 
-    private void AddOrder(string cloneAction, string address, string addressAction)
+    private void AddOrder(string cloneAction, string address, string addressAction, string kind)
     {
-        var order = new NewOrderConstraint(CloneId, cloneAction, address, addressAction, Pairs(("symmetrical", "false")));
+        var order = new NewOrderConstraint(CloneId, cloneAction, address, addressAction, Pairs(("symmetrical", "false"), ("kind", kind)));
         ConstraintEdits.Add(this, OrderEdits.Build(this, order));
     }
 
