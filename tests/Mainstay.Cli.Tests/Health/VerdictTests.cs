@@ -329,6 +329,10 @@ public sealed class VerdictTests
 
         Assert.Equal([Yes, Unknown], _cluster.Check().Services.Select(service => service.Survives.Answer));
 
+        _cluster.Constrain("<rsc_order id='stops' first='web' first-action='stop' then='mail' then-action='stop' symmetrical='false'/>");
+
+        Assert.Equal([Yes, Unknown], _cluster.Check().Services.Select(service => service.Survives.Answer));
+
         _cluster.Constrain("<rsc_order id='order' first='mail' then='web'/>");
 
         Assert.Equal([Unknown, Unknown], _cluster.Check().Services.Select(service => service.Survives.Answer));

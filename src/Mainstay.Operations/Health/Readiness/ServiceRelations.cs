@@ -99,8 +99,12 @@ internal sealed class ServiceRelations
             List<List<string?>> steps = sets.Count > 0
                 ? [.. sets.SelectMany(StepsOf)]
                 : [[constraint.Text("first")], [constraint.Text("then")]];
-            if (constraint.Text("first-action") is "stop" or "demote") steps.Reverse();
-            Chain(_orders, constraint.Id(), steps);
+            var ordersStops = constraint.Text("first-action") is "stop" or "demote";
+            if (ordersStops) steps.Reverse();
+
+            // An order of stops says something about starts only if it is symmetrical.
+            var isSymmetrical = Cib.CibBoolean.Parse(constraint.Text("symmetrical")) != false;
+            if (!ordersStops || isSymmetrical) Chain(_orders, constraint.Id(), steps);
         }
         else if (constraint.Name == "rsc_colocation" && Cib.Score.Parse(constraint.Text("score")).Value <= -Cib.Score.InfinityValue)
         {
