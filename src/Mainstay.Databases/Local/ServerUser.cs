@@ -68,6 +68,10 @@ internal sealed partial class ServerUser(string name, string database)
 
     public string ReadFile(string path) => ServerTool.Run(Prepare("cat", "--", path));
 
+    /// <summary>Writes a file that only the user can read. A crash leaves either the old content or the new.</summary>
+    public void WriteFile(string path, byte[] content) => ServerTool.Run(
+        Script("""umask 077; base64 -d >"$1.new"; sync "$1.new"; mv "$1.new" "$1" """, path), Convert.ToBase64String(content));
+
     /// <summary>Gives the user a file in a folder of root.</summary>
     public void TakeOver(string path)
     {

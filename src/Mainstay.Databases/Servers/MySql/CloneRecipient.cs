@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.RegularExpressions;
 
 namespace Mainstay.Databases.Servers.MySql;
@@ -19,8 +20,9 @@ internal static partial class CloneRecipient
     private static partial Regex Inherited { get; }
 
     /// <summary>Returns the words for each start, and those that load the donor's plug-ins, which a recipient must have too.</summary>
+    /// <remarks>Secret options go into a file in the folder of the job, where AppArmor lets the server read.</remarks>
     public static (List<string> Settings, List<string> Plugins) OptionsFor(
-        SqlSession donor, MySqlDialect dialect, LocalDatabase database)
+        SqlSession donor, MySqlDialect dialect, LocalDatabase database, string workFolder)
     {
         var server = database.Server;
         var variables = ServerVariables.Read(donor, dialect);
@@ -29,7 +31,8 @@ internal static partial class CloneRecipient
             .Select(option => option with { IsLoose = true })
             .ToLookup(option => option.IsSecret);
         var secrets = string.Concat(inherited[true].Select(option => $"loose-{option.Name}={MySqlDialect.Quote(option.Value ?? "")}\n"));
-        var file = secrets.Length == 0 ? null : database.WriteForServer("clone.cnf", $"[mysqld]\n{secrets}");
+        var file = secrets.Length == 0 ? null : Path.Join(workFolder, "clone.cnf");
+        if (file is not null) database.User.WriteFile(file, Encoding.UTF8.GetBytes($"[mysqld]\n{secrets}"));
         var libraries = donor.Rows("""
             SELECT DISTINCT PLUGIN_LIBRARY AS name FROM information_schema.PLUGINS
             WHERE PLUGIN_STATUS = 'ACTIVE' AND PLUGIN_LIBRARY IS NOT NULL AND PLUGIN_TYPE <> 'KEYRING'

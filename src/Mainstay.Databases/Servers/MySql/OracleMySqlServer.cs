@@ -20,7 +20,7 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
         var folder = folders.Fresh;
         var work = Path.GetDirectoryName(folder)!;
         var socket = Path.Join(work, "socket");
-        var (settings, plugins) = Sessions.Ask(source, donor => CloneRecipient.OptionsFor(donor, Dialect, Database));
+        var (settings, plugins) = Sessions.Ask(source, donor => CloneRecipient.OptionsFor(donor, Dialect, Database, work));
         string[] helper =
         [
             Database.Server.Program, .. settings, $"--datadir={work}/helper", $"--socket={socket}",

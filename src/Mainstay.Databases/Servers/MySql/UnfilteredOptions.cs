@@ -28,11 +28,10 @@ internal static class UnfilteredOptions
             path => ServerOptions.Text(server, path) is not null && files.Read(path) is { } file
                 ? Encoding.UTF8.GetString(file.Content)
                 : null);
-        var copy = database.InData(FileName);
-        ServerTool.Run(database.User.Script("""umask 077; cat >"$1" """, copy), string.Join('\n', lines.Where(line => !IsFilter(line))));
+        new DataNote(database, FileName).WriteLines(lines.Where(line => !IsFilter(line)));
         new DatabaseJournal(database).Write($"The server starts without {filter.Name}, because a filter would lose commits");
         var words = server.Options.Where(word => ServerOption.Parse(word).Name != "defaults_extra_file");
-        return MySqlFamilyServer.UsualArguments(server with { Configuration = copy, Options = [.. words] });
+        return MySqlFamilyServer.UsualArguments(server with { Configuration = database.InData(FileName), Options = [.. words] });
     }
 
     private static bool IsFilter(string text) => KeptSettings.IsFilter(ServerOption.Parse(text).Name);
