@@ -125,7 +125,7 @@ public sealed record RingQuorumChange(
     uint Quorum) : RingEvent
 {
     /// <summary>
-    /// Stays the same for as long as <see cref="Ring"/> and <see cref="IsQuorate"/> do, and never returns before the next boot. It
+    /// Grows by one whenever <see cref="Ring"/> or <see cref="IsQuorate"/> changes, and no value returns before the next boot. It
     /// tells a process that has restarted whether it has missed a change. It is null in a status, and from Corosync or release 0.4.0.
     /// </summary>
     public ulong? Period { get; init; }

@@ -26,7 +26,6 @@ internal sealed class RecordService : IRingListener
     private readonly Channel<Action> _work = Channel.CreateUnbounded<Action>(new UnboundedChannelOptions { SingleReader = true });
     private readonly Dictionary<long, TaskCompletionSource<RecordOutcome>> _requests = [];
     private volatile Shown _shown;
-    private RingQuorumChange? _ring;
     private long _lastRequest;
     private bool _isPolling;
 
@@ -86,11 +85,7 @@ internal sealed class RecordService : IRingListener
 
     public void Disconnected(string reason, Action acknowledge)
     {
-        Post(() =>
-        {
-            _ring = null;
-            _replica.ChangeMembers([], ended: []);
-        });
+        Post(() => _replica.ChangeMembers([], ended: []));
         Post(acknowledge);
     }
 
@@ -104,7 +99,7 @@ internal sealed class RecordService : IRingListener
         await foreach (var work in _work.Reader.ReadAllAsync(stopping).ConfigureAwait(false))
         {
             work();
-            _solitude.Exchange(_replica, _ring, Environment.TickCount64);
+            _solitude.Exchange(_replica, Environment.TickCount64);
             Show();
             while (_replica.Outbox.TryDequeue(out var output)) CarryOut(output);
             if (_isPolling || !_replica.AwaitsFencing) continue;
@@ -129,6 +124,7 @@ internal sealed class RecordService : IRingListener
 
     private void Take(RingEvent item)
     {
+        _solitude.Observe(item);
         switch (item)
         {
             case RingGroupChange change:
@@ -136,7 +132,6 @@ internal sealed class RecordService : IRingListener
                 _replica.ChangeMembers([.. change.Members.Select(member => member.NodeId)], ended.Select(left => left.Member.NodeId));
                 break;
             case RingQuorumChange quorum:
-                _ring = quorum;
                 _replica.ChangeQuorum(quorum.IsQuorate);
                 break;
             case RingMessage message when Decode(message) is { } decoded:

@@ -18,6 +18,10 @@ internal sealed class SolitudeNote
     private readonly string _path;
     private readonly ulong? _inherited;
     private (ulong Period, long Time)? _written;
+    private RingQuorumChange? _ring;
+
+    /// <summary>The period in which the group has lost a node. With an arbiter, the next period begins only seconds later.</summary>
+    private ulong? _lossPeriod;
 
     /// <param name="runDirectory">The folder of the note.</param>
     /// <param name="now">The milliseconds since the boot.</param>
@@ -27,13 +31,29 @@ internal sealed class SolitudeNote
         if (Read() is var (period, time) && now - time <= AgeMaxMs) _inherited = period;
     }
 
-    /// <summary>Passes the note on to the replica, and the replica's state to the note.</summary>
-    public void Exchange(RecordReplica replica, RingQuorumChange? ring, long now)
+    public void Observe(RingEvent item)
     {
-        if (ring is not { IsQuorate: true, Members.Count: 1, Period: { } period }) return;
-        if (period == _inherited) replica.ResumeAlone();
+        switch (item)
+        {
+            case RingQuorumChange ring:
+                _ring = ring;
+                break;
+            case RingGroupChange group when group.Left.Any(left => left.Reason == GroupChangeReason.NodeDown):
+                _lossPeriod = _ring?.Period;
+                break;
+        }
+    }
+
+    /// <summary>Passes the note on to the replica, and the replica's state to the note.</summary>
+    public void Exchange(RecordReplica replica, long now)
+    {
+        if (_ring is not { IsQuorate: true, Period: { } present }) return;
+        var isAloneInRing = _ring.Members.Count == 1;
+        if (isAloneInRing && present == _inherited) replica.ResumeAlone();
+        if (!replica.IsLeftAlone || !(isAloneInRing || present == _lossPeriod)) return;
+        var period = isAloneInRing ? present : present + 1;
         var isFresh = _written is { } written && written.Period == period && now - written.Time < RenewalPauseMs;
-        if (replica.IsLeftAlone && !isFresh) Write(period, now);
+        if (!isFresh) Write(period, now);
     }
 
     private (ulong Period, long Time)? Read()
