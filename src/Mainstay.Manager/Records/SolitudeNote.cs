@@ -10,8 +10,11 @@ namespace Mainstay.Manager.Records;
 /// </summary>
 internal sealed class SolitudeNote
 {
-    /// <summary>If the manager stays down for longer, an administrator may have told the other node that this one is off.</summary>
-    public const long AgeMaxMs = 15_000;
+    /// <summary>
+    /// This is enough for systemd to replace a manager that hangs. During a longer stop, an administrator may have told the other
+    /// node that this one is off.
+    /// </summary>
+    public const long AgeMaxMs = 30_000;
 
     private const long RenewalPauseMs = 1000;
 
