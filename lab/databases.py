@@ -30,7 +30,7 @@ LAYOUTS = {
         administration.at_rest, administration.switchover, failures.power_cut, failures.killed_server,
         failures.harmless_crashes, failures.received_beats_applied, failures.backlog_and_blackout,
         failures.degraded_primary_dies, failures.accepted_loss, failures.stale_standby_returns,
-        failures.crashes_between_steps, failures.frozen_server, failures.frozen_host,
+        failures.crashes_between_steps, failures.frozen_server, failures.frozen_host, failures.voter_without_manager,
         rebuilds.interrupted_copy, rebuilds.interrupted_rewind, rebuilds.slow_copy, rebuilds.copy_without_room,
         rebuilds.full_disk, administration.hindered_switchover, administration.write_on_standby,
         administration.meddling, administration.maintenance, administration.outdated_orders,

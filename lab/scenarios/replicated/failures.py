@@ -102,6 +102,16 @@ def standby_returns_alone(cluster: DatabaseCluster) -> None:
     cluster.switch_on(primary)
 
 
+def voter_without_manager(cluster: DatabaseCluster) -> None:
+    """The node keeps the quorum of the others up, but stores no record. So nobody may promise a failover."""
+    primary, voter, _ = cluster.await_whole()
+    cluster.lab.run(voter, "systemctl stop mainstay-manager")
+    cluster.lab.until(primary, "mainstay database status | grep 'No failover is possible.*too few managers'")
+    cluster.lab.until(primary, "mainstay health | grep 'too few managers'")
+    cluster.await_writes()
+    cluster.lab.run(voter, "systemctl start mainstay-manager")
+
+
 def manager_restarts_alone(cluster: DatabaseCluster) -> None:
     """The primary's manager restarts after it has seen the loss of the only standby, and before the fencing."""
     primary, standby = cluster.await_whole()

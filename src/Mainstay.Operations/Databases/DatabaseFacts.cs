@@ -50,6 +50,14 @@ public sealed record DatabaseFacts(ConfiguredDatabase Database, IReadOnlyList<Da
     /// <summary>The report of a node's keeper, or null.</summary>
     public KeeperReport? ReportOf(string node) => Nodes.FirstOrDefault(entry => entry.Name == node)?.Report;
 
+    /// <summary>
+    /// Why the record would be unavailable after the loss of one manager, or null. Quorum does not tell, because an arbiter and a node
+    /// without a manager have a vote, but store no record.
+    /// </summary>
+    internal static Message? RecordLoss(int managers, int nodes) => 2 * (managers - 1) < nodes
+        ? Message.Of("database-few-managers-left", "too few managers would be left to change its record")
+        : null;
+
     private static DatabaseFacts Read(OperationContext context, ConfiguredDatabase database, CibDocument cib, ClusterState state)
     {
         var (stored, reports) = AskManager(context, database.Name);
@@ -70,7 +78,7 @@ public sealed record DatabaseFacts(ConfiguredDatabase Database, IReadOnlyList<Da
         {
             IsDisabled = instances.TrueForAll(ResourceStatus.IsDisabled),
             IsUnmanaged = instances.Exists(instance => !instance.IsManaged),
-            ClusterObstacle = new(() => primary is null ? null : PlayLoss(context, cib, database, primary)),
+            ClusterObstacle = new(() => primary is null ? null : PlayLoss(context, cib, database, primary) ?? RecordLoss(context, state)),
         };
     }
 
@@ -89,6 +97,13 @@ public sealed record DatabaseFacts(ConfiguredDatabase Database, IReadOnlyList<Da
         return losses.Any(service => service.Loss != ServiceLoss.Degraded)
             ? Message.Of("database-promotion-constrained", "constraints or failures keep the standbys from being promoted")
             : null;
+    }
+
+    private static Message? RecordLoss(OperationContext context, ClusterState state)
+    {
+        var members = state.Nodes.Where(node => node.Kind == NodeKind.Cluster).ToList();
+        var managers = members.Count(node => node is { Online: true, Pending: false, Unclean: false });
+        return RecordLoss(managers, LiveVotes.ListedNodes(context) ?? members.Count);
     }
 
     private static (DurableRecord? Stored, IReadOnlyList<AttributeValue> Reports) AskManager(OperationContext context, string name)

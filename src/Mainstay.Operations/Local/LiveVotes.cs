@@ -42,11 +42,16 @@ public static class LiveVotes
     /// <summary>The host of the arbiter in this host's corosync.conf, or null.</summary>
     public static string? ArbiterHost(OperationContext context) => DeviceOf(context)?.Find("net")?["host"];
 
-    private static CorosyncConf? DeviceOf(OperationContext context)
+    /// <summary>The number of nodes in this host's corosync.conf, or null. The CIB may still have nodes that were removed.</summary>
+    public static int? ListedNodes(OperationContext context) => ConfOf(context)?.Nodes.Count;
+
+    private static CorosyncConf? DeviceOf(OperationContext context) => ConfOf(context)?.Device;
+
+    private static CorosyncConf? ConfOf(OperationContext context)
     {
         try
         {
-            return HostPaths.Of(context.Environment).ReadConf()?.Device;
+            return HostPaths.Of(context.Environment).ReadConf();
         }
         catch (HostException)
         {

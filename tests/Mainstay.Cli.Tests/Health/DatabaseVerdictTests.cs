@@ -19,6 +19,15 @@ public sealed class DatabaseVerdictTests
 
     private static DatabaseFacts Whole => Facts(s_record, s_primary, s_standby, s_standby);
 
+    [Theory]
+    [InlineData(2, 2, true)]
+    [InlineData(3, 3, true)]
+    [InlineData(2, 3, false)]
+    [InlineData(3, 4, true)]
+    [InlineData(3, 5, false)]
+    public void A_failover_needs_the_managers_of_half_the_nodes(int managers, int nodes, bool isPossible) =>
+        Assert.Equal(isPossible, DatabaseFacts.RecordLoss(managers, nodes) is null);
+
     [Fact]
     public void A_whole_database_is_protected() =>
         Expect(Whole, DatabaseCondition.Protected, "shop runs on n1. A failover to n2 or n3 is possible, and loses no commit.");
