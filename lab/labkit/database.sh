@@ -22,8 +22,8 @@ write_unit() {
 }
 
 install_server() {
-    install -d -o postgres /run/postgresql
     case $server in
+    postgresql*) install -d -o postgres /run/postgresql ;;&
     postgresql*) write_client 'setpriv --reuid=postgres /usr/lib/postgresql/15/bin/psql -XqAt -v ON_ERROR_STOP=1 "$@"' ;;&
     mariadb | mysql*) install -d -o mysql /run/mysqld ;;&
     postgresql-*) write_unit postgres "$programs/postgres -D /var/lib/pgsql/data" ;;
