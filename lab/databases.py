@@ -40,7 +40,8 @@ LAYOUTS = {
     ]),
     "two": Layout({"n1": "n1", "n2": "n2"}, [
         administration.at_rest, administration.switchover, failures.power_cut, failures.harmless_crashes,
-        failures.manager_restarts_alone, failures.primary_loses_its_record, administration.new_node,
+        failures.manager_restarts_alone, failures.primary_loses_its_record, failures.deaf_node,
+        administration.new_node,
     ]),
     "arbiter": Layout({"n1": "n1", "n2": "n2"}, [
         failures.power_cut, failures.standby_returns_alone, failures.manager_restarts_alone,

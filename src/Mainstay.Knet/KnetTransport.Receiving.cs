@@ -82,6 +82,7 @@ public sealed partial class KnetTransport
                 break;
             case KnetPacketType.Pong when PingPacket.TryRead(packet, header, out var pong):
                 link.Statistics.ReceivedPongs.Count(wireSize);
+                host.LastAnswered = now;
                 if (MatchesReceivingLink(now, pong.Link, host, link, outbox)) HandlePong(now, pong, host, link, outbox);
                 break;
             case KnetPacketType.PathMtuProbe when PathMtuPacket.TryRead(packet, header, out var probe):

@@ -146,6 +146,9 @@ public sealed partial class KnetTransport : IDisposable
     /// </summary>
     public Instant LastHeard(NodeId node) => FindHost(node.Value)?.LastHeard ?? Instant.Zero;
 
+    /// <summary>When a host's last reply to a ping arrived on any link, or <see cref="Instant.Zero"/> if none has.</summary>
+    public Instant LastAnswered(NodeId node) => FindHost(node.Value)?.LastAnswered ?? Instant.Zero;
+
     /// <summary>Begins to count, on every link, how many pings are answered.</summary>
     public void CountAnswers()
     {

@@ -1,4 +1,5 @@
 using Mainstay.Ring.Core.Detection;
+using Mainstay.Testing;
 using Mainstay.Totem;
 
 namespace Mainstay.Ring.Core.Tests;
@@ -40,6 +41,38 @@ public sealed class DetectionTests
         ring.Crash(3);
         Assert.InRange(ring.RunUntil(() => IsFormed(ring, 1, 2), 2000), 300, 480);
         Assert.Contains(ring.Log(1), line => line == "node 3 is considered lost: it has not answered probes for 300 ms");
+    }
+
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(2, false)]
+    public void A_deaf_node_that_keeps_sending_is_gone_only_in_a_ring_of_two(int peers, bool isGone)
+    {
+        var watch = new PeerWatch();
+        watch.Apply(TimeSpan.FromMilliseconds(100), TimeSpan.FromMilliseconds(1000));
+        watch.SetPeers(Enumerable.Range(2, peers).Select(id => new NodeId((uint)id)));
+        var token = Instant.FromMilliseconds(0);
+
+        for (var now = watch.NextDeadline(token); now <= Instant.FromMilliseconds(1100); now = watch.NextDeadline(token))
+        {
+            watch.HandleTimeout(now, token, new Deafness(now), isForming: false);
+        }
+
+        Assert.Equal(isGone, watch.TryTakeGone(out _));
+    }
+
+    /// <summary>This network has no links that go down, so the deaf node's joins keep arriving, as they do with udpu.</summary>
+    [Fact]
+    public void Two_nodes_are_alone_at_the_same_time_although_only_one_is_deaf()
+    {
+        var ring = Form(announces: _ => true, 1, 2);
+        ring.Run(500);
+        ring.Cut(1, 2);
+        Assert.InRange(ring.RunUntil(() => IsFormed(ring, 2), 2000), 300, 400);
+
+        var lateness = ring.RunUntil(() => IsFormed(ring, 1), 2000);
+
+        KnownFault.Expect("one-way-cut-without-knet", () => Assert.InRange(lateness, 0, 50));
     }
 
     [Theory]
@@ -244,6 +277,13 @@ public sealed class DetectionTests
 
     private static bool IsFormed(VirtualRing ring, params uint[] members) => members.All(id =>
         ring[id].IsSynchronised && ring[id].State == TotemState.Operational && ring[id].Quorum.Members.SequenceEqual(members));
+
+    private sealed class Deafness(Instant now) : IPeerContact
+    {
+        public Instant LastHeard(NodeId node) => now;
+
+        public Instant LastAnswered(NodeId node) => Instant.Zero;
+    }
 
     private sealed class Silence : IPeerContact
     {

@@ -241,6 +241,7 @@ internal sealed class VirtualRing
                 break;
             default:
                 member.Contact.Heard[source] = new Instant(_now);
+                member.Contact.Replied[source] = new Instant(_now);
                 break;
         }
     }
@@ -304,9 +305,13 @@ internal sealed class VirtualRing
     {
         public Dictionary<uint, Instant> Heard { get; } = [];
 
+        public Dictionary<uint, Instant> Replied { get; } = [];
+
         public Dictionary<uint, int> Answered { get; } = [];
 
         public Instant LastHeard(NodeId node) => Heard.GetValueOrDefault(node.Value);
+
+        public Instant LastAnswered(NodeId node) => Replied.GetValueOrDefault(node.Value);
 
         public int AnsweredPermille(NodeId node) => Answered.GetValueOrDefault(node.Value, -1);
     }

@@ -102,6 +102,20 @@ def standby_returns_alone(cluster: DatabaseCluster) -> None:
     cluster.switch_on(primary)
 
 
+def deaf_node(cluster: DatabaseCluster) -> None:
+    """The second of two nodes hears nothing, and the fence device is slow. The first one must still win alone."""
+    cluster.await_whole()
+    seen = len(cluster.lab.events())
+    cluster.lab.set_fence_mode("n1,n2", "slow 3")
+    cluster.lab.command("cut", "n1", "--oneway")
+    wait_for("a fencing", lambda: any(event.text == "fence reboot n2 done" for event in cluster.lab.events()[seen:]))
+    cluster.lab.heal()
+    cluster.lab.set_fence_mode("n1,n2", "ok")
+    cluster.await_whole()
+    resets = [event.text for event in cluster.lab.events()[seen:] if event.text.startswith("fence reboot n1")]
+    expect(not resets, f"n1 was fenced too: {resets}")
+
+
 def voter_without_manager(cluster: DatabaseCluster) -> None:
     """The node keeps the quorum of the others up, but stores no record. So nobody may promise a failover."""
     primary, voter, _ = cluster.await_whole()

@@ -35,6 +35,9 @@ internal sealed class KnetHost(NodeId node, BufferPool pool)
     /// <summary>When the last authentic packet from this host arrived.</summary>
     public Instant LastHeard { get; set; }
 
+    /// <summary>When its last reply to a ping arrived.</summary>
+    public Instant LastAnswered { get; set; }
+
     public DuplicateFilter Duplicates { get; } = new();
 
     public Reassembler Fragments { get; } = new(pool);

@@ -10,6 +10,9 @@ public interface IPeerContact
     /// </summary>
     Instant LastHeard(NodeId node);
 
+    /// <summary>When the last reply to a probe arrived from a node. Unlike other packets, it shows that the node hears this one.</summary>
+    Instant LastAnswered(NodeId node) => LastHeard(node);
+
     /// <summary>Restarts the count of replies. It does nothing on a transport that does not count them.</summary>
     void CountAnswers()
     {

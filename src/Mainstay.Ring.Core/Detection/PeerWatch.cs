@@ -5,7 +5,7 @@ namespace Mainstay.Ring.Core.Detection;
 /// <summary>
 /// Detects failed members before the ring's timeouts do (docs/operations/ring.md, "Failure detection"). It is inactive
 /// while the token circulates. If the token is late, it probes each member ten times within the peer timeout, which is
-/// <c>totem.token</c>. Any packet from a member resets its count.
+/// <c>totem.token</c>. Any packet from a member resets its count, but in a ring of two only a reply does.
 /// </summary>
 /// <remarks>Only silence counts. An ICMP error does not, because a firewall that reloads sends the same one as a dead daemon.</remarks>
 internal sealed class PeerWatch
@@ -221,7 +221,9 @@ internal sealed class PeerWatch
 
     private void Probe(Instant now, Peer peer, IPeerContact contact)
     {
-        if (peer.Unanswered == 0 || contact.LastHeard(peer.Node) >= peer.ProbedSince)
+        // A deaf node keeps sending. If its only peer gave it up later than it does that peer, both could fence at the same moment.
+        var lastSign = _peers.Length == 1 ? contact.LastAnswered(peer.Node) : contact.LastHeard(peer.Node);
+        if (peer.Unanswered == 0 || lastSign >= peer.ProbedSince)
         {
             peer.Unanswered = 0;
             peer.ProbedSince = now;

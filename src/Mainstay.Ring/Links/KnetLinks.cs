@@ -188,6 +188,9 @@ internal sealed class KnetLinks : IRingLink
     public Instant LastHeard(NodeId node) => _transport.LastHeard(node);
 
     /// <inheritdoc/>
+    public Instant LastAnswered(NodeId node) => _transport.LastAnswered(node);
+
+    /// <inheritdoc/>
     public void CountAnswers() => _transport.CountAnswers();
 
     /// <inheritdoc/>

@@ -98,7 +98,9 @@ internal sealed class UnicastLink : IRingLink
                 continue;
             }
 
-            if (datagram.IsEmpty || UnicastProbe.IsAnswer(datagram)) continue;
+            var isAnswer = UnicastProbe.IsAnswer(datagram);
+            if (isAnswer && from >= 0) _peers.Answered[from] = now;
+            if (datagram.IsEmpty || isAnswer) continue;
             if (!UnicastProbe.IsQuestion(datagram))
             {
                 if (_ownId.Refuses(datagram, source)) continue;
@@ -115,6 +117,10 @@ internal sealed class UnicastLink : IRingLink
 
     /// <inheritdoc/>
     public Instant LastHeard(NodeId node) => _peers.Members.IndexOf(node.Value) is >= 0 and var index ? _peers.Heard[index] : Instant.Zero;
+
+    /// <inheritdoc/>
+    public Instant LastAnswered(NodeId node) =>
+        _peers.Members.IndexOf(node.Value) is >= 0 and var index ? _peers.Answered[index] : Instant.Zero;
 
     /// <inheritdoc/>
     public void Probe(Instant now, NodeId node)
@@ -198,6 +204,7 @@ internal sealed class UnicastLink : IRingLink
                 configuration.Totem.BlockUnlistedIps);
             Self = Members.IndexOf(configuration.LocalNode.NodeId);
             Heard = new Instant[Members.Count];
+            Answered = new Instant[Members.Count];
             Sockets = new DatagramSocket?[Members.Count];
             Addresses = [.. Enumerable.Range(0, Members.Count).Select(i => LinkAddress.Of(Members.AddressAt(i)))];
             Targets = TargetsAt(configuration.Totem.Port);
@@ -222,6 +229,9 @@ internal sealed class UnicastLink : IRingLink
 
         /// <summary>When the last datagram from each member arrived.</summary>
         public Instant[] Heard { get; }
+
+        /// <summary>When the last answer to a probe arrived.</summary>
+        public Instant[] Answered { get; }
 
         public LinkAddress[] Addresses { get; }
 

@@ -49,6 +49,9 @@ internal sealed class SimulatedKnet : IPeerContact, IDisposable
     public Instant LastHeard(NodeId node) => Transport.LastHeard(node);
 
     /// <inheritdoc/>
+    public Instant LastAnswered(NodeId node) => Transport.LastAnswered(node);
+
+    /// <inheritdoc/>
     public void CountAnswers() => Transport.CountAnswers();
 
     /// <inheritdoc/>

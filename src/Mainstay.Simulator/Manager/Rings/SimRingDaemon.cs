@@ -23,6 +23,7 @@ internal sealed class SimRingDaemon : IPeerContact
     private readonly RingOutbox _outbox = new();
     private readonly PausableProcess _process;
     private readonly Instant[] _lastHeard;
+    private readonly Instant[] _lastAnswered;
     private readonly Action _wake;
     private RingNodeOptions _options;
     private SimRingClient? _client;
@@ -38,6 +39,7 @@ internal sealed class SimRingDaemon : IPeerContact
         _core = new RingCore(_options, this);
         _process = NewProcess();
         _lastHeard = new Instant[ring.Hosts.Count + 1];
+        _lastAnswered = new Instant[ring.Hosts.Count + 1];
         _wake = Wake;
     }
 
@@ -52,6 +54,8 @@ internal sealed class SimRingDaemon : IPeerContact
     private Instant Now => new(_process.Clock * NanosecondsPerMs);
 
     public Instant LastHeard(NodeId node) => _lastHeard[node.Value];
+
+    public Instant LastAnswered(NodeId node) => _lastAnswered[node.Value];
 
     public void Start()
     {
@@ -132,6 +136,7 @@ internal sealed class SimRingDaemon : IPeerContact
     {
         var now = Now;
         _lastHeard[sender.Node.Id] = now;
+        if (packet is RingPacket.LivenessAnswer) _lastAnswered[sender.Node.Id] = now;
         if (packet is RingPacket.LivenessProbe) _ring.Carry(_host, sender.Node.Id, new RingPacket.LivenessAnswer());
         if (packet is not RingPacket.Protocol datagram) return;
         _core.HandleDatagram(now, datagram.Bytes, _outbox);
