@@ -67,7 +67,7 @@ fill() {
         ;;
     mariadb) printf '[mysqld]\nskip-name-resolve\n' >/etc/mysql/mariadb.conf.d/70-lab.cnf ;;
     mysql*)
-        install -d -o mysql /var/lib/mysql
+        install -d -o mysql -g mysql /var/lib/mysql
         "$programs/mysqld" --user=mysql --initialize-insecure
         ;;
     esac
