@@ -126,15 +126,19 @@ def voter_without_manager(cluster: DatabaseCluster) -> None:
     cluster.lab.run(voter, "systemctl start mainstay-manager")
 
 
+def _confirm_to_new_manager(cluster: DatabaseCluster, primary: str, standby: str) -> None:
+    cluster.lab.run(primary, KILL_MANAGER)
+    cluster.lab.until(primary, f"mainstay stonith confirm {standby} --yes")
+    cluster.lab.set_fence_mode(standby, "ok")
+
+
 def manager_restarts_alone(cluster: DatabaseCluster) -> None:
     """The primary's manager restarts after it has seen the loss of the only standby, and before the fencing."""
     primary, standby = cluster.await_whole()
     cluster.lab.set_fence_mode(standby, "fail")
     cluster.switch_off(standby)
     cluster.lab.until(primary, "mainstay status | grep -i unclean")
-    cluster.lab.run(primary, KILL_MANAGER)
-    cluster.lab.until(primary, f"mainstay stonith confirm {standby} --yes")
-    cluster.lab.set_fence_mode(standby, "ok")
+    _confirm_to_new_manager(cluster, primary, standby)
     cluster.await_writes()
     cluster.switch_on(standby)
 
@@ -146,9 +150,7 @@ def primary_loses_its_record(cluster: DatabaseCluster) -> None:
     cluster.lab.run(primary, "systemctl kill --kill-who=main --signal=STOP mainstay-manager")
     cluster.switch_off(standby)
     cluster.lab.until(primary, "corosync-quorumtool -s | grep -E '^Nodes: +1'")
-    cluster.lab.run(primary, KILL_MANAGER)
-    cluster.lab.until(primary, f"mainstay stonith confirm {standby} --yes")
-    cluster.lab.set_fence_mode(standby, "ok")
+    _confirm_to_new_manager(cluster, primary, standby)
     cluster.lab.until(primary, "mainstay database status | grep 'mainstay database promote'")
     cluster.lab.until(primary, f"mainstay database promote race {primary} --accept-data-loss --yes")
     cluster.await_writes()
