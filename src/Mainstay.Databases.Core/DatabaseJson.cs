@@ -1,6 +1,5 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using System.Text.Json.Serialization.Metadata;
 using Mainstay.Databases.Core.Hosting;
 
 namespace Mainstay.Databases.Core;
@@ -26,19 +25,5 @@ public sealed partial class DatabaseJson : JsonSerializerContext
 
     /// <summary>Reads a record. Returns null if it is missing, malformed or of a later format.</summary>
     public static DatabaseRecord? ReadRecord(string? text) =>
-        TryRead(text, Default.DatabaseRecord) is { Format: Core.DatabaseRecord.CurrentFormat } record ? record : null;
-
-    /// <summary>Reads a value. Returns null if it is missing or malformed.</summary>
-    public static T? TryRead<T>(string? text, JsonTypeInfo<T> type)
-        where T : class
-    {
-        try
-        {
-            return text is null ? null : JsonSerializer.Deserialize(text, type);
-        }
-        catch (Exception error) when (error is JsonException or FormatException or NotSupportedException)
-        {
-            return null;
-        }
-    }
+        KeeperJson.TryRead(text, Default.DatabaseRecord) is { Format: Core.DatabaseRecord.CurrentFormat } record ? record : null;
 }

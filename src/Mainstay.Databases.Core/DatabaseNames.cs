@@ -15,22 +15,11 @@ public static class DatabaseNames
     /// <summary>How the names of <see cref="Standby"/> begin.</summary>
     public const string StandbyPrefix = "mainstay__";
 
-    /// <summary>The longest name of a database. It is a part of a socket's path.</summary>
-    public const int LengthMax = 48;
-
-    /// <summary>Whether a name is fit for a database. It becomes a resource's id and a file's name.</summary>
-    public static bool IsValid(string? name) =>
-        name is { Length: > 0 and <= LengthMax } && char.IsAsciiLetter(name[0])
-        && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_' or '.');
-
     /// <summary>The durable record of a database.</summary>
     public static string Record(string database) => $"database/{database}";
 
     /// <summary>The private node attribute with a keeper's report.</summary>
     public static string ReportAttribute(string database) => $"mainstay-database-{database}";
-
-    /// <summary>The node attribute with the promotion score.</summary>
-    public static string ScoreAttribute(string database) => $"master-{database}";
 
     /// <summary>The node attribute that places the address for readers.</summary>
     public static string ReadersAttribute(string database) => $"mainstay-readers-{database}";

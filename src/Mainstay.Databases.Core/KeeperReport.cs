@@ -2,43 +2,6 @@ using Mainstay.Databases.Core.Hosting;
 
 namespace Mainstay.Databases.Core;
 
-/// <summary>What a node is doing with its copy.</summary>
-public enum KeeperPhase
-{
-    /// <summary>The server does not run.</summary>
-    Stopped,
-
-    /// <summary>The server starts, or recovers from a crash.</summary>
-    Starting,
-
-    /// <summary>The server is read-only, and follows no primary.</summary>
-    Waiting,
-
-    /// <summary>The server is told to replicate from the primary.</summary>
-    Following,
-
-    /// <summary>The node holds an election.</summary>
-    Promoting,
-
-    /// <summary>The server accepts writes.</summary>
-    Primary,
-
-    /// <summary>The copy needs a rewind or a replacement, and waits for its turn.</summary>
-    AwaitingRebuild,
-
-    /// <summary>The node undoes changes that the primary lacks.</summary>
-    Rewinding,
-
-    /// <summary>The node copies the primary's data.</summary>
-    Copying,
-
-    /// <summary>The copy waits for an administrator's decision.</summary>
-    Held,
-
-    /// <summary>The server does not start, or does not answer.</summary>
-    Failing,
-}
-
 /// <summary>What a keeper tells the other nodes. It changes rarely, because it travels as a node attribute.</summary>
 public sealed record KeeperReport(KeeperPhase Phase)
 {
@@ -99,25 +62,3 @@ public sealed record EventSchedule(bool? Runs, IReadOnlyList<string>? Disabled);
 
 /// <summary>The age of the oldest change that a standby has not applied, rounded down.</summary>
 public sealed record StandbyLag(string Node, int Seconds, bool HasCaughtUp);
-
-/// <summary>The promotion scores. The scheduler promotes the node with the highest, unless constraints say otherwise.</summary>
-public static class KeeperScores
-{
-    /// <summary>The node has the promoted role.</summary>
-    public const int Promoted = 2000;
-
-    /// <summary>The node is the recorded primary, so its promotion makes no other copy suspect.</summary>
-    public const int RecordedPrimary = 1000;
-
-    /// <summary>The node is the target of a switchover.</summary>
-    public const int Successor = 500;
-
-    /// <summary>The node is a member that has caught up.</summary>
-    public const int CaughtUp = 100;
-
-    /// <summary>The same, but the node would lack a slot or serve differently.</summary>
-    public const int WithReservation = 50;
-
-    /// <summary>The node is a member that may have to catch up during its promotion.</summary>
-    public const int Behind = 10;
-}

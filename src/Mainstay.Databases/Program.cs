@@ -14,7 +14,7 @@ switch (args)
         return DatabaseAgent.Run(engine, action);
     case ["keeper", var type, var name] when Enum.TryParse<DatabaseEngine>(type, out var engine):
         return KeeperLoop.Run(engine, name);
-    case ["unit", "stop" or "reload", var name, var unit] when DatabaseNames.IsValid(name):
+    case ["unit", "stop" or "reload", var name, var unit] when KeeperNames.IsValid(name):
         return UnitHook.Run(args[1], name, unit);
     case ["host"]:
         Console.WriteLine(DatabaseHost.Serve(Console.In.ReadToEnd()));

@@ -64,7 +64,7 @@ public sealed class FailingServerTests
         var noted = new FailedPromotions(Count: 3, Time: 7, Message.Verbatim(Reason)) { IsOfServer = true };
         var text = JsonSerializer.Serialize(noted, LocalJson.Default.FailedPromotions);
 
-        var read = DatabaseJson.TryRead(text, LocalJson.Default.FailedPromotions);
+        var read = KeeperJson.TryRead(text, LocalJson.Default.FailedPromotions);
 
         Assert.Equal((3, 7L, Reason, true), (read?.Count, read?.Time, read?.Reason.Text, read?.IsOfServer));
     }

@@ -19,7 +19,7 @@ public sealed class ServerUserTests : IDisposable
     {
         Assert.SkipUnless(Environment.IsPrivilegedProcess, "needs root");
         _user = new ServerUser("nobody", _database);
-        ServerTool.Run(ServerTool.Prepare("install", "-d", "-m", "755", _root, $"{_root}/system"));
+        KeeperTool.Run(KeeperTool.Prepare("install", "-d", "-m", "755", _root, $"{_root}/system"));
         _user.CreateFolder($"{_root}/data");
     }
 
@@ -33,7 +33,7 @@ public sealed class ServerUserTests : IDisposable
     {
         File.CreateSymbolicLink($"{_root}/data/link", $"{_root}/system");
 
-        Assert.Throws<DatabaseException>(() => _user.CreateFolder($"{_root}/data/link/spare"));
+        Assert.Throws<KeeperException>(() => _user.CreateFolder($"{_root}/data/link/spare"));
         Assert.Empty(Directory.GetFileSystemEntries($"{_root}/system"));
     }
 
@@ -54,7 +54,7 @@ public sealed class ServerUserTests : IDisposable
         File.WriteAllText(file, "tiger");
         File.SetUnixFileMode(file, UnixFileMode.UserRead);
 
-        Assert.Throws<DatabaseException>(() => _user.ReadFile(file));
+        Assert.Throws<KeeperException>(() => _user.ReadFile(file));
         _user.TakeOver(file);
         Assert.Equal("tiger", _user.ReadFile(file));
     }

@@ -50,7 +50,7 @@ public sealed class SettingsTests
     [InlineData("../shop")]
     [InlineData("shop/1")]
     [InlineData("shop'; --")]
-    public void A_name_that_would_need_quotes_is_refused(string name) => Assert.False(DatabaseNames.IsValid(name));
+    public void A_name_that_would_need_quotes_is_refused(string name) => Assert.False(KeeperNames.IsValid(name));
 
     [Fact]
     public void Similar_nodes_acknowledge_under_different_plain_names()
@@ -71,7 +71,7 @@ public sealed class SettingsTests
     [Fact]
     public void A_servers_error_is_reported_without_the_password()
     {
-        var reason = DatabaseException.ReasonOf(new IOException("syntax error near 'tiger7'"), "tiger7").Text;
+        var reason = KeeperException.ReasonOf(new IOException("syntax error near 'tiger7'"), "tiger7").Text;
 
         Assert.StartsWith("syntax error near", reason, StringComparison.Ordinal);
         Assert.DoesNotContain("tiger7", reason, StringComparison.Ordinal);

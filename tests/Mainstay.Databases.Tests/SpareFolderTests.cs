@@ -30,7 +30,7 @@ public sealed class SpareFolderTests : IDisposable
     {
         File.CreateSymbolicLink(Path.Join(_root, "link"), Directory.CreateDirectory(Path.Join(_root, data)).FullName);
 
-        Assert.Equal("database-spare-in-data", Assert.Throws<DatabaseException>(Database(data, spare).CheckSpareFolder).Reason.Code);
+        Assert.Equal("database-spare-in-data", Assert.Throws<KeeperException>(Database(data, spare).CheckSpareFolder).Reason.Code);
     }
 
     private LocalDatabase Database(string data, string? spare)

@@ -56,7 +56,7 @@ public sealed class StorageTests : IDisposable
         Directory.Delete(In("data"), recursive: true);
         Directory.CreateDirectory(In("data"));
 
-        Assert.Equal("database-folder-occupied", Assert.Throws<DatabaseException>(Folders(source).PrepareWork).Reason.Code);
+        Assert.Equal("database-folder-occupied", Assert.Throws<KeeperException>(Folders(source).PrepareWork).Reason.Code);
 
         new DataSeal(_database).Claim([In("wal"), In("space")]);
         var folders = Folders(source);

@@ -33,7 +33,7 @@ public sealed class StoredFormatTests
 
         Assert.Equal(
             new CopyNote(1, server, CopyStage.HalfBuilt) { AwaitsAdoption = true, Aside = "/a" },
-            DatabaseJson.TryRead(Note, LocalJson.Default.CopyNote));
+            KeeperJson.TryRead(Note, LocalJson.Default.CopyNote));
     }
 
     [Fact]

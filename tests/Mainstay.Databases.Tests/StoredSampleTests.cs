@@ -43,7 +43,7 @@ public sealed class StoredSampleTests
     public void The_seal_of_the_host_fits_that_of_its_data()
     {
         var text = File.ReadAllText(StoredSample.PathOf("0.5.0/node1/databases/shop.seal"));
-        var note = DatabaseJson.TryRead(text, LocalJson.Default.SealNote);
+        var note = KeeperJson.TryRead(text, LocalJson.Default.SealNote);
         var data = Path.GetDirectoryName(StoredSample.PathOf("0.5.0/node1/databases/mainstay.seal"))!;
         var server = new ServerInstallation(DatabaseEngine.PostgreSQL, "/p", data, "postgres", 5432, "/s");
         var seal = new DataSeal(new LocalDatabase("shop", server, password: ""));
@@ -59,7 +59,7 @@ public sealed class StoredSampleTests
     {
         var text = File.ReadAllText(StoredSample.PathOf("0.4.0/node1/databases/shop.json"));
 
-        var note = DatabaseJson.TryRead(text, LocalJson.Default.CopyNote);
+        var note = KeeperJson.TryRead(text, LocalJson.Default.CopyNote);
 
         Assert.NotNull(note);
         Assert.Equal((CopyNote.CurrentFormat, CopyStage.Complete, false), (note.Format, note.Stage, note.AwaitsAdoption));

@@ -35,7 +35,7 @@ public sealed class UnitTextTests
             RedirectStandardOutput = true,
         };
 
-        Assert.Equal($"0027\n{Value}", ServerTool.Run(start, script));
+        Assert.Equal($"0027\n{Value}", KeeperTool.Run(start, script));
     }
 
     [Fact]

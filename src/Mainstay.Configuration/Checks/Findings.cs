@@ -5,6 +5,16 @@ public sealed class Findings(IReportReceiver receiver)
 {
     private readonly List<Report> _errors = [];
 
+    /// <summary>A problem that a host has reported.</summary>
+    public static Report OfHost(string node, Message problem) => Report.Error("host-problem", $"{node:host}: {problem:problem}");
+
+    /// <summary>Notes the obstacles that a host has reported, and passes its warnings on.</summary>
+    public void AddOfHost(string node, IEnumerable<Message> obstacles, IEnumerable<Message> warnings)
+    {
+        foreach (var warning in warnings) receiver.Emit(OfHost(node, warning).AsWarning());
+        foreach (var obstacle in obstacles) Add(OfHost(node, obstacle));
+    }
+
     /// <summary>Notes a problem; <c>--force</c> makes a warning of one that may be overridden.</summary>
     public void Add(Report error, bool isOverridable = false)
     {

@@ -1,17 +1,10 @@
-using System.Globalization;
-
 namespace Mainstay.Databases.Core.Hosting;
 
 /// <summary>Reads and writes the parameters of the agents.</summary>
-public sealed class DatabaseParameters(Func<string, string?> valueOf)
+public sealed class DatabaseParameters(Func<string, string?> valueOf) : AgentParameters(valueOf)
 {
     /// <summary>The parameter with the password of Mainstay's accounts.</summary>
     public const string Password = "password";
-
-    private readonly List<Message> _problems = [];
-
-    /// <summary>What was wrong with the values that were read so far. Each was replaced by its default.</summary>
-    public IReadOnlyList<Message> Problems => _problems;
 
     /// <summary>The engine of an agent such as <c>ocf:mainstay:MariaDB</c>; null for any other agent.</summary>
     public static DatabaseEngine? EngineOf(string? provider, string? type) =>
@@ -19,14 +12,6 @@ public sealed class DatabaseParameters(Func<string, string?> valueOf)
 
     /// <summary>The word for a mode in parameters and outputs.</summary>
     public static string WordOf(ReplicationMode mode) => mode.ToString().ToLowerInvariant();
-
-    /// <summary>Reads a boolean as the cluster's configuration writes it.</summary>
-    public static bool? ParseSwitch(string? word) => word?.ToLowerInvariant() switch
-    {
-        "true" or "yes" or "y" or "on" or "1" => true,
-        "false" or "no" or "n" or "off" or "0" => false,
-        _ => null,
-    };
 
     /// <summary>The parameters of a new resource, without those that have their default.</summary>
     public static IEnumerable<(string Name, string Value)> Write(ServerInstallation server, DatabasePolicy policy)
@@ -95,43 +80,4 @@ public sealed class DatabaseParameters(Func<string, string?> valueOf)
 
     private static string Escape(string word) =>
         word.Replace("%", "%25", StringComparison.Ordinal).Replace(" ", "%20", StringComparison.Ordinal);
-
-    private string? Text(string name) => valueOf(name) is { Length: > 0 } text ? text : null;
-
-    private string RequiredPath(string name)
-    {
-        if (Text(name) is null) _problems.Add(Message.Of("database-parameter-missing", $"the parameter {name:parameter} is missing"));
-        return Path(name) ?? "";
-    }
-
-    /// <summary>An absolute path, or null.</summary>
-    public string? Path(string name)
-    {
-        var path = Text(name)?.TrimEnd('/');
-        if (path is null || (path.StartsWith('/') && !path.Any(char.IsControl))) return path;
-        Refuse(name, Message.Of("database-absolute-path", "an absolute path"));
-        return null;
-    }
-
-    private int? Number(string name, int most, int least = 1)
-    {
-        if (Text(name) is not { } text) return null;
-        if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most)
-        {
-            return number;
-        }
-
-        Refuse(name, Message.Of("database-number-range", $"a number from {least:least} to {most:most}"));
-        return null;
-    }
-
-    private bool? Switch(string name)
-    {
-        var value = ParseSwitch(Text(name));
-        if (value is null && Text(name) is not null) Refuse(name, Message.Join(ListStyle.Or, ["true", "false"]));
-        return value;
-    }
-
-    private void Refuse(string name, Message expected) => _problems.Add(
-        Message.Of("database-parameter-invalid", $"{name:parameter} must be {expected:expected}, not '{valueOf(name):value}'"));
 }

@@ -9,11 +9,11 @@ internal static class DatabaseHost
 
     public static string Serve(string json)
     {
-        var request = DatabaseJson.TryRead(json, DatabaseJson.Default.DatabaseHostRequest);
+        var request = KeeperJson.TryRead(json, DatabaseJson.Default.DatabaseHostRequest);
         DatabaseHostAnswer answer;
         try
         {
-            answer = (DatabaseNames.IsValid(request?.Database) ? request : null) switch
+            answer = (KeeperNames.IsValid(request?.Database) ? request : null) switch
             {
                 DatabaseHostRequest.InspectSource inspect => ServerInspection.OfSource(inspect),
                 DatabaseHostRequest.InspectStandby inspect => ServerInspection.OfStandby(inspect),
@@ -21,12 +21,12 @@ internal static class DatabaseHost
                 DatabaseHostRequest.Release release => Release(release),
                 DatabaseHostRequest.ChangePassword change => ChangePassword(change),
                 _ =>
-                    throw new DatabaseException(Message.Of("database-request-unknown", "the host runs another release: upgrade all nodes")),
+                    throw new KeeperException(Message.Of("database-request-unknown", "the host runs another release: upgrade all nodes")),
             };
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
-            answer = new DatabaseHostAnswer([DatabaseException.ReasonOf(error, request?.Password)], []);
+            answer = new DatabaseHostAnswer([KeeperException.ReasonOf(error, request?.Password)], []);
         }
 
         return JsonSerializer.Serialize(answer, DatabaseJson.Default.DatabaseHostAnswer);
@@ -79,9 +79,9 @@ internal static class DatabaseHost
     private static DatabaseHostAnswer Release(DatabaseHostRequest.Release request)
     {
         if (new CopyNoteFile(request.Database).Read() is not { } note) return s_done;
-        if (File.Exists(new KeeperFiles(request.Database).Started))
+        if (File.Exists(new KeeperFiles(LocalDatabase.RunRoot, request.Database).Started))
         {
-            throw new DatabaseException(Message.Of(
+            throw new KeeperException(Message.Of(
                 "database-still-running", "the cluster has not stopped the server yet: repeat the command"));
         }
 
@@ -92,7 +92,7 @@ internal static class DatabaseHost
         return new DatabaseHostAnswer([], warnings);
     }
 
-    private static DatabaseException NotWhole(LocalDatabase database) =>
+    private static KeeperException NotWhole(LocalDatabase database) =>
         new(Message.Of("database-copy-not-whole", $"{database.Server.DataFolder:path} has no whole database"));
 
     private static void StartUnit(DistributionUnit unit)
@@ -101,9 +101,9 @@ internal static class DatabaseHost
         {
             unit.UnblockAndStart();
         }
-        catch (DatabaseException failure)
+        catch (KeeperException failure)
         {
-            throw new DatabaseException(Message.Of(
+            throw new KeeperException(Message.Of(
                 "database-plain-start-failed",
                 $"the plain server has not started: see its log, remove the cause, and run 'mainstay database release' again. "
                 + $"{failure.Reason:reason}"));
@@ -136,9 +136,9 @@ internal static class DatabaseHost
                 adoption.DropAccounts();
                 failure = null;
             }
-            catch (Exception error) when (DatabaseException.IsExpected(error))
+            catch (Exception error) when (KeeperException.IsExpected(error))
             {
-                failure = DatabaseException.ReasonOf(error, database.Password);
+                failure = KeeperException.ReasonOf(error, database.Password);
             }
 
             return failure is null;

@@ -19,7 +19,7 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
     public static ServerInstallation Locate(ServerInstallation server, int pid)
     {
         var open = Directory.GetFileSystemEntries($"/proc/{pid}/fd")
-            .Select(entry => ServerProcess.LinkOf(pid, $"fd/{Path.GetFileName(entry)}"))
+            .Select(entry => HostProcesses.LinkOf(pid, $"fd/{Path.GetFileName(entry)}"))
             .ToHashSet(StringComparer.Ordinal);
         var sockets =
             from line in File.ReadLines("/proc/net/unix")
@@ -190,7 +190,7 @@ internal sealed class MySqlAdoption(LocalDatabase database, string? loginFile) :
             }
         }
 
-        throw new DatabaseException(Message.Of(
+        throw new KeeperException(Message.Of(
             "database-login-failed",
             $"root cannot log in to the server ({refusal:reason}): name an option file with an administrator's login in --login-file"));
     }

@@ -107,7 +107,7 @@ internal static partial class MySqlHostNeeds
     private static string UsualPluginFolder(LocalDatabase database)
     {
         var help = database.User.Prepare(database.Server.Program, "--no-defaults", "--help", "--verbose", "--datadir=/nonexistent");
-        return PluginFolder.Match(ServerTool.Run(help)).Groups["path"].Value;
+        return PluginFolder.Match(KeeperTool.Run(help)).Groups["path"].Value;
     }
 
     private static string PathIn(ServerOption option, string data)

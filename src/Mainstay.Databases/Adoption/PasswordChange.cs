@@ -27,7 +27,7 @@ internal sealed class PasswordChange(LocalDatabase old, LocalDatabase next)
         }
         catch (DbException error)
         {
-            throw new DatabaseException(DatabaseException.ReasonOf(error, next.Password));
+            throw new KeeperException(KeeperException.ReasonOf(error, next.Password));
         }
     }
 
@@ -45,7 +45,7 @@ internal sealed class PasswordChange(LocalDatabase old, LocalDatabase next)
             session.Run("SELECT 1");
             return true;
         }
-        catch (Exception error) when (error is DbException or DatabaseException)
+        catch (Exception error) when (error is DbException or KeeperException)
         {
             return false;
         }

@@ -117,7 +117,7 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
         var configuration = $"--config_file={database.Server.Configuration}";
         var command = database.User.Prepare(
             [database.Server.Program, "-C", "hba_file", "-D", database.Server.DataFolder, configuration, .. database.Server.Options ?? []]);
-        AccessRules.Enforce(database, ServerTool.Run(command).Trim(), origins: null);
+        AccessRules.Enforce(database, KeeperTool.Run(command).Trim(), origins: null);
     }
 
     /// <summary>The plain server takes its port and its socket from its files, and no longer from the resource.</summary>
@@ -128,7 +128,7 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
     {
         var server = database.Server;
         string[] leftovers = ["standby.signal", "recovery.signal", PostgreSqlStart.Proven, ArchiveHandover.Note];
-        ServerTool.Run(database.User.Prepare(["rm", "-f", .. leftovers.Select(database.InData)]));
+        KeeperTool.Run(database.User.Prepare(["rm", "-f", .. leftovers.Select(database.InData)]));
         return ["-D", server.DataFolder, $"--config_file={server.Configuration}", .. server.Options ?? []];
     }
 
@@ -241,12 +241,12 @@ internal sealed class PostgreSqlAdoption(LocalDatabase database) : ServerAdoptio
         start.Environment["PGCLIENTENCODING"] = "UTF8";
         try
         {
-            var output = ServerTool.Run(start, $"SET search_path = pg_catalog; SET synchronous_commit = local; {sql};");
+            var output = KeeperTool.Run(start, $"SET search_path = pg_catalog; SET synchronous_commit = local; {sql};");
             return [.. output.Split('\0', StringSplitOptions.RemoveEmptyEntries)];
         }
-        catch (DatabaseException failure)
+        catch (KeeperException failure)
         {
-            throw new DatabaseException(Message.Of(
+            throw new KeeperException(Message.Of(
                 "database-psql-failed",
                 $"the user {server.User:user} must be able to run psql as a superuser without a password: {failure.Reason:reason}"));
         }

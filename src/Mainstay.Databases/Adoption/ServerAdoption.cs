@@ -43,7 +43,7 @@ internal abstract class ServerAdoption
     /// <summary>Undoes what would keep a plain server from accepting writes, and returns its arguments.</summary>
     public abstract List<string> PreparePlainStart();
 
-    protected static DatabaseException NoSocket() =>
+    protected static KeeperException NoSocket() =>
         new(Message.Of("database-no-socket", "the server has no Unix socket: give it one, and wait until it has started"));
 
     protected static Message IsStandby() =>

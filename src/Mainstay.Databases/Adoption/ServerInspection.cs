@@ -16,8 +16,8 @@ internal static partial class ServerInspection
     {
         RefuseOtherManagers();
         var pid = FindServer(request.DataFolder);
-        var program = ServerProcess.LinkOf(pid, "exe");
-        var data = ServerProcess.LinkOf(pid, "cwd");
+        var program = HostProcesses.LinkOf(pid, "exe");
+        var data = HostProcesses.LinkOf(pid, "cwd");
         var user = UserOf(pid);
         var (engine, version) = VersionOf(new ServerUser(user, request.Database), program);
         var server = new ServerInstallation(engine, program, data, user, Port: 0, Socket: "") { Unit = UnitOf(pid) };
@@ -42,7 +42,7 @@ internal static partial class ServerInspection
         var database = new LocalDatabase(request.Database, server, request.Password ?? "");
         if (!File.Exists(server.Program))
         {
-            throw new DatabaseException(Message.Of(
+            throw new KeeperException(Message.Of(
                 "database-server-missing",
                 $"{server.Program:path} does not exist: install {server.Engine:engine} {source.Version:version}"));
         }
@@ -83,8 +83,8 @@ internal static partial class ServerInspection
 
     private static void RefuseOtherManagers()
     {
-        var managers = ServerProcess.Find(pid => ManagerName(pid) is not null);
-        if (managers is [var first, ..]) throw new DatabaseException(OtherManager(ManagerName(first.Pid) ?? ""));
+        var managers = HostProcesses.Find(pid => ManagerName(pid) is not null);
+        if (managers is [var first, ..]) throw new KeeperException(OtherManager(ManagerName(first.Pid) ?? ""));
 
         static string? ManagerName(int pid)
         {
@@ -97,21 +97,21 @@ internal static partial class ServerInspection
     private static int FindServer(string? folder)
     {
         var wanted = folder is null ? null : FolderFacts.RealPath(folder.TrimEnd('/'));
-        var servers = ServerProcess.Find(pid => ServerProcess.IsServer(pid) && ServerProcess.IsMain(pid))
+        var servers = HostProcesses.Find(pid => ServerProcess.IsServer(pid) && ServerProcess.IsMain(pid))
             .OrderBy(process => process.StartTime)
-            .Select(process => (process.Pid, Folder: ServerProcess.LinkOf(process.Pid, "cwd")))
+            .Select(process => (process.Pid, Folder: HostProcesses.LinkOf(process.Pid, "cwd")))
             .DistinctBy(server => server.Folder, StringComparer.Ordinal)
             .ToList();
         if (servers.FindAll(server => wanted is null || server.Folder == wanted) is [var only]) return only.Pid;
         var folders = Message.Join(ListStyle.And, servers.Select(server => server.Folder));
-        throw new DatabaseException(servers.Count == 0
+        throw new KeeperException(servers.Count == 0
             ? Message.Of("database-no-server", "no server of PostgreSQL, MariaDB or MySQL runs there: start it first")
             : Message.Of("database-choose-server", $"the running servers have their data in {folders:paths}: choose one with --data"));
     }
 
     private static string UserOf(int pid)
     {
-        var id = ServerProcess.UserOf(pid) ?? throw new IOException("the server has just ended");
+        var id = HostProcesses.UserOf(pid) ?? throw new IOException("the server has just ended");
         return new SystemUserDirectory().FindUser(id)?.Name ?? $"{id}";
     }
 
@@ -127,7 +127,7 @@ internal static partial class ServerInspection
     private static (DatabaseEngine Engine, Version Version) VersionOf(ServerUser user, string program)
     {
         var isPostgreSql = Path.GetFileName(program) == "postgres";
-        var text = ServerTool.Run(user.Prepare(isPostgreSql ? [program, "--version"] : [program, "--no-defaults", "--version"])).Trim();
+        var text = KeeperTool.Run(user.Prepare(isPostgreSql ? [program, "--version"] : [program, "--no-defaults", "--version"])).Trim();
         var (engine, oldest) = text switch
         {
             _ when isPostgreSql => (DatabaseEngine.PostgreSQL, new Version(13, 0)),
@@ -139,7 +139,7 @@ internal static partial class ServerInspection
             return (engine, version);
         }
 
-        throw new DatabaseException(Message.Of(
+        throw new KeeperException(Message.Of(
             "database-version-unsupported",
             $"Mainstay needs {engine:engine} {oldest:expected} or later, but the server is '{text:version}'"));
     }

@@ -25,11 +25,11 @@ internal sealed class SettingsFiles(LocalDatabase database)
         if (FileStatus.Find(path) is not { IsRegular: true } status) return null;
         if (status.Size > BytesMax)
         {
-            throw new DatabaseException(Message.Of(
+            throw new KeeperException(Message.Of(
                 "database-file-too-large", $"{path:path} has more than {BytesMax >> 10:limit} KiB: split it"));
         }
 
-        var text = ServerTool.Run(database.User.Script("""if [ -r "$1" ]; then base64 "$1"; echo; fi""", path));
+        var text = KeeperTool.Run(database.User.Script("""if [ -r "$1" ]; then base64 "$1"; echo; fi""", path));
         return text.Length == 0 ? null : new SettingsFile(path, Convert.FromBase64String(text), (int)status.Mode, database.User.Owns(path));
     }
 
@@ -53,7 +53,7 @@ internal sealed class SettingsFiles(LocalDatabase database)
         if (file.BelongsToServer) database.User.CreateFolder(folder, "755");
         string[] command = ["sh", "-ec", ReplaceScript, "sh", file.Path, Convert.ToString(file.Mode & 0b110_110_110, toBase: 8)];
         var isUsers = database.User.Controls(folder);
-        ServerTool.Run(isUsers ? database.User.Prepare(command) : ServerTool.Prepare(command), Convert.ToBase64String(file.Content));
+        KeeperTool.Run(isUsers ? database.User.Prepare(command) : KeeperTool.Prepare(command), Convert.ToBase64String(file.Content));
         if (file.BelongsToServer && !isUsers) database.User.TakeOver(file.Path);
     }
 }

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using Mainstay.Agents;
 using Mainstay.Databases.Keeping;
+using static Mainstay.Keeping.AgentVariables;
 
 namespace Mainstay.Databases.Agent;
 
@@ -14,7 +15,7 @@ internal sealed class DatabaseAgent
 
     private readonly LocalDatabase _database;
     private readonly KeeperFiles _files;
-    private readonly KeeperClient _keeper;
+    private readonly DatabaseKeeperClient _keeper;
     private readonly TimeSpan _timeout;
     private readonly bool _hasValidParameters;
 
@@ -22,9 +23,9 @@ internal sealed class DatabaseAgent
     {
         _hasValidParameters = hasValidParameters;
         _database = database;
-        _files = new KeeperFiles(database.Name);
-        _keeper = new KeeperClient(database, _files, policy);
-        _timeout = TimeSpan.FromMilliseconds(int.TryParse(AgentVariables.Parameter("CRM_meta_timeout"), out var given) ? given : 60_000);
+        _files = database.Keeper;
+        _keeper = new DatabaseKeeperClient(database, policy);
+        _timeout = AgentVariables.Timeout;
     }
 
     public static int Run(DatabaseEngine engine, string action)
@@ -36,7 +37,7 @@ internal sealed class DatabaseAgent
         }
 
         var parameters = new DatabaseParameters(AgentVariables.Parameter);
-        var database = AgentVariables.ReadDatabase(parameters, engine);
+        var database = LocalDatabase.OfAgent(parameters, engine);
         var canStart = parameters.Problems.Count == 0;
 
         // A mistyped policy has its default, because an error here would stop the database on all nodes.
@@ -57,16 +58,10 @@ internal sealed class DatabaseAgent
                 _ => OcfExitCode.Unimplemented,
             };
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
-            return Fail(DatabaseException.ReasonOf(error, database.Password).Text);
+            return Fail(KeeperException.ReasonOf(error, database.Password).Text);
         }
-    }
-
-    private static int Fail(string reason, int code = OcfExitCode.Generic)
-    {
-        Console.Error.WriteLine($"ocf-exit-reason:{reason}");
-        return code;
     }
 
     private static void Remove(string file)
@@ -121,8 +116,7 @@ internal sealed class DatabaseAgent
         }
 
         _keeper.RenewsProgram = true;
-        var isProbe = AgentVariables.Parameter("CRM_meta_interval") is null or "" or "0";
-        if (!isProbe) ApplyMissedChange();
+        if (!IsProbe) ApplyMissedChange();
 
         // A manager that has just restarted needs the score before this result, or it would demote the primary.
         var answer = _keeper.Await(_timeout / 2, answer => answer.IsPublished);
@@ -191,7 +185,7 @@ internal sealed class DatabaseAgent
         {
             return _database.Note.Read() is { AwaitsAdoption: false };
         }
-        catch (Exception error) when (error is DatabaseException or IOException)
+        catch (Exception error) when (error is KeeperException or IOException)
         {
             // Only a prepared host has the file. A failed stop would get the node fenced.
             return true;

@@ -13,7 +13,7 @@ internal sealed class StartedSettings(KeeperFiles files)
 
     /// <summary>Returns the parameters of the start if they differ from the present ones. Release 0.4.0 has noted none.</summary>
     public ServerInstallation? Outdated(ServerInstallation present) =>
-        DatabaseJson.TryRead(File.ReadAllText(files.Started), LocalJson.Default.ServerInstallation) is { } started
+        KeeperJson.TryRead(File.ReadAllText(files.Started), LocalJson.Default.ServerInstallation) is { } started
         && TextOf(started) != TextOf(present)
             ? started
             : null;

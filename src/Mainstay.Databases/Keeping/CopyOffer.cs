@@ -41,7 +41,7 @@ internal sealed class CopyOffer(LocalDatabase database, DatabaseServer server) :
             _offer = server.OfferCopy();
             return true;
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             new DatabaseJournal(database).Write($"This node cannot offer a copy: {error.Message}");
             return false;

@@ -20,7 +20,7 @@ internal sealed class KeeperLoop : IDisposable
     private readonly KeeperFiles _files;
     private readonly DatabaseJournal _journal;
     private readonly KeeperLink _cluster;
-    private readonly AgentQuestions _questions;
+    private readonly AgentQuestions<DatabasePolicy, KeeperAnswer> _questions;
     private readonly PeerDirectory _peers = new();
     private readonly DatabaseServer _server;
     private readonly CopyOffer _offer;
@@ -51,7 +51,10 @@ internal sealed class KeeperLoop : IDisposable
         _keeper = new Keeper(wasPromoted: File.Exists(files.Promoted));
         _journal = new DatabaseJournal(database);
         _cluster = new KeeperLink(database.Name);
-        _questions = new AgentQuestions(files, _wake.Set, () => FailureOf(Reload));
+        _questions = new(files, LocalJson.Default.DatabasePolicy, LocalJson.Default.KeeperAnswer, _wake.Set)
+        {
+            Reload = () => _journal.FailureOf(Reload),
+        };
         _origin = KeeperOrigin.OfThisProcess(database.Password);
         _shutdowns = new ShutdownWatch(database);
         _check = new RoleCheck(files);
@@ -67,11 +70,11 @@ internal sealed class KeeperLoop : IDisposable
 
     public static int Run(DatabaseEngine engine, string name)
     {
-        var files = new KeeperFiles(name);
+        var files = new KeeperFiles(LocalDatabase.RunRoot, name);
         using var single = ManagerLock.TryLock(files.Lock);
         if (single is null || File.Exists(files.Failed)) return 1;
         var parameters = new DatabaseParameters(AgentVariables.Parameter);
-        var database = AgentVariables.ReadDatabase(parameters, engine, name);
+        var database = LocalDatabase.OfAgent(parameters, engine, name);
         try
         {
             using var trimmer = new MemoryTrimmer(TimeProvider.System) { GrowthMinBytes = 512 << 10 };
@@ -99,7 +102,7 @@ internal sealed class KeeperLoop : IDisposable
 
     private void RunUntilFailure()
     {
-        ServerProcess.KillAll(_database.User.Jobs);
+        HostProcesses.KillAll(_database.User.Jobs);
         _ = _cluster.WatchAsync(_wake.Set);
         _ = _questions.ListenAsync();
         while (true)
@@ -230,7 +233,7 @@ internal sealed class KeeperLoop : IDisposable
 
     private bool Try(KeeperStep step)
     {
-        var failure = FailureOf(() => CarryOut(step));
+        var failure = _journal.FailureOf(() => CarryOut(step));
         if (failure is not null) _journal.Write($"The step {step.GetType().Name} has failed: {failure}");
         if (failure is null) _succession.NoteStep(step);
 
@@ -238,21 +241,6 @@ internal sealed class KeeperLoop : IDisposable
         if (step is KeeperStep.Demote or KeeperStep.Stop) _wasOwnServerUp = false;
         _keeper.NoteStep(Now, step, failure);
         return failure is null;
-    }
-
-    private Message? FailureOf(Action work)
-    {
-        try
-        {
-            work();
-            return null;
-        }
-        catch (Exception error)
-        {
-            // A background step that ended without a result would leave the keeper waiting for good.
-            if (!DatabaseException.IsExpected(error)) _journal.Write($"A step has met a defect in Mainstay: {error}");
-            return DatabaseException.ReasonOf(error, _database.Password);
-        }
     }
 
     private void CarryOut(KeeperStep step)
@@ -314,7 +302,7 @@ internal sealed class KeeperLoop : IDisposable
 
     private void InBackground(Action work, Action<Message?> takeResult) => _ = OwnThread.Run(() =>
     {
-        var failure = FailureOf(work);
+        var failure = _journal.FailureOf(work);
         _results.Enqueue(() => takeResult(failure));
         _wake.Set();
     });

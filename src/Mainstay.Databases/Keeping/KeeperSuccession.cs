@@ -25,7 +25,7 @@ internal sealed class KeeperSuccession
     public KeeperReport Continue(KeeperReport report, string? published, long now)
     {
         if (_inherited is null && published is null) return report;
-        _inherited ??= (DatabaseJson.TryRead(published, DatabaseJson.Default.KeeperReport)?.Standbys, now);
+        _inherited ??= (KeeperJson.TryRead(published, DatabaseJson.Default.KeeperReport)?.Standbys, now);
         var isMeasuring = report.Phase == KeeperPhase.Primary && now - _inherited.Value.Since < MeasuringMs;
         return isMeasuring && _inherited.Value.Standbys is { } standbys ? report with { Standbys = standbys } : report;
     }

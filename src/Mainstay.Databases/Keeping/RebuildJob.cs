@@ -43,7 +43,7 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
         catch
         {
             database.Process.Kill();
-            ServerProcess.KillAll(database.User.Jobs);
+            HostProcesses.KillAll(database.User.Jobs);
             throw;
         }
         finally
@@ -68,7 +68,7 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
             rewinding.PrepareRewind(_order.Source, Path.Join(_spare, "rewound-log"), _cancellation.Token);
             return true;
         }
-        catch (DatabaseException error) when (!_cancellation.IsCancellationRequested)
+        catch (KeeperException error) when (!_cancellation.IsCancellationRequested)
         {
             new DatabaseJournal(database).Write($"The node needs a copy, because a rewind would fail: {error.Reason}");
             return false;
@@ -87,7 +87,7 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
         _percent = 0;
         KeeperReport? offer = null;
         new Waiter(TimeProvider.System, _cancellation.Token).Until(s_patience, () => (offer = source())?.Bytes is not null);
-        var bytes = offer?.Bytes ?? throw new DatabaseException(Message.Of(
+        var bytes = offer?.Bytes ?? throw new KeeperException(Message.Of(
             "database-copy-not-offered", $"{_order.Source:node} does not offer a copy: see 'journalctl -t {database.LogTag:name}' there"));
         var folders = new DataFolders(database, offer.Layout, _cancellation.Token);
         _folders = folders;
@@ -115,8 +115,8 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
         if (room.Shortage(deletesOld: false, leavesGrowth) is null) return;
         if (database.Note.Read()?.Aside != Previous) folders.RemovePrevious();
         if (room.Shortage(deletesOld: false, leavesGrowth) is not { } shortage) return;
-        if (_order.OldData != OldDataFate.DeleteIfNeeded) throw new DatabaseException(shortage);
-        if (room.Shortage(deletesOld: true) is { } remaining) throw new DatabaseException(remaining);
+        if (_order.OldData != OldDataFate.DeleteIfNeeded) throw new KeeperException(shortage);
+        if (room.Shortage(deletesOld: true) is { } remaining) throw new KeeperException(remaining);
         DeleteData(folders);
     }
 
@@ -139,7 +139,7 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
             if (reason is not null) Cancel();
         }
 
-        if (reason is not null) throw new DatabaseException(reason);
+        if (reason is not null) throw new KeeperException(reason);
         fetching.GetAwaiter().GetResult();
     }
 
@@ -169,7 +169,7 @@ internal sealed class RebuildJob(LocalDatabase database, DatabaseServer server, 
         folders.MoveAside(aside);
         if (Directory.Exists(aside))
         {
-            if (aside != Previous && !_order.IsOrdered) ServerTool.Run(database.User.Prepare("touch", Path.Join(aside, KeptData.Mark)));
+            if (aside != Previous && !_order.IsOrdered) KeeperTool.Run(database.User.Prepare("touch", Path.Join(aside, KeptData.Mark)));
             new DatabaseJournal(database).Write($"The old data is in {aside}");
         }
 

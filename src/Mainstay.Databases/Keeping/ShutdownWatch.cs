@@ -28,7 +28,7 @@ internal sealed class ShutdownWatch(LocalDatabase database)
             return RandomAccess.Read(control, state, StateOffset) == state.Length
                 && BitConverter.ToInt32(state) is ShutDown or ShutDownInRecovery;
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             return false;
         }

@@ -49,9 +49,9 @@ internal sealed class CopyNoteFile(string database, string folder = CopyNoteFile
     {
         try
         {
-            return DatabaseJson.TryRead(File.ReadAllText(_path), LocalJson.Default.CopyNote) is { Format: CopyNote.CurrentFormat } note
+            return KeeperJson.TryRead(File.ReadAllText(_path), LocalJson.Default.CopyNote) is { Format: CopyNote.CurrentFormat } note
                 ? note
-                : throw new DatabaseException(Message.Of(
+                : throw new KeeperException(Message.Of(
                     "database-note-unreadable",
                     $"{_path:path} is damaged or comes from a later release: remove it, and rebuild this node"));
         }

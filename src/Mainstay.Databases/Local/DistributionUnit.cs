@@ -60,10 +60,10 @@ internal sealed class DistributionUnit(string name)
     {
         if (File.Exists(DropIn)) DurableFile.Delete(DropIn);
         Control("daemon-reload");
-        ServerTool.Run(ServerTool.Prepare("systemctl", "start", "--", name), limit: ProcessRunner.NoLimit);
+        KeeperTool.Run(KeeperTool.Prepare("systemctl", "start", "--", name), limit: ProcessRunner.NoLimit);
     }
 
-    private static string Control(params string[] words) => ServerTool.Run(ServerTool.Prepare(["systemctl", .. words]));
+    private static string Control(params string[] words) => KeeperTool.Run(KeeperTool.Prepare(["systemctl", .. words]));
 
     private bool IsLoaded() => Control("show", "--value", "-p", "NeedDaemonReload", "--", name).Trim() == "no";
 

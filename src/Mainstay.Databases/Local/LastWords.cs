@@ -13,14 +13,14 @@ internal static class LastWords
         try
         {
             if (LogFile(database) is not { } file || !(FileStatus.Find(file)?.Modified >= moment.AddSeconds(-1))) return "";
-            var tail = ServerTool.Run(database.User.Prepare("tail", "-n", "50", "--", file), limit: TimeSpan.FromSeconds(1)).Split('\n');
+            var tail = KeeperTool.Run(database.User.Prepare("tail", "-n", "50", "--", file), limit: TimeSpan.FromSeconds(1)).Split('\n');
             var start = Array.FindLastIndex(tail, line => s_startMarks.Any(mark => line.Contains(mark, StringComparison.Ordinal)));
             var errors = journal.GraveErrors(tail.Skip(start));
 
             // PostgreSQL also calls the end of a session fatal. The others name the cause first, and then its consequences.
             return database.Server.Engine == DatabaseEngine.PostgreSQL ? errors.LastOrDefault("") : errors.FirstOrDefault("");
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             return "";
         }

@@ -25,14 +25,25 @@ internal sealed class LocalDatabase(string name, ServerInstallation server, stri
     /// <summary>Whether the data folder has a database.</summary>
     public bool HasData => Path.Exists(InData(server.Engine == DatabaseEngine.PostgreSQL ? "PG_VERSION" : "mysql"));
 
+    public KeeperFiles Keeper { get; } = new(RunRoot, name);
+
+    /// <summary>Describes the newest file of a primary's binary log, so that the next keeper notices a reset.</summary>
+    public string NewestLog => Path.Join(Keeper.Folder, "newest-log");
+
     public string SpareFolder => server.SparePath(name);
+
+    /// <summary>The database that an agent's environment describes.</summary>
+    public static LocalDatabase OfAgent(DatabaseParameters parameters, DatabaseEngine engine, string? name = null) => new(
+        name ?? AgentVariables.Resource ?? $"{engine}",
+        parameters.ReadServer(engine),
+        AgentVariables.Parameter(DatabaseParameters.Password) ?? "");
 
     public void CheckSpareFolder()
     {
         var spare = FolderFacts.RealPath(SpareFolder);
         var data = FolderFacts.RealPath(server.DataFolder);
         if (!FolderFacts.IsBelow(spare, data) && !FolderFacts.IsBelow(data, spare)) return;
-        throw new DatabaseException(Message.Of(
+        throw new KeeperException(Message.Of(
             "database-spare-in-data", $"the spare folder {spare:path} overlaps the data folder: choose one outside it"));
     }
 
@@ -64,6 +75,6 @@ internal sealed class LocalDatabase(string name, ServerInstallation server, stri
         var own = Path.GetDirectoryName(server.Program)!;
         string[] folders = [own, Path.Join(Path.GetDirectoryName(own), "bin")];
         return folders.Select(folder => Path.Join(folder, tool)).FirstOrDefault(File.Exists)
-            ?? throw new DatabaseException(Message.Of("database-tool-missing", $"{tool:program} is not installed: install its package"));
+            ?? throw new KeeperException(Message.Of("database-tool-missing", $"{tool:program} is not installed: install its package"));
     }
 }

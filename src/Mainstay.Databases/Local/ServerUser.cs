@@ -13,7 +13,7 @@ internal sealed partial class ServerUser(string name, string database)
     public const string JobVariable = "MAINSTAY_DATABASE_JOB";
 
     private DirectoryUser Entry => field ??= new SystemUserDirectory().FindUser(name)
-        ?? throw new DatabaseException(Message.Of("database-user-missing", $"the user {name:user} does not exist: install the server"));
+        ?? throw new KeeperException(Message.Of("database-user-missing", $"the user {name:user} does not exist: install the server"));
 
     /// <summary>The words that make a command run as this user.</summary>
     public string[] Prefix => ["setpriv", $"--reuid={Entry.Id}", $"--regid={Entry.Group}", "--init-groups", "--"];
@@ -24,7 +24,7 @@ internal sealed partial class ServerUser(string name, string database)
         get
         {
             const int HomeField = 5;
-            var home = ServerTool.Run(ServerTool.Prepare("getent", "passwd", $"{Entry.Id}")).Split(':')[HomeField];
+            var home = KeeperTool.Run(KeeperTool.Prepare("getent", "passwd", $"{Entry.Id}")).Split(':')[HomeField];
             return [("USER", name), ("LOGNAME", name), ("HOME", home)];
         }
     }
@@ -52,7 +52,7 @@ internal sealed partial class ServerUser(string name, string database)
 
     public ProcessStartInfo Prepare(params IEnumerable<string> command)
     {
-        var start = ServerTool.Prepare([.. Prefix, .. command]);
+        var start = KeeperTool.Prepare([.. Prefix, .. command]);
         start.Environment[JobVariable] = database;
         return start;
     }
@@ -62,14 +62,14 @@ internal sealed partial class ServerUser(string name, string database)
         Prepare(["sh", "-ec", script, "sh", .. arguments]);
 
     /// <summary>The programs that keepers of this database have started, apart from the server.</summary>
-    public List<ProcessIdentity> Jobs() => ServerProcess.Find(pid =>
+    public List<ProcessIdentity> Jobs() => HostProcesses.Find(pid =>
         ProcessTable.StartEnvironment(pid).Contains($"{JobVariable}={database}", StringComparer.Ordinal)
-        && ServerProcess.UserOf(pid) is { } user && (user == 0 || user == Entry.Id));
+        && HostProcesses.UserOf(pid) is { } user && (user == 0 || user == Entry.Id));
 
-    public string ReadFile(string path) => ServerTool.Run(Prepare("cat", "--", path));
+    public string ReadFile(string path) => KeeperTool.Run(Prepare("cat", "--", path));
 
     /// <summary>Writes a file that only the user can read. A crash leaves either the old content or the new.</summary>
-    public void WriteFile(string path, byte[] content) => ServerTool.Run(
+    public void WriteFile(string path, byte[] content) => KeeperTool.Run(
         Script("""umask 077; base64 -d >"$1.new"; sync "$1.new"; mv "$1.new" "$1" """, path), Convert.ToBase64String(content));
 
     /// <summary>Gives the user a file in a folder of root.</summary>
@@ -82,9 +82,9 @@ internal sealed partial class ServerUser(string name, string database)
     public void CreateFolder(string path, string mode = "700")
     {
         if (Directory.Exists(path)) return;
-        ServerTool.Run(Controls(path)
+        KeeperTool.Run(Controls(path)
             ? Prepare("install", "-d", "-m", mode, path)
-            : ServerTool.Prepare("install", "-d", "-m", mode, "-o", $"{Entry.Id}", "-g", $"{Entry.Group}", path));
+            : KeeperTool.Prepare("install", "-d", "-m", mode, "-o", $"{Entry.Id}", "-g", $"{Entry.Group}", path));
     }
 
     private static uint GroupId(string group) => uint.TryParse(group, out var id)

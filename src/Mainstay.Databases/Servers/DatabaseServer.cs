@@ -49,9 +49,9 @@ internal abstract class DatabaseServer(LocalDatabase database, PeerDirectory pee
             _lastWords = facts.State == ServerState.Writable ? "" : null;
             return facts with { IsDiskFull = FolderFacts.IsFull(database.Server.DataFolder) };
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
-            return new ServerFacts(Diagnose()) { Error = DatabaseException.ReasonOf(error, database.Password).Text };
+            return new ServerFacts(Diagnose()) { Error = KeeperException.ReasonOf(error, database.Password).Text };
         }
     }
 
@@ -123,7 +123,7 @@ internal abstract class DatabaseServer(LocalDatabase database, PeerDirectory pee
         new Waiter(TimeProvider.System, cancellation).Until(TimeSpan.FromHours(6), () => (facts = Observe()).State != ServerState.Starting);
         cancellation.ThrowIfCancellationRequested();
         if (facts.State == ServerState.ReadOnly) return;
-        throw new DatabaseException(Message.Of(
+        throw new KeeperException(Message.Of(
             "database-new-data-unusable", $"the server does not start on its new data: {facts.Error:reason}"));
     }
 
@@ -137,7 +137,7 @@ internal abstract class DatabaseServer(LocalDatabase database, PeerDirectory pee
             _isStarting = false;
             return state;
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             var state = StateAfter(error);
             return state == ServerState.Silent && _isStarting ? ServerState.Starting : state;

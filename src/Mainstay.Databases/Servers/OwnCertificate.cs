@@ -12,7 +12,7 @@ internal sealed class OwnCertificate(Func<SqlSession> connect)
 
     private long? _accepted;
 
-    public static DatabaseException Refusal(string name, string authorities) => new(Message.Of(
+    public static KeeperException Refusal(string name, string authorities) => new(Message.Of(
         "database-certificate-refused",
         $"the certificate of {name:address} is out of date, lacks that name, or is not from {authorities:path}"));
 
@@ -27,12 +27,12 @@ internal sealed class OwnCertificate(Func<SqlSession> connect)
             using var session = connect();
             session.Run("SELECT 1");
         }
-        catch (DatabaseException refusal) when (refusal.Reason.Code == RefusalCode)
+        catch (KeeperException refusal) when (refusal.Reason.Code == RefusalCode)
         {
             return new ServerConcern(ConcernKind.ServesDifferently, Message.Of(
                 "database-certificate-unfit", $"no standby could connect, because {refusal.Reason:reason}: renew it, and reload"));
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             // The certificate comes before the login, which a server need not allow from its own host.
         }

@@ -57,7 +57,7 @@ internal sealed class PeerDirectory
             await using var ring = await RingClient.ConnectAsync(socket, limit.Token);
             _ring = ring.Identity.Nodes;
         }
-        catch (Exception error) when (error is RingException || DatabaseException.IsExpected(error))
+        catch (Exception error) when (error is RingException || KeeperException.IsExpected(error))
         {
             // The last addresses stay. On a ring of Corosync, the names of the nodes serve as addresses.
         }

@@ -16,7 +16,7 @@ internal sealed class PeerSessions(PeerDirectory peers, Func<string, SqlSession>
             {
                 return AskAndKeep(address, kept, question);
             }
-            catch (Exception error) when (DatabaseException.IsExpected(error))
+            catch (Exception error) when (KeeperException.IsExpected(error))
             {
                 // The server may have restarted since the last question.
             }

@@ -45,7 +45,7 @@ internal abstract class ServerSurveyor(LocalDatabase database) : IDisposable
         catch (Exception error)
         {
             // Not even a defect of the survey may end the keeper.
-            return ServerSurvey.Failed(DatabaseException.ReasonOf(error, database.Password));
+            return ServerSurvey.Failed(KeeperException.ReasonOf(error, database.Password));
         }
     }
 
@@ -60,12 +60,12 @@ internal abstract class ServerSurveyor(LocalDatabase database) : IDisposable
         }
         catch (Exception error)
         {
-            return DatabaseException.ReasonOf(error, database.Password);
+            return KeeperException.ReasonOf(error, database.Password);
         }
     }
 
     /// <summary>Lets the server read its settings and access rules again, as far as it can without a restart.</summary>
-    /// <exception cref="DatabaseException">The server refuses its files.</exception>
+    /// <exception cref="KeeperException">The server refuses its files.</exception>
     public abstract void Reload();
 
     public abstract void Dispose();

@@ -74,7 +74,7 @@ internal sealed class SqlSession(Func<DbConnection> create, string? opening = nu
         {
             if (_connection is not null) Run("SELECT 1");
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             Close();
         }

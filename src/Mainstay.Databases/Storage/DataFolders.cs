@@ -82,8 +82,8 @@ internal sealed class DataFolders
 
     public void PrepareWork()
     {
-        if (Occupied is [var occupied, ..]) throw new DatabaseException(IsOccupied(occupied));
-        if (Unusable is [var unusable, ..]) throw new DatabaseException(IsUnusable(unusable));
+        if (Occupied is [var occupied, ..]) throw new KeeperException(IsOccupied(occupied));
+        if (Unusable is [var unusable, ..]) throw new KeeperException(IsUnusable(unusable));
         foreach (var part in NewParts) _database.User.CreateFolder(part.Folder);
         RemoveWork();
         foreach (var spare in Spares(NewParts))
@@ -93,7 +93,7 @@ internal sealed class DataFolders
         }
     }
 
-    public void RemoveWork() => ServerTool.Run(
+    public void RemoveWork() => KeeperTool.Run(
         _database.User.Prepare(["rm", "-rf", "--", .. Spares(NewParts).Select(spare => Path.Join(spare, Work))]),
         limit: ProcessRunner.NoLimit);
 
@@ -162,9 +162,9 @@ internal sealed class DataFolders
         const string Script = """command -v selinuxenabled >/dev/null && selinuxenabled || exit 0; restorecon -R "$@" """;
         try
         {
-            ServerTool.Run(ServerTool.Prepare(["sh", "-c", Script, "sh", .. folders]), cancellation: _cancellation);
+            KeeperTool.Run(KeeperTool.Prepare(["sh", "-c", Script, "sh", .. folders]), cancellation: _cancellation);
         }
-        catch (DatabaseException error) when (!_cancellation.IsCancellationRequested)
+        catch (KeeperException error) when (!_cancellation.IsCancellationRequested)
         {
             new DatabaseJournal(_database).Write($"Run 'restorecon -R {string.Join(' ', folders)}', which has failed: {error.Reason}");
         }
@@ -212,5 +212,5 @@ internal sealed class DataFolders
     private void Link(string target, string link) => Shell("""ln -sfn -- "$1" "$2" """, target, link);
 
     private void Shell(string script, params string[] arguments) =>
-        ServerTool.Run(_database.User.Script(script, arguments), cancellation: _cancellation);
+        KeeperTool.Run(_database.User.Script(script, arguments), cancellation: _cancellation);
 }

@@ -84,7 +84,7 @@ internal sealed class DataHistory(LocalDatabase database)
     }
 
     private static RunMark? MarkOf(string file) =>
-        File.Exists(file) ? new RunMark(file, ServerTool.Run(ServerTool.Prepare("stat", "-c", "%i %W", file)).Trim()) : null;
+        File.Exists(file) ? new RunMark(file, KeeperTool.Run(KeeperTool.Prepare("stat", "-c", "%i %W", file)).Trim()) : null;
 
     private CopyState Judge(ServerFacts server)
     {
@@ -101,7 +101,7 @@ internal sealed class DataHistory(LocalDatabase database)
             _hasNotedDivergence = true;
             return CopyState.Diverged;
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             // A disk that fails says nothing about a restore, and the server will report it.
             return CopyState.Complete;
@@ -124,7 +124,7 @@ internal sealed class DataHistory(LocalDatabase database)
             _runs = new Runs(starts + 1, runs.MayHaveRunOutside || !isSameRun);
             _seal.Update(WithRuns);
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             // The server has to start anyway. This keeper has the right count, and the next renewal stores it.
             new DatabaseJournal(database).Write($"The start of the server was not noted: {error.Message}");
@@ -178,7 +178,7 @@ internal sealed class DataHistory(LocalDatabase database)
         public PromotionLog(LocalDatabase database)
         {
             _path = Path.Join(LocalDatabase.RunRoot, $".{database.Name}.promotions");
-            Last = DatabaseJson.TryRead(File.Exists(_path) ? File.ReadAllText(_path) : null, LocalJson.Default.FailedPromotions);
+            Last = KeeperJson.TryRead(File.Exists(_path) ? File.ReadAllText(_path) : null, LocalJson.Default.FailedPromotions);
         }
 
         public FailedPromotions? Last { get; private set; }

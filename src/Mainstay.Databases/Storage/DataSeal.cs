@@ -64,7 +64,7 @@ internal sealed class DataSeal(LocalDatabase database)
         // A text of the same length in the same place needs no room, and is never half written.
         const string Script = """printf '%s\n' "$2" 1<>"$1/$3"; sync "$1/$3" "$1" """;
         var text = string.Create(CultureInfo.InvariantCulture, $"{old.Id} {serial:D19}");
-        ServerTool.Run(database.User.Script(Script, database.Server.DataFolder, text, FileName));
+        KeeperTool.Run(database.User.Script(Script, database.Server.DataFolder, text, FileName));
         lock (_writing) Write(change(old with { Serial = serial }));
     }
 
@@ -105,7 +105,7 @@ internal sealed class DataSeal(LocalDatabase database)
             : null;
     }
 
-    private SealNote? ReadAny() => DatabaseJson.TryRead(TextOf(database.Note.SealPath), LocalJson.Default.SealNote);
+    private SealNote? ReadAny() => KeeperJson.TryRead(TextOf(database.Note.SealPath), LocalJson.Default.SealNote);
 
     private void Write(SealNote seal) =>
         DurableFile.Write(database.Note.SealPath, JsonSerializer.SerializeToUtf8Bytes(seal, LocalJson.Default.SealNote));

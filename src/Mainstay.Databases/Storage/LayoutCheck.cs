@@ -82,7 +82,7 @@ internal static class LayoutCheck
         part.IsLinkedTables() || part.Names.Any(name => name.EndsWith(".index", StringComparison.Ordinal));
 
     private static bool CanWrite(LocalDatabase database, string folder) =>
-        ServerTool.Run(database.User.Script("""[ ! -w "$1" ] || echo yes""", folder)).Length > 0;
+        KeeperTool.Run(database.User.Script("""[ ! -w "$1" ] || echo yes""", folder)).Length > 0;
 
     private static Message Differs(string folder) => Message.Of(
         "database-layout-differs", $"only one of this replica and its source keeps files in {folder:path}: give both the same layout");

@@ -57,7 +57,7 @@ internal sealed class MySqlFiles(ServerInstallation server, IEnumerable<string> 
         var own = database.Server.Options ?? [];
         string[] file = database.Server.Configuration is { } only ? [$"--defaults-file={only}"] : [];
         var choice = own.Where(word => word == "--no-defaults" || word.StartsWith("--defaults-", StringComparison.Ordinal));
-        var text = ServerTool.Run(database.User.Prepare([database.Server.Program, .. file, .. choice, "--print-defaults"]));
+        var text = KeeperTool.Run(database.User.Prepare([database.Server.Program, .. file, .. choice, "--print-defaults"]));
         return [.. text.Replace('\n', ' ').Split(" --").Skip(1).Select(word => $"--{word.Trim()}"), .. own];
     }
 

@@ -75,10 +75,10 @@ internal static partial class ProcessSettings
     {
         try
         {
-            ServerTool.Run(ServerTool.Prepare(command));
+            KeeperTool.Run(KeeperTool.Prepare(command));
             return true;
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             return false;
         }

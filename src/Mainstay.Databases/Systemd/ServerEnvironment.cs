@@ -45,7 +45,7 @@ internal static class ServerEnvironment
             {
                 return read(file);
             }
-            catch (Exception error) when (DatabaseException.IsExpected(error))
+            catch (Exception error) when (KeeperException.IsExpected(error))
             {
                 warn($"The environment file {file} cannot be read: {error.Message}");
                 return "";

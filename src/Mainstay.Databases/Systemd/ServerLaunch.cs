@@ -66,7 +66,7 @@ internal sealed class ServerLaunch(LocalDatabase database)
             var units = Systemctl.Show(properties, database.Server.Unit is { } name ? ["init.scope", name] : ["init.scope"]);
             return (units is [_, var unit] && unit["LoadState"] == "loaded" ? unit : UnitProperties.None, units[0]);
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             _journal.Write($"The server starts without the settings of its unit, because systemd does not tell them: {error.Message}");
             return (UnitProperties.None, null);
@@ -93,10 +93,10 @@ internal sealed class ServerLaunch(LocalDatabase database)
             var prefix = database.User.PrefixWith(unit["Group"], unit.Words("SupplementaryGroups"), capabilities);
 
             // A host may deny a capability, and setpriv would then not start the server.
-            if (capabilities.Count > 0) ServerTool.Run(ServerTool.Prepare([.. prefix, "true"]));
+            if (capabilities.Count > 0) KeeperTool.Run(KeeperTool.Prepare([.. prefix, "true"]));
             return prefix;
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             _journal.Write($"The server starts without the groups and capabilities of its unit: {error.Message}");
             return database.User.Prefix;
@@ -106,7 +106,7 @@ internal sealed class ServerLaunch(LocalDatabase database)
     /// <summary>Returns null if the process does not reach its gate. systemd refuses a new scope during a shutdown, for example.</summary>
     private Process? TryBegin(List<string> scope, string[] command)
     {
-        var start = ServerTool.Prepare(["setsid", .. scope, "sh", "-c", Gate, "sh", .. command]);
+        var start = KeeperTool.Prepare(["setsid", .. scope, "sh", "-c", Gate, "sh", .. command]);
         start.Environment[ServerUser.JobVariable] = database.Name;
         start.WorkingDirectory = database.Server.DataFolder;
         var child = ProcessRunner.StartWithoutLimit(start);

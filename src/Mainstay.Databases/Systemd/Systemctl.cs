@@ -8,7 +8,7 @@ internal static class Systemctl
 
     public static bool IsAvailable => Directory.Exists("/run/systemd/system");
 
-    public static string Run(params string[] words) => ServerTool.Run(ServerTool.Prepare(["systemctl", .. words]), limit: Limit);
+    public static string Run(params string[] words) => KeeperTool.Run(KeeperTool.Prepare(["systemctl", .. words]), limit: Limit);
 
     /// <summary>The properties of some units, in their order.</summary>
     public static List<UnitProperties> Show(IEnumerable<string> properties, params string[] units) =>

@@ -12,7 +12,7 @@ internal sealed class UnitHook(string database, string unit)
 {
     private static readonly string[] s_packageManagers = ["rpm", "dnf", "yum", "microdnf", "zypp", "Zypp", "packagekitd"];
 
-    private readonly KeeperFiles _files = new(database);
+    private readonly KeeperFiles _files = new(LocalDatabase.RunRoot, database);
 
     public static int Run(string action, string database, string unit)
     {
@@ -22,7 +22,7 @@ internal sealed class UnitHook(string database, string unit)
             if (!File.Exists(hook._files.Started) || !new DistributionUnit(unit).IsBlocked) return 0;
             return action == "reload" ? hook.Reload() : hook.Refuse();
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             Console.Error.WriteLine(error.Message);
             return 1;
@@ -63,10 +63,10 @@ internal sealed class UnitHook(string database, string unit)
         {
             try
             {
-                var writer = ServerTool.Prepare("sh", "-c", """cat >>"$1" """, "sh", $"/proc/{caller.Pid}/fd/2");
-                ServerTool.Run(writer, $"{text}\n", TimeSpan.FromSeconds(2));
+                var writer = KeeperTool.Prepare("sh", "-c", """cat >>"$1" """, "sh", $"/proc/{caller.Pid}/fd/2");
+                KeeperTool.Run(writer, $"{text}\n", TimeSpan.FromSeconds(2));
             }
-            catch (Exception error) when (DatabaseException.IsExpected(error))
+            catch (Exception error) when (KeeperException.IsExpected(error))
             {
                 // A socket cannot be opened a second time. The journal has the text too.
             }
@@ -83,7 +83,7 @@ internal sealed class UnitHook(string database, string unit)
     private static List<ProcessIdentity> Callers(List<string> units, params string[] verbs)
     {
         var names = Systemctl.Show(["Names"], [.. units]).SelectMany(one => one.Words("Names")).ToList();
-        return ServerProcess.Find(pid => Asks(ProcessTable.CommandLine(pid), verbs, names) && ServerProcess.UserOf(pid) == 0);
+        return HostProcesses.Find(pid => Asks(ProcessTable.CommandLine(pid), verbs, names) && HostProcesses.UserOf(pid) == 0);
     }
 
     /// <summary>The script of a package goes on undisturbed. The status shows afterwards that a restart is due.</summary>

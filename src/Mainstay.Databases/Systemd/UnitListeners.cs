@@ -47,7 +47,7 @@ internal sealed class UnitListeners(LocalDatabase database)
         unit.Block(database.Name);
         var name = database.Server.Unit!;
         var watched = string.Join(' ', Watched(name));
-        var hook = $"{ServerProcess.LinkOf(Environment.ProcessId, "exe")} unit";
+        var hook = $"{HostProcesses.LinkOf(Environment.ProcessId, "exe")} unit";
 
         // A stop runs in the reverse order. So in both cases, systemctl waits for the hook.
         Start(GuardOf(database.Name), $"PartOf={watched}", $"After={watched}", $"ExecStop=-{hook} stop {database.Name} {name}");
@@ -59,7 +59,7 @@ internal sealed class UnitListeners(LocalDatabase database)
     private void Start(string listener, params string[] settings)
     {
         if (Exists(listener)) return;
-        ServerTool.Run(ServerTool.Prepare(
+        KeeperTool.Run(KeeperTool.Prepare(
         [
             "systemd-run", "--quiet", "--collect", "--no-block", $"--unit={listener}",
             $"--description=Answers systemctl for the database {database.Name}", "--property=Type=oneshot",
@@ -75,7 +75,7 @@ internal sealed class UnitListeners(LocalDatabase database)
             work();
             return true;
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             new DatabaseJournal(database).Write($"The units that answer systemctl cannot be changed: {error.Message}");
             return false;

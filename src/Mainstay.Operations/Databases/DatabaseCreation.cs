@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Databases.Core;
 using Mainstay.Databases.Core.Hosting;
+using Mainstay.Keeping.Core;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
@@ -25,11 +26,11 @@ public sealed class DatabaseCreation(HostSession session, DatabaseRequest reques
     /// <exception cref="CommandFailure">Something speaks against the request.</exception>
     public DatabasePlan? Plan()
     {
-        if (!DatabaseNames.IsValid(request.Name))
+        if (!KeeperNames.IsValid(request.Name))
         {
             throw CommandFailure.Of(
                 "database-name-invalid",
-                $"'{request.Name:id}' cannot name a database: begin with a letter, and use at most {DatabaseNames.LengthMax:limit} "
+                $"'{request.Name:id}' cannot name a database: begin with a letter, and use at most {KeeperNames.LengthMax:limit} "
                 + $"letters, digits, dots, hyphens and underscores");
         }
 

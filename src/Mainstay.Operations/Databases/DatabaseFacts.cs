@@ -1,6 +1,7 @@
 using Mainstay.Api;
 using Mainstay.Client;
 using Mainstay.Databases.Core;
+using Mainstay.Keeping.Core;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 using CibDocument = Mainstay.Cib.CibDocument;
@@ -68,7 +69,7 @@ public sealed record DatabaseFacts(ConfiguredDatabase Database, IReadOnlyList<Da
             where node.Kind == NodeKind.Cluster && !excluded.Contains(node.Name)
             let isOnline = node is { Online: true, Unclean: false }
             let text = isOnline ? reports.FirstOrDefault(value => value.Node == node.Name)?.Value : null
-            select new DatabaseNode(node.Name, isOnline, DatabaseJson.TryRead(text, DatabaseJson.Default.KeeperReport))
+            select new DatabaseNode(node.Name, isOnline, KeeperJson.TryRead(text, DatabaseJson.Default.KeeperReport))
             {
                 HasFailed = instances.Take(1).Any(instance => state.FailCount(instance, node) > 0),
             };

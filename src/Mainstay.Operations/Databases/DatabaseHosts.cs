@@ -4,6 +4,7 @@ using Mainstay.Client;
 using Mainstay.Databases.Core;
 using Mainstay.Databases.Core.Hosting;
 using Mainstay.Hosts.Calls;
+using Mainstay.Keeping.Core;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 
@@ -22,12 +23,7 @@ internal sealed class DatabaseHosts(HostSession session, string database, string
         var password = ReadPassword();
         var answers = Peers.All(nodes, node => Call(node, requestFor(node) with { Password = password, LoginFile = loginFile }));
         var findings = new Findings(session);
-        foreach (var (node, answer) in nodes.Zip(answers))
-        {
-            foreach (var warning in answer.Warnings) session.Emit(On(node, warning).AsWarning());
-            foreach (var obstacle in answer.Obstacles) findings.Add(On(node, obstacle));
-        }
-
+        foreach (var (node, answer) in nodes.Zip(answers)) findings.AddOfHost(node, answer.Obstacles, answer.Warnings);
         findings.StopIfAny();
         return answers;
     }
@@ -39,7 +35,7 @@ internal sealed class DatabaseHosts(HostSession session, string database, string
     {
         var request = new DatabaseHostRequest.InspectSource(database, server.DataFolder) { Password = ReadPassword() };
         var answer = Peers.One(node, host => Call(host, request));
-        return (answer.Source ?? throw new CommandFailure(On(node, answer.Obstacles[0]))) with { Server = server };
+        return (answer.Source ?? throw new CommandFailure(Findings.OfHost(node, answer.Obstacles[0]))) with { Server = server };
     }
 
     /// <summary>Makes a password. Its form meets the servers' usual policies and MySQL's limit of 32 characters.</summary>
@@ -57,8 +53,6 @@ internal sealed class DatabaseHosts(HostSession session, string database, string
     public string? ReadNextPassword() => ReadSecret(NextPassword);
 
     public void SetNextPassword(string? password) => SetSecret(NextPassword, password);
-
-    private static Report On(string node, Message problem) => Report.Error("host-problem", $"{node:host}: {problem:problem}");
 
     private void SetSecret(string name, string? value) =>
         LocalManager.Ask(session.Context, (client, token) => client.SetSecretAsync(new SecretUpdate(database, name, value), token));
@@ -80,7 +74,7 @@ internal sealed class DatabaseHosts(HostSession session, string database, string
     private DatabaseHostAnswer Call(string node, DatabaseHostRequest request)
     {
         var call = OwnCalls.Database.With(JsonSerializer.Serialize(request, DatabaseJson.Default.DatabaseHostRequest));
-        return DatabaseJson.TryRead(session.Peers.AskIfKnown(node, call), DatabaseJson.Default.DatabaseHostAnswer)
+        return KeeperJson.TryRead(session.Peers.AskIfKnown(node, call), DatabaseJson.Default.DatabaseHostAnswer)
             ?? throw new HostException(Message.Of("database-request-unknown", "the host runs another release: upgrade all nodes"));
     }
 }

@@ -1,5 +1,6 @@
 using Mainstay.Databases.Core;
 using Mainstay.Databases.Core.Hosting;
+using Mainstay.Keeping.Core;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 

@@ -1,5 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Databases.Core;
+using Mainstay.Keeping.Core;
 
 namespace Mainstay.Operations.Databases;
 

@@ -1,6 +1,7 @@
 using Mainstay.Api;
 using Mainstay.Databases.Core;
 using Mainstay.Databases.Core.Hosting;
+using Mainstay.Keeping.Core;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Resources;
 

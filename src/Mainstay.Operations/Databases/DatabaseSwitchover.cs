@@ -1,6 +1,7 @@
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Databases.Core;
+using Mainstay.Keeping.Core;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 using CibUpgrade = Mainstay.Cib.CibUpgrade;
@@ -125,6 +126,6 @@ public sealed class DatabaseSwitchover(OperationContext context, string name)
     private void SetScore(XDocument cib, string node, string score) => cib.Descendants("node_state")
         .Where(state => state.Text("uname") == node)
         .Descendants("nvpair")
-        .FirstOrDefault(pair => pair.Text("name") == DatabaseNames.ScoreAttribute(name))?
+        .FirstOrDefault(pair => pair.Text("name") == KeeperNames.ScoreAttribute(name))?
         .SetAttributeValue("value", score);
 }

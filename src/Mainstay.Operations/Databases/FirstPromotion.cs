@@ -1,4 +1,4 @@
-using Mainstay.Databases.Core;
+using Mainstay.Keeping.Core;
 using Mainstay.Operations.Hosts;
 
 namespace Mainstay.Operations.Databases;

@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Databases.Core;
+using Mainstay.Keeping.Core;
 using Mainstay.Operations.Databases;
 using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Readiness;

@@ -1,5 +1,6 @@
 using Mainstay.Databases.Core;
 using Mainstay.Databases.Core.Keeping;
+using Mainstay.Keeping.Core;
 using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.Databases;

@@ -1,4 +1,5 @@
 using Mainstay.Databases.Core;
+using Mainstay.Keeping.Core;
 
 namespace Mainstay.Simulator.Databases;
 

@@ -4,6 +4,7 @@ using Mainstay.Cli.Text.Status;
 using Mainstay.Client;
 using Mainstay.Databases.Core;
 using Mainstay.Databases.Core.Hosting;
+using Mainstay.Keeping.Core;
 using Mainstay.Operations.Databases;
 
 namespace Mainstay.Cli.Tests.Health;

@@ -18,9 +18,9 @@ internal static class BackupReceiver
         var errors = unpacker.StandardError.ReadToEndAsync(cancellation);
         await channel.ReceiveAsync(unpacker.StandardInput.BaseStream, cancellation);
         unpacker.StandardInput.Close();
-        if (await channel.ReadTextAsync(cancellation) is { Length: > 0 } failure) throw new DatabaseException(Message.Verbatim(failure));
+        if (await channel.ReadTextAsync(cancellation) is { Length: > 0 } failure) throw new KeeperException(Message.Verbatim(failure));
         await unpacker.WaitForExitAsync(cancellation);
-        return unpacker.ExitCode == 0 ? before : throw ServerTool.Failure(unpacker.ExitCode, await errors);
+        return unpacker.ExitCode == 0 ? before : throw KeeperTool.Failure(unpacker.ExitCode, await errors);
     }
 
     private static async Task LogInAsync(BackupChannel channel, string password, string address, CancellationToken cancellation)
@@ -31,7 +31,7 @@ internal static class BackupReceiver
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            throw new DatabaseException(Message.Of(
+            throw new KeeperException(Message.Of(
                 "database-copy-login-late", $"{address:address} has not answered the request for a copy in time: check its load"));
         }
     }
@@ -42,9 +42,9 @@ internal static class BackupReceiver
         {
             return await TcpDialer.ConnectAsync(address, port, TimeSpan.FromSeconds(10), cancellation);
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
-            throw new DatabaseException(Message.Of(
+            throw new KeeperException(Message.Of(
                 "database-copy-port-closed", $"TCP port {port:port} of {address:address} cannot be reached: open it between the nodes"));
         }
     }

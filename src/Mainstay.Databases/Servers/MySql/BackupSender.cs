@@ -44,7 +44,7 @@ internal sealed class BackupSender : IDisposable
                 await channel.AcceptAsync(certificate, _database.Password, ending);
                 await SendAsync(channel, ending);
             }
-            catch (Exception error) when (DatabaseException.IsExpected(error) && !ending.IsCancellationRequested)
+            catch (Exception error) when (KeeperException.IsExpected(error) && !ending.IsCancellationRequested)
             {
                 new DatabaseJournal(_database).Write($"A copy was not sent: {error.Message}");
             }
@@ -61,7 +61,7 @@ internal sealed class BackupSender : IDisposable
             var errors = backup.StandardError.ReadToEndAsync(ending);
             await channel.SendAsync(backup.StandardOutput.BaseStream, ending);
             await backup.WaitForExitAsync(ending);
-            await channel.WriteTextAsync(backup.ExitCode == 0 ? "" : ServerTool.Failure(backup.ExitCode, await errors).Message, ending);
+            await channel.WriteTextAsync(backup.ExitCode == 0 ? "" : KeeperTool.Failure(backup.ExitCode, await errors).Message, ending);
         }
         finally
         {

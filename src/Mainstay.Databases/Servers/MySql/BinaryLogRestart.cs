@@ -25,7 +25,7 @@ internal static class BinaryLogRestart
     {
         var log = Path.Combine(database.Server.DataFolder, session.Row("SELECT @@log_bin_basename AS path")["path"]);
         database.User.CreateFolder(database.SpareFolder);
-        var place = ServerTool.Run(database.User.Script(SaveScript, log, database.SpareFolder, name));
+        var place = KeeperTool.Run(database.User.Script(SaveScript, log, database.SpareFolder, name));
         new DatabaseJournal(database).Write($"The old binary log is in {place.Trim()}");
     }
 

@@ -17,7 +17,7 @@ internal sealed class Chore(LocalDatabase database, string purpose)
             work();
             _failure = null;
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             if (error.Message != _failure?.Reason) new DatabaseJournal(database).Write($"The keeper cannot {purpose}: {error.Message}");
             _failure = (error.Message, Stopwatch.GetTimestamp());

@@ -31,7 +31,7 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
         // The backup's own file names the size of its pages and the keys of its encryption.
         var prepare = Database.User.Prepare(
             Database.Tool("mariadb-backup"), $"--defaults-file={folder}/backup-my.cnf", "--prepare", $"--target-dir={folder}");
-        ServerTool.Run(prepare, cancellation: cancellation);
+        KeeperTool.Run(prepare, cancellation: cancellation);
 
         // The backup names only the newest transaction of each domain. Those of earlier primaries belong to the position too.
         var file = s_positionFiles.Select(name => Path.Join(folder, name))
@@ -102,7 +102,7 @@ internal sealed class MariaDbServer(LocalDatabase database, PeerDirectory peers)
         // A write since the keeper's last look may have the number of a real commit. A later one stops the applier.
         if (_hadNoCommit && HasCommittedSinceStart())
         {
-            throw new DatabaseException(Message.Of("database-written-meanwhile", "a client has just written on this standby"));
+            throw new KeeperException(Message.Of("database-written-meanwhile", "a client has just written on this standby"));
         }
 
         _hadNoCommit = false;

@@ -13,7 +13,7 @@ internal sealed class MySqlChores(LocalDatabase database, MySqlDialect dialect, 
 
     private readonly MySqlAccounts _accounts = new(session, dialect, peers);
     private readonly ConnectionRoom _room = new(database, session);
-    private readonly string _promoted = new KeeperFiles(database.Name).Promoted;
+    private readonly string _promoted = database.Keeper.Promoted;
     private readonly Chore _accountChore = new(database, "bring its accounts up to date");
     private readonly Chore _eventChore = new(database, "look after the events");
     private readonly Chore _roomChore = new(database, "make room for a standby");

@@ -27,7 +27,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         _sessions = new PeerSessions(peers, address => Dialect.ConnectTo(address, _needsTls));
         _poller = new ReplicaPoller(Dialect, peers, _sessions);
         _logLimit = new BinaryLogLimit(database, Dialect);
-        _log = new BinaryLogWatch(database.Server.DataFolder, new KeeperFiles(database.Name).NewestLog);
+        _log = new BinaryLogWatch(database.Server.DataFolder, database.NewestLog);
         _filters = new FilterWatch(Hold);
         _chores = new MySqlChores(database, Dialect, Session, peers);
     }
@@ -134,7 +134,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
             EndClients();
             if (awaitsStandbys) AwaitStandbys();
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             new DatabaseJournal(Database).Write($"The server is killed, because it has not become read-only: {error.Message}");
             Database.Process.Kill();
@@ -147,7 +147,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
         var position = Dialect.Applied(session, isPrimary: true);
         if (session.Row("SELECT @@read_only AS standby")["standby"] is not ("0" or "OFF"))
         {
-            throw new DatabaseException(Message.Of("database-source-demoted", $"{source:node} is no longer the primary"));
+            throw new KeeperException(Message.Of("database-source-demoted", $"{source:node} is no longer the primary"));
         }
 
         return position.Contains(own) ? CopyRelation.Contained : CopyRelation.HasSurplus;
@@ -251,7 +251,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
     {
         if (Database.Note.Read() is not { Stage: CopyStage.Complete } note) return;
         Database.Note.Write(note with { Stage = CopyStage.Diverged, Cause = cause });
-        throw new DatabaseException(cause);
+        throw new KeeperException(cause);
     }
 
     private void HoldIfRelayLogIsLost()
@@ -344,7 +344,7 @@ internal abstract class MySqlFamilyServer : DatabaseServer
             Fault = status.LacksLog ? ReplicationFault.LogGone : ReplicationFault.None,
 
             // MySQL counts its attempts in the text, which would change the report every second.
-            Error = DatabaseException.Mask(status.ReceiverError.Split(" Message: ")[^1], Database.Password),
+            Error = KeeperException.Mask(status.ReceiverError.Split(" Message: ")[^1], Database.Password),
         };
         var cannotApply = status is { HasApplier: false, ApplierError: > 0 } && !facts.IsDrained && !_chores.Statements.Explains(status);
         return cannotApply

@@ -102,7 +102,7 @@ internal sealed class MySqlSurveyor : ServerSurveyor
         {
             return _sessions.Ask(node, question);
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             // The keepers report a node that cannot be reached.
             return null;

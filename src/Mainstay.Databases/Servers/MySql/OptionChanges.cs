@@ -102,7 +102,7 @@ internal sealed partial class OptionChanges(LocalDatabase database, SqlSession s
     {
         var server = database.Server;
         var files = MySqlFamilyServer.UsualArguments(server).Where(word => word.StartsWith("--defaults-", StringComparison.Ordinal));
-        ServerTool.Run(database.User.Prepare([server.Program, .. files, "--print-defaults"]));
+        KeeperTool.Run(database.User.Prepare([server.Program, .. files, "--print-defaults"]));
         var loadsPlugin = changed.Exists(option => option.Name.Contains("plugin_load", StringComparison.Ordinal));
 
         var words = changed.Where(option => option.Name is not ("user" or "log_error") && !option.IsSecret)
@@ -113,7 +113,7 @@ internal sealed partial class OptionChanges(LocalDatabase database, SqlSession s
 
         // Both servers end with 0 after some errors.
         var error = exit.Error.Split('\n').Select(line => line.Split("[ERROR]", 2)).FirstOrDefault(parts => parts.Length == 2)?[1];
-        if (error is not null || exit.ExitCode != 0) throw ServerTool.Failure(exit.ExitCode, error?.Trim() ?? exit.Error);
+        if (error is not null || exit.ExitCode != 0) throw KeeperTool.Failure(exit.ExitCode, error?.Trim() ?? exit.Error);
     }
 
     private bool TrySet(string name, string value)

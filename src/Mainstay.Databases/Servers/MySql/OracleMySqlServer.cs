@@ -16,7 +16,7 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
     /// <summary>Only a running server can receive a clone. An empty one does that, so that the old data stays untouched.</summary>
     public override void Fetch(string source, DataFolders folders, CancellationToken cancellation)
     {
-        if (MySqlHostNeeds.AppArmorRule(Database) is { } rule) throw new DatabaseException(rule);
+        if (MySqlHostNeeds.AppArmorRule(Database) is { } rule) throw new KeeperException(rule);
         var folder = folders.Fresh;
         var work = Path.GetDirectoryName(folder)!;
         var socket = Path.Join(work, "socket");
@@ -27,8 +27,8 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
             $"--pid-file={work}/pid", "--skip-log-bin", "--skip-networking", "--loose-mysqlx=OFF", "--secure-file-priv=NULL",
             "--innodb-buffer-pool-size=32M", "--loose-innodb-redo-log-capacity=8M",
         ];
-        ServerTool.Run(Database.User.Prepare([.. helper, "--initialize-insecure"]), cancellation: cancellation);
-        var running = OwnThread.Run(() => ServerTool.Run(Database.User.Prepare([.. helper, .. plugins]), cancellation: cancellation));
+        KeeperTool.Run(Database.User.Prepare([.. helper, "--initialize-insecure"]), cancellation: cancellation);
+        var running = OwnThread.Run(() => KeeperTool.Run(Database.User.Prepare([.. helper, .. plugins]), cancellation: cancellation));
         using var session = Dialect.ConnectToSocket(socket, "root", password: "");
         new Waiter(TimeProvider.System, cancellation).Until(TimeSpan.FromMinutes(5), () => running.IsCompleted || Answers(session));
         if (running.IsCompleted) running.GetAwaiter().GetResult();
@@ -42,7 +42,7 @@ internal sealed class OracleMySqlServer(LocalDatabase database, PeerDirectory pe
             + $"IDENTIFIED BY {MySqlDialect.Quote(Database.Password)} DATA DIRECTORY = {MySqlDialect.Quote(folder)}"
             + (authority is null ? "" : " REQUIRE SSL"),
             SqlSession.NoLimit);
-        ServerProcess.KillAll(Database.User.Jobs);
+        HostProcesses.KillAll(Database.User.Jobs);
     }
 
     public override void FinishRebuild(string source, CancellationToken cancellation)

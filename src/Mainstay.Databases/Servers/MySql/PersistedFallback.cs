@@ -133,7 +133,7 @@ internal sealed class PersistedFallback(LocalDatabase database)
 
     private void Write(string file, byte[] content) => new DataNote(database, file).Write(content);
 
-    private string Run(string script) => ServerTool.Run(database.User.Script(script, database.Server.DataFolder));
+    private string Run(string script) => KeeperTool.Run(database.User.Script(script, database.Server.DataFolder));
 
     private sealed record Entry(JsonObject Group, string Name, string Value);
 }

@@ -42,7 +42,7 @@ internal sealed class ReplicaPoller(MySqlDialect dialect, PeerDirectory peers, P
         {
             return new Poll(sessions.Ask(node, session => Read(node, session)), Stopwatch.GetTimestamp());
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             return new Poll(Link: null, Stopwatch.GetTimestamp());
         }

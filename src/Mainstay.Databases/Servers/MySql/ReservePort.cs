@@ -44,7 +44,7 @@ internal static partial class ReservePort
             .Select(fields => $"socket:[{fields[9]}]")
             .ToList();
         var numbers = Directory.EnumerateFileSystemEntries($"/proc/{main.Pid}/fd").Select(entry => Path.GetFileName(entry))
-            .Where(number => sockets.Contains(ServerProcess.LinkOf(main.Pid, $"fd/{number}")));
+            .Where(number => sockets.Contains(HostProcesses.LinkOf(main.Pid, $"fd/{number}")));
         foreach (var number in numbers.Take(sockets.Count)) BindToLoopback(main.Pid, int.Parse(number));
     }
 

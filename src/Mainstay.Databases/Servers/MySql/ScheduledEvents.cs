@@ -66,7 +66,7 @@ internal sealed class ScheduledEvents(LocalDatabase database, SqlSession session
     private static string PathOf(string database) => $"/var/lib/mainstay/databases/{database}.events";
 
     private static EventNote? Read(string database) =>
-        File.Exists(PathOf(database)) ? DatabaseJson.TryRead(File.ReadAllText(PathOf(database)), MySqlJson.Default.EventNote) : null;
+        File.Exists(PathOf(database)) ? KeeperJson.TryRead(File.ReadAllText(PathOf(database)), MySqlJson.Default.EventNote) : null;
 
     private static string KeyOf(SqlRow row) => KeyOf(row["EVENT_SCHEMA"], row["EVENT_NAME"]);
 

@@ -169,7 +169,7 @@ internal sealed partial class ArchiveHandover(LocalDatabase database)
             using var session = PostgreSqlSessions.Local(database);
             work(session);
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             Log($"The log of an earlier primary is not archived yet: {error.Message}");
         }

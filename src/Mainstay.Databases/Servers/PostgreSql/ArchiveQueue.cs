@@ -46,7 +46,7 @@ internal sealed partial class ArchiveQueue(LocalDatabase database)
         const int NamesAtOnce = 1000;
         foreach (var names in files.Chunk(NamesAtOnce))
         {
-            ServerTool.Run(database.User.Script(
+            KeeperTool.Run(database.User.Script(
                 $"""umask 077; cd "$1"; shift; {script}; sync .""", [database.InData("pg_wal/archive_status"), .. names]));
         }
     }

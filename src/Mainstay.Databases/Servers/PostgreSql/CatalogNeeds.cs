@@ -77,7 +77,7 @@ internal sealed class CatalogNeeds(LocalDatabase database)
             return new Needs(
                 replayed, extensions.ConvertAll(row => (row["extname"], row["probin"])), providers.ConvertAll(row => row["provider"]));
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             // The database may have been dropped, or the replay may have cancelled the query. The next turn tries again.
             var earlier = _needs.GetValueOrDefault(name) ?? new Needs(Replayed: "", [], []);

@@ -24,7 +24,7 @@ internal sealed class PostgreSqlFiles(LocalDatabase database)
     {
         var limits = new Dictionary<string, int>(StringComparer.Ordinal);
         var tool = Path.Join(Path.GetDirectoryName(database.Server.Program), "pg_controldata");
-        var output = ServerTool.Run(database.User.Script(""" "$1" -D "$2" || true""", tool, database.Server.DataFolder));
+        var output = KeeperTool.Run(database.User.Script(""" "$1" -D "$2" || true""", tool, database.Server.DataFolder));
         foreach (var line in output.Split('\n'))
         {
             if (line.Split(" setting:") is not [var stored, var value] || !int.TryParse(value, out var number)) continue;
@@ -44,7 +44,7 @@ internal sealed class PostgreSqlFiles(LocalDatabase database)
         if (Read(Label)?.Contains("\nBACKUP METHOD: pg_start_backup\n", StringComparison.Ordinal) != true) return;
         var seal = new DataSeal(database);
         if (seal.Read() is not { } note || !seal.Fits(note)) return;
-        ServerTool.Run(database.User.Script("""mv "$1" "$1.old"; sync "$1.old" """, database.InData(Label)));
+        KeeperTool.Run(database.User.Script("""mv "$1" "$1.old"; sync "$1.old" """, database.InData(Label)));
         new DatabaseJournal(database).Write("The server has ended during an exclusive backup, which is therefore unusable");
     }
 
@@ -56,7 +56,7 @@ internal sealed class PostgreSqlFiles(LocalDatabase database)
             for name in $names; do (value=$("$@" -C "$name") && printf '%s=%s\n' "$name" "$value") & done
             wait
             """;
-        var output = ServerTool.Run(database.User.Script(Script, [string.Join(' ', names), .. Command(database.Server.DataFolder)]));
+        var output = KeeperTool.Run(database.User.Script(Script, [string.Join(' ', names), .. Command(database.Server.DataFolder)]));
         return output.Split('\n').Select(line => line.Split('=', 2)).Where(pair => pair.Length == 2)
             .DistinctBy(pair => pair[0], StringComparer.Ordinal)
             .ToDictionary(pair => pair[0], pair => pair[1], StringComparer.Ordinal);
@@ -71,7 +71,7 @@ internal sealed class PostgreSqlFiles(LocalDatabase database)
             // The text can have any encoding, so Latin-1 stands for its bytes.
             var bytes = Convert.ToBase64String(System.Text.Encoding.Latin1.GetBytes(altered));
             const string Script = """file=$1; shift; base64 -d >"$file"; "$@" -C port || true""";
-            return ServerTool.Run(database.User.Script(Script, [file, .. Command(database.InRun(""))]), bytes).Length > 0;
+            return KeeperTool.Run(database.User.Script(Script, [file, .. Command(database.InRun(""))]), bytes).Length > 0;
         }
         finally
         {

@@ -163,7 +163,7 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
             where start + primary.SegmentBytes > fork && start < end
             select Database.InData($"pg_wal/{segment}");
         const string Script = """to=$1; shift; rm -rf "$to"; mkdir -m 700 "$to"; [ $# = 0 ] || cp -t "$to" "$@"; sync -f "$to" """;
-        ServerTool.Run(Database.User.Script(Script, [logFolder, .. discarded]), cancellation: cancellation);
+        KeeperTool.Run(Database.User.Script(Script, [logFolder, .. discarded]), cancellation: cancellation);
     }
 
     public void Rewind(string source, CancellationToken cancellation) => RunTool("pg_rewind", RewindArguments(source), cancellation);
@@ -176,7 +176,7 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
         {
             StartFrom(source, cancellation);
         }
-        catch (DatabaseException)
+        catch (KeeperException)
         {
             // The log may have raised a limit, or the primary's ALTER SYSTEM may not suit this host. The next start allows for both.
             StartFrom(source, cancellation);
@@ -232,7 +232,7 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
             if (Database.Process.Main is null || new ArchiveQueue(Database).Waiting() is []) return;
             ArchiveHandover.Rescue(Database, Session, _sources.Ask(source, PostgreSqlSource.Read));
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             // The primary reports a hole in the archive, and the database needs its standby.
         }
@@ -256,7 +256,7 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
             if grep -qsiE "$ours" postgresql.auto.conf; then sed -i -E "/$ours/Id" postgresql.auto.conf; sync postgresql.auto.conf; fi
             """;
         Database.Process.Kill();
-        ServerTool.Run(Database.User.Script(Script, Database.Server.DataFolder, signal));
+        KeeperTool.Run(Database.User.Script(Script, Database.Server.DataFolder, signal));
         _settings.WriteSlots("");
         _settings.Write(connection: "", PostgreSqlSettings.NamesOf(rule));
         _history = null;
@@ -270,7 +270,7 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
         {
             return AccessRules.Enforce(Database, path, Peers.Origins.All());
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             return false;
         }
@@ -287,7 +287,7 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
             var hasChanged = _files.Configured("hba_file").TryGetValue("hba_file", out var path) && TryEnforceRules(path);
             if (hasChanged && Database.Process.Main is { } main) ProcessTable.Signal(main, ReloadSignal);
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             // The report has the refusal.
         }
@@ -409,7 +409,7 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
     private string ForCopy(string source) => _settings.ConnectionTo(new ReplicationSource(source, Acknowledges: false));
 
     private void RunTool(string tool, string[] arguments, CancellationToken cancellation) =>
-        ServerTool.Run(Database.User.Prepare([Database.Tool(tool), .. arguments]), cancellation: cancellation);
+        KeeperTool.Run(Database.User.Prepare([Database.Tool(tool), .. arguments]), cancellation: cancellation);
 
     private void Configure(string connection, CommitRule rule, bool hurries = false)
     {
@@ -423,7 +423,7 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
         foreach (var setting in overridden) Session.Run($"ALTER SYSTEM RESET {setting["name"]}");
         Session.Run("SELECT pg_reload_conf()");
         if (Waiter.Uninterrupted.Until(s_shortWait, IsInForce, s_poll)) return;
-        throw new DatabaseException(Message.Of(
+        throw new KeeperException(Message.Of(
             "database-reload-failed", $"the server does not take new settings: correct the error in {Database.Server.Configuration:path}"));
 
         bool IsInForce()

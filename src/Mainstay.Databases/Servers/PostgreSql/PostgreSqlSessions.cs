@@ -118,9 +118,9 @@ internal static class PostgreSqlSessions
         try
         {
             var limit = seconds == SqlSession.NoLimit ? ProcessRunner.NoLimit : TimeSpan.FromSeconds(seconds + SqlSession.UsualSeconds);
-            return ParseRows(ServerTool.Run(start, limit: limit));
+            return ParseRows(KeeperTool.Run(start, limit: limit));
         }
-        catch (DatabaseException)
+        catch (KeeperException)
         {
             return null;
         }

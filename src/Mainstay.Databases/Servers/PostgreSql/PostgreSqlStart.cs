@@ -130,7 +130,7 @@ internal sealed partial class PostgreSqlStart(LocalDatabase database)
     {
         if (!folder.StartsWith('/') || Directory.Exists(folder)) return true;
         new Systemd.ServerLaunch(database).CreateFolders();
-        return ServerTool.Run(database.User.Script("""if mkdir -p -m "$1" "$2"; then echo made; fi""", mode, folder)).Length > 0;
+        return KeeperTool.Run(database.User.Script("""if mkdir -p -m "$1" "$2"; then echo made; fi""", mode, folder)).Length > 0;
     }
 
     /// <summary>All nodes share the values of ALTER SYSTEM, so one that a host cannot meet must not keep its server down.</summary>

@@ -31,7 +31,7 @@ internal sealed class PostgreSqlSurveyor : ServerSurveyor
     public override void Reload()
     {
         _session.CloseIfEnded();
-        if (FaultsOfFiles(_files.Read(_session)).FirstOrDefault() is { } fault) throw new DatabaseException(fault);
+        if (FaultsOfFiles(_files.Read(_session)).FirstOrDefault() is { } fault) throw new KeeperException(fault);
 
         // A file that was copied from elsewhere may lack the lines without which the keepers cannot log in.
         AccessRules.Enforce(Database, _session.Row("SHOW hba_file")["hba_file"], origins: null);
@@ -46,7 +46,7 @@ internal sealed class PostgreSqlSurveyor : ServerSurveyor
         {
             return Survey(order);
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             // A restart or the replay may have ended the session, or a promotion has come between two queries.
             return Survey(order);
@@ -178,7 +178,7 @@ internal sealed class PostgreSqlSurveyor : ServerSurveyor
             if (AccessRules.Enforce(Database, path, origins)) _session.Run("SELECT pg_reload_conf()");
             return null;
         }
-        catch (DatabaseException error)
+        catch (KeeperException error)
         {
             return error.Reason;
         }

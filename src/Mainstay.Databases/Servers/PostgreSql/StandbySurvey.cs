@@ -18,7 +18,7 @@ internal sealed class StandbySurvey(LocalDatabase database, PeerDirectory peers,
         {
             primary = _sources.Ask(source, remote => PrimaryFacts.Read(remote, version));
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             return _last?.Source == source ? _last.Value.Concerns : [];
         }

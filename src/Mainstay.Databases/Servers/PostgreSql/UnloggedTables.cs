@@ -56,7 +56,7 @@ internal sealed class UnloggedTables(LocalDatabase database)
                 SELECT oid::regclass::text AS name FROM pg_class WHERE relpersistence = 'u' AND relkind = 'r' ORDER BY 1 LIMIT {NamesMax}
                 """).ConvertAll(row => $"{name}.{row["name"]}");
         }
-        catch (Exception error) when (DatabaseException.IsExpected(error))
+        catch (Exception error) when (KeeperException.IsExpected(error))
         {
             // The file is evidence enough.
             return [$"{name}.*"];

@@ -1,4 +1,4 @@
-namespace Mainstay.Databases.Local;
+namespace Mainstay.Keeping;
 
 /// <summary>Runs work that blocks, on a thread of its own.</summary>
 internal static class OwnThread

@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using Mainstay.Agents;
 
-namespace Mainstay.Databases.Local;
+namespace Mainstay.Keeping;
 
 /// <summary>Runs programs without this process's environment, which has the password.</summary>
-internal static class ServerTool
+internal static class KeeperTool
 {
     private static readonly TimeSpan s_usualLimit = TimeSpan.FromSeconds(30);
 
@@ -31,11 +31,11 @@ internal static class ServerTool
         return exit.ExitCode == 0 ? exit.Output : throw Failure(exit.ExitCode, exit.Error);
     }
 
-    public static DatabaseException Failure(int exitCode, string errorOutput)
+    public static KeeperException Failure(int exitCode, string errorOutput)
     {
-        var line = DatabaseException.Mask(FailureLine.Choose(errorOutput), password: null);
-        return new DatabaseException(line.Length > 0
+        var line = KeeperException.Mask(FailureLine.Choose(errorOutput), password: null);
+        return new KeeperException(line.Length > 0
             ? Message.Verbatim(line)
-            : Message.Of("database-tool-failed", $"a tool of the server has ended with exit code {exitCode:status}"));
+            : Message.Of("database-tool-failed", $"a tool has ended with exit code {exitCode:status}"));
     }
 }

@@ -1,6 +1,6 @@
 using Mainstay.Client;
 
-namespace Mainstay.Databases.Keeping;
+namespace Mainstay.Keeping;
 
 /// <summary>Asks whether an administrator has told the cluster to leave a resource alone on this node.</summary>
 internal static class ManagementQuestion
@@ -22,8 +22,8 @@ internal static class ManagementQuestion
     {
         const int Yes = 0;
         const int No = 2;
-        var start = ServerTool.Prepare("mainstay", "status", "query", "resource", resource, "is-state", "unmanaged", "on-node", node);
+        var start = KeeperTool.Prepare("mainstay", "status", "query", "resource", resource, "is-state", "unmanaged", "on-node", node);
         var exit = await new ProcessRunner(start, ProcessRunner.NoLimit).RunAsync(limit);
-        return exit.ExitCode is Yes or No ? exit.ExitCode == Yes : throw ServerTool.Failure(exit.ExitCode, exit.Error);
+        return exit.ExitCode is Yes or No ? exit.ExitCode == Yes : throw KeeperTool.Failure(exit.ExitCode, exit.Error);
     }
 }

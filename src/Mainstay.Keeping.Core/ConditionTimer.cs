@@ -1,7 +1,7 @@
-namespace Mainstay.Databases.Core.Keeping;
+namespace Mainstay.Keeping.Core;
 
 /// <summary>Measures how long a condition has held without a break.</summary>
-internal sealed class ConditionTimer
+public sealed class ConditionTimer
 {
     private long? _since;
 
