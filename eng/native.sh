@@ -42,7 +42,7 @@ sysroot=$(bash eng/sysroot.sh "$arch")
 tree=$PWD/artifacts/native$suffix
 sources=(src eng/BannedSymbols.* global.json .editorconfig Directory.*)
 # The largest programs come first, so that both lanes end at about the same time.
-projects=(Cli Web Manager Node Databases Simulator Qdevice Remote Ring)
+projects=(Cli Web Manager Node Databases Volumes Simulator Qdevice Remote Ring)
 options=(-c Release -r "$rid" -v quiet -nologo
     -p:RunAnalyzers=false -p:EnforceCodeStyleInBuild=false -p:GenerateDocumentationFile=false -p:RestoreLockedMode=false)
 
@@ -88,8 +88,8 @@ compile() {
     [ "$project" != Node ] || aim=Size
     # The remote daemon runs in small guests and containers, and waits for agents.
     [ "$project" != Remote ] || aim=Size
-    # A keeper runs beside each database server, and waits for it.
-    [ "$project" != Databases ] || aim=Size
+    # A keeper runs beside each database server or volume, and waits for it.
+    [[ $project != Databases && $project != Volumes ]] || aim=Size
     dotnet "$verb" "$tree/src/Mainstay.$project" "${options[@]}" --self-contained "${fixed[@]}" "$@" \
         -p:PublishAot=true -p:CppCompilerAndLinker="$tree/${compiler##*/}" "${linking[@]}" -p:OptimizationPreference="$aim"
 }
@@ -196,7 +196,7 @@ if [ -z "$folder" ]; then
     done <src/Mainstay.Cli/native-tools.txt
 fi
 mkdir -p "$folder"
-programs=(mainstay mainstay-{ring,manager,remote,node,qdevice,qnetd,database})
+programs=(mainstay mainstay-{ring,manager,remote,node,qdevice,qnetd,database,volume})
 rm -rf "$folder/sim"
 if is_native Simulator; then
     programs+=(mainstay-sim)

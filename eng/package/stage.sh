@@ -23,6 +23,9 @@ stage_programs() {
     for engine in PostgreSQL MariaDB MySQL; do
         install -D -m 755 packaging/ocf/database-agent "$root/usr/lib/ocf/resource.d/mainstay/$engine"
     done
+    for agent in Volume VolumeFolder; do
+        install -D -m 755 packaging/ocf/volume-agent "$root/usr/lib/ocf/resource.d/mainstay/$agent"
+    done
 
     write_man_pages "$arch"
     for program in mainstay mainstay-{ring,manager,remote,node,qdevice,qnetd}; do

@@ -13,6 +13,7 @@ internal static class ProductCode
         "Mainstay.Hosts", "Mainstay.Operations", "Mainstay.Cli.Tools", "Mainstay.Reports", "Mainstay.CommandLine", "Mainstay.Platform",
         "Mainstay.Operations.Input", "Mainstay.Configuration", "Mainstay.Configuration.Checks", "Mainstay.Configuration.Edits",
         "Mainstay.Databases.Core", "Mainstay.Databases.Core.Hosting", "Mainstay.Databases.Core.Keeping", "Mainstay.Databases.Local",
+        "Mainstay.Keeping", "Mainstay.Keeping.Core", "Mainstay.Volumes.Core", "Mainstay.Volumes.Local",
     ];
 
     public static CSharpCompilation Compilation { get; } = CSharpCompilation.Create(

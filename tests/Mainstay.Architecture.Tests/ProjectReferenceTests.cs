@@ -40,17 +40,21 @@ public sealed class ProjectReferenceTests
         [
             "Mainstay.CommandLine",
             "Mainstay.Api", "Mainstay.Configuration", "Mainstay.Hosts", "Mainstay.Manager.Core", "Mainstay.Ring.Client",
-            "Mainstay.Scheduler", "Mainstay.Incidents", "Mainstay.Databases.Core",
+            "Mainstay.Scheduler", "Mainstay.Incidents", "Mainstay.Databases.Core", "Mainstay.Volumes.Core",
         ],
-        ["Mainstay.Databases.Core"] = ["Mainstay.Reports"],
-        ["Mainstay.Databases"] = ["Mainstay.Databases.Core", "Mainstay.Agents", "Mainstay.Client", "Mainstay.Ring.Client"],
+        ["Mainstay.Keeping.Core"] = ["Mainstay.Reports"],
+        ["Mainstay.Keeping"] = ["Mainstay.Keeping.Core", "Mainstay.Agents", "Mainstay.Client"],
+        ["Mainstay.Databases.Core"] = ["Mainstay.Keeping.Core"],
+        ["Mainstay.Databases"] = ["Mainstay.Databases.Core", "Mainstay.Keeping", "Mainstay.Ring.Client"],
+        ["Mainstay.Volumes.Core"] = ["Mainstay.Keeping.Core"],
+        ["Mainstay.Volumes"] = ["Mainstay.Volumes.Core", "Mainstay.Keeping"],
         ["Mainstay.Node"] = ["Mainstay.Hosts"],
         ["Mainstay.Qnetd"] = [],
         ["Mainstay.Qdevice"] = ["Mainstay.CommandLine", "Mainstay.Qnetd", "Mainstay.Hosts", "Mainstay.Ring.Client"],
         ["Mainstay.Simulator"] =
         [
             "Mainstay.CommandLine", "Mainstay.Platform",
-            "Mainstay.Qnetd", "Mainstay.Databases.Core",
+            "Mainstay.Qnetd", "Mainstay.Databases.Core", "Mainstay.Volumes.Core",
             "Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Manager.Core",
         ],
         ["Mainstay.Cli"] =
@@ -62,7 +66,7 @@ public sealed class ProjectReferenceTests
 
     private static readonly string[] Cores =
     [
-        "Mainstay.Qnetd", "Mainstay.Reports", "Mainstay.Databases.Core",
+        "Mainstay.Qnetd", "Mainstay.Reports", "Mainstay.Keeping.Core", "Mainstay.Databases.Core", "Mainstay.Volumes.Core",
         "Mainstay.Totem", "Mainstay.Knet", "Mainstay.Ring.Core", "Mainstay.Cib", "Mainstay.Scheduler", "Mainstay.Manager.Core",
     ];
 

@@ -77,7 +77,7 @@ public sealed class RouteWalkTests : IAsyncLifetime
             mainstay_probe, mainstay_get_vitals, !mainstay_set_metrics,
             !mainstay_trust_watchdog, !mainstay_forget_watchdog, !mainstay_test_watchdog,
             mainstay_get_image, mainstay_check_image, !mainstay_restore_clear, !mainstay_restore_files,
-            !mainstay_restore_ring, !mainstay_restore_boot, !mainstay_start_ring, !mainstay_database,
+            !mainstay_restore_ring, !mainstay_restore_boot, !mainstay_start_ring, !mainstay_database, !mainstay_volume,
             mainstay_get_machine, mainstay_get_service, mainstay_check_url, !mainstay_check_command, !mainstay_change_unit,
             mainstay_get_service_files, !mainstay_sync_service_files,
             mainstay_get_log, mainstay_check_needs, mainstay_access, mainstay_get_audit, mainstay_claim, mainstay_release

@@ -14,6 +14,8 @@ internal sealed class AdministrationCalls(LocalHost host)
         Changing(OwnCalls.Run, Full, command => HostProgram.Run("sh", ["-c", command], host.Paths, limit: ProcessRunner.NoLimit)),
         Changing(OwnCalls.Database, Full, request =>
             HostProgram.Run("mainstay-database", ["host"], host.Paths, input: request).OrFail("mainstay-database")),
+        Changing(OwnCalls.Volume, Full, request =>
+            HostProgram.Run("mainstay-volume", ["host"], host.Paths, input: request).OrFail("mainstay-volume")),
         Changing(OwnCalls.WriteFile, Full, file => HostFile.Write(Absolute(file.Path), file.Content, file.Mode))
             with { Details = call => [call["path"]] },
         Reading(OwnCalls.ReadFile, Full, path =>

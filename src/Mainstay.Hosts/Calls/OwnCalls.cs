@@ -48,6 +48,10 @@ public static class OwnCalls
     public static OwnCall<string, string> Database =>
         new("mainstay_database", RequestFormats.Required("request"), AnswerFormats.Text);
 
+    /// <summary>Inspects or changes the storage of a volume. The node agent passes the JSON on. Releases before 0.5.0 lack it.</summary>
+    public static OwnCall<string, string> Volume =>
+        new("mainstay_volume", RequestFormats.Required("request"), AnswerFormats.Text);
+
     /// <summary>Returns the log lines that a search selects. Earlier releases heed only its words.</summary>
     public static OwnCall<LogSearch, IReadOnlyList<LogEntry>> Log =>
         new("mainstay_get_log", RequestFormats.Log, AnswerFormats.Contract<IReadOnlyList<LogEntry>>());

@@ -172,7 +172,8 @@ public sealed class Peers : IDisposable
     public TimeSpan LimitOf(HostCall call)
     {
         var isLong = call.Name is "cluster_stop" or "cluster_destroy" or RelayedCommands.Route
-            || call.Name == OwnCalls.Run.Name || call.Name == OwnCalls.Database.Name || call.Name == OwnCalls.ChangeServiceFiles.Name
+            || call.Name == OwnCalls.Run.Name || call.Name == OwnCalls.Database.Name || call.Name == OwnCalls.Volume.Name
+            || call.Name == OwnCalls.ChangeServiceFiles.Name
             || call.Name == OwnCalls.ChangeUnit.Name || call.Name == OwnCalls.CheckUrl.Name || call.Name == OwnCalls.CheckCommand.Name;
         return _session.Options.RequestTimeout ?? TimeSpan.FromMinutes(isLong ? 31 : 1);
     }

@@ -1,0 +1,33 @@
+namespace Mainstay.Volumes.Local;
+
+/// <summary>The places of one volume's files on this host.</summary>
+internal sealed class LocalVolume(string name)
+{
+    public const string RunRoot = "/run/mainstay-volumes";
+
+    public const UnixFileMode PrivateFolder = FileWriteOptions.OwnerOnly | UnixFileMode.UserExecute;
+
+    public string Name => name;
+
+    public KeeperFiles Keeper { get; } = new(RunRoot, name);
+
+    /// <summary>The name of DRBD's resource.</summary>
+    public string Resource => VolumeNames.OnHost(name);
+
+    /// <summary>DRBD's file for <c>drbdadm -c</c>. It exists while the resource is started, and has the secret.</summary>
+    public string DrbdFile => InRun("drbd.conf");
+
+    /// <summary>Exists while DRBD is cut off and the record says that this copy is alone. The fence handler waits for it.</summary>
+    public string AloneMark => InRun("alone");
+
+    /// <summary>Exists while the keeper has made this node primary. Without it, the fence handler refuses at once.</summary>
+    public string PrimaryMark => InRun("primary");
+
+    /// <summary>The number of rule 9, on the system disk.</summary>
+    public string CountFile => Path.Join(VolumeNames.StateFolder, $"{name}.count");
+
+    public static string DeviceOf(VolumeSettings settings) => $"/dev/drbd{settings.Minor}";
+
+    /// <summary>A file that lasts until the resource stops.</summary>
+    public string InRun(string file) => Path.Join(RunRoot, name, file);
+}
