@@ -5,6 +5,11 @@ namespace Mainstay.Volumes.Core.Hosting;
 /// <summary>Work that a command asks of one host. Each request can be repeated.</summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "request")]
 [JsonDerivedType(typeof(DescribeDrbd), "describe-drbd")]
+[JsonDerivedType(typeof(SurveyFolder), "survey-folder")]
+[JsonDerivedType(typeof(LookUpOwners), "look-up-owners")]
+[JsonDerivedType(typeof(StartCopy), "start-copy")]
+[JsonDerivedType(typeof(CopyState), "copy-state")]
+[JsonDerivedType(typeof(RetireFolder), "retire-folder")]
 public abstract record VolumeHostRequest(string Volume);
 
 /// <summary>Asks for the version of DRBD's module, which is loaded if necessary.</summary>
@@ -17,4 +22,16 @@ public sealed record VolumeHostAnswer(IReadOnlyList<Message> Obstacles, IReadOnl
 {
     /// <summary>The version of DRBD's module, such as 8.4.11.</summary>
     public string? DrbdVersion { get; init; }
+
+    /// <summary>The answer to <see cref="SurveyFolder"/>.</summary>
+    public FolderSurvey? Survey { get; init; }
+
+    /// <summary>The answer to <see cref="LookUpOwners"/>.</summary>
+    public IReadOnlyList<OwnerLookup>? Accounts { get; init; }
+
+    /// <summary>The answer to <see cref="StartCopy"/> and <see cref="CopyState"/>.</summary>
+    public FolderCopy? Copy { get; init; }
+
+    /// <summary>The name to which <see cref="RetireFolder"/> has renamed a folder; null if it was empty or missing.</summary>
+    public string? RetiredAs { get; init; }
 }
