@@ -36,6 +36,7 @@ public sealed record ApiOperation(string Name, string Method, string Path, strin
             { IsChange = false, Execution = ApiExecution.Events },
         Slow<HealthReport>("health", "/health", "Inspects all hosts, and says whether the cluster would survive a failure"),
         Get<IReadOnlyList<DatabaseView>>("databases", "/databases", "The replicated databases, and whether each could fail over"),
+        Get<IReadOnlyList<VolumeView>>("volumes", "/volumes", "The replicated volumes, and whether each could fail over"),
         Get<IReadOnlyList<MemberView>>("nodes", "/nodes", "All nodes", "at"),
         Get<MemberView>("node", "/nodes/{name}", "One node", "at"),
         Slow<IReadOnlyList<HostView>>("hosts", "/hosts", "The version, uptime, load and daemons of each member"),

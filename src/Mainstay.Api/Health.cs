@@ -149,6 +149,10 @@ public sealed record HealthReport(
     [Description("The replicated databases. It is absent if there is none.")]
     public IReadOnlyList<DatabaseView>? Databases { get; init; }
 
+    /// <summary>The replicated volumes. It is null if there is none.</summary>
+    [Description("The replicated volumes. It is absent if there is none.")]
+    public IReadOnlyList<VolumeView>? Volumes { get; init; }
+
     /// <summary>Whether all services run that are not switched off. It is null from earlier releases.</summary>
     [Description("Whether all services run that are not switched off. It is absent from earlier releases.")]
     public Conclusion? Runs { get; init; }

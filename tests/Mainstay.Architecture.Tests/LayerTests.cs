@@ -12,7 +12,7 @@ public sealed class LayerTests
     [
         ["", "Input", "Rules", "Definitions"],
         ["Local", "Records"],
-        ["Hosts", "Logins", "Cluster", "Ring", "Quorum", "Sites", "Nodes", "Resources", "Fencing", "Databases"],
+        ["Hosts", "Logins", "Cluster", "Ring", "Quorum", "Sites", "Nodes", "Resources", "Fencing", "Keepers", "Databases", "Volumes"],
         ["Predictions"],
         ["Health", "Failover", "Diagnosis", "Explain", "Notifications", "ServiceFiles"],
         ["Sessions", "Views", "Objects", "Changes", "History"],

@@ -9,6 +9,7 @@ using Mainstay.Operations.Notifications;
 using Mainstay.Operations.Objects;
 using Mainstay.Operations.Sessions;
 using Mainstay.Operations.Views;
+using Mainstay.Operations.Volumes;
 
 namespace Mainstay.Operations.Api;
 
@@ -27,6 +28,7 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
         ["state"] = Answering(handler => handler.State()),
         ["health"] = Answering(handler => handler.Health()),
         ["databases"] = Answering(handler => handler.Databases()),
+        ["volumes"] = Answering(handler => handler.Volumes()),
         ["nodes"] = Answering(handler => handler.State().Nodes),
         ["node"] = Answering(handler => handler.Node()),
         ["resources"] = Answering(handler => handler.State().Resources),
@@ -144,6 +146,9 @@ public sealed class OrderHandler(ApiSession session, WorkOrder order, OperationC
 
     private IReadOnlyList<DatabaseView> Databases() =>
         Session.Source.IsLive ? DatabaseFacts.ReadAll(Session.Context).ConvertAll(facts => facts.View()) : [];
+
+    private IReadOnlyList<VolumeView> Volumes() =>
+        Session.Source.IsLive ? VolumeFacts.ReadAll(Session.Context).ConvertAll(facts => facts.View()) : [];
 
     private IReadOnlyList<DestinationView> Destinations()
     {

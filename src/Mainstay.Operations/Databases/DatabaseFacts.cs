@@ -2,6 +2,7 @@ using Mainstay.Api;
 using Mainstay.Client;
 using Mainstay.Databases.Core;
 using Mainstay.Keeping.Core;
+using Mainstay.Operations.Keepers;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 using CibDocument = Mainstay.Cib.CibDocument;
@@ -51,18 +52,11 @@ public sealed record DatabaseFacts(ConfiguredDatabase Database, IReadOnlyList<Da
     /// <summary>The report of a node's keeper, or null.</summary>
     public KeeperReport? ReportOf(string node) => Nodes.FirstOrDefault(entry => entry.Name == node)?.Report;
 
-    /// <summary>
-    /// Why the record would be unavailable after the loss of one manager, or null. Quorum does not tell, because an arbiter and a node
-    /// without a manager have a vote, but store no record.
-    /// </summary>
-    internal static Message? RecordLoss(int managers, int nodes) => 2 * (managers - 1) < nodes
-        ? Message.Of("database-few-managers-left", "too few managers would be left to change its record")
-        : null;
-
     private static DatabaseFacts Read(OperationContext context, ConfiguredDatabase database, CibDocument cib, ClusterState state)
     {
-        var (stored, reports) = AskManager(context, database.Name);
-        var instances = state.Resources.Where(resource => resource.Id == database.Service).SelectMany(ResourceStatus.Primitives).ToList();
+        var clone = new KeptClone(context, cib, state, database.Name, database.Service);
+        var store = new DatabaseRecordStore(context, database.Name);
+        var (stored, reports) = clone.AskManager(DatabaseNames.ReportAttribute(database.Name), store.Read);
         var excluded = DatabaseResources.ExcludedNodes(cib.Section("constraints"), database.Service);
         var nodes =
             from node in state.Nodes
@@ -71,55 +65,16 @@ public sealed record DatabaseFacts(ConfiguredDatabase Database, IReadOnlyList<Da
             let text = isOnline ? reports.FirstOrDefault(value => value.Node == node.Name)?.Value : null
             select new DatabaseNode(node.Name, isOnline, KeeperJson.TryRead(text, DatabaseJson.Default.KeeperReport))
             {
-                HasFailed = instances.Take(1).Any(instance => state.FailCount(instance, node) > 0),
+                HasFailed = clone.HasFailedOn(node),
             };
         var copies = nodes.ToList();
         var primary = copies.Find(node => node.Report?.Phase == KeeperPhase.Primary)?.Name;
         return new DatabaseFacts(database, copies, stored)
         {
-            IsDisabled = instances.TrueForAll(ResourceStatus.IsDisabled),
-            IsUnmanaged = instances.Exists(instance => !instance.IsManaged),
-            ClusterObstacle = new(() => primary is null ? null : PlayLoss(context, cib, database, primary) ?? RecordLoss(context, state)),
+            IsDisabled = clone.IsDisabled,
+            IsUnmanaged = clone.IsUnmanaged,
+            ClusterObstacle = clone.ObstacleWithout(primary),
         };
-    }
-
-    private static Message? PlayLoss(OperationContext context, CibDocument cib, ConfiguredDatabase database, string primary)
-    {
-        var planning = PlanningInput.ManagerOptions(context.Now.ToUnixTimeSeconds());
-        var check = new ResilienceCheck(cib, planning, QuorumAssumption.Majority, LiveVotes.Read(context));
-        var outcome = check.Evaluate([primary]);
-        if (outcome.IsHalted) return Message.Of("database-no-quorum-left", "the other nodes would have no quorum");
-        if (!check.IsFencingEnabled || outcome.FencingGaps.Any(gap => gap.Device is null && gap.Node == primary))
-        {
-            return Message.Of("database-unfenceable", $"{primary:node} could not be fenced");
-        }
-
-        var losses = outcome.Services.Where(service => service.Resource == database.Service || service.Resource == database.Name);
-        return losses.Any(service => service.Loss != ServiceLoss.Degraded)
-            ? Message.Of("database-promotion-constrained", "constraints or failures keep the standbys from being promoted")
-            : null;
-    }
-
-    private static Message? RecordLoss(OperationContext context, ClusterState state)
-    {
-        var members = state.Nodes.Where(node => node.Kind == NodeKind.Cluster).ToList();
-        var managers = members.Count(node => node is { Online: true, Pending: false, Unclean: false });
-        return RecordLoss(managers, LiveVotes.ListedNodes(context) ?? members.Count);
-    }
-
-    private static (DurableRecord? Stored, IReadOnlyList<AttributeValue> Reports) AskManager(OperationContext context, string name)
-    {
-        try
-        {
-            var attribute = DatabaseNames.ReportAttribute(name);
-            var reports = LocalManager.Ask(context, (client, token) => client.GetAttributesAsync(attribute, cancellationToken: token));
-            return (new DatabaseRecordStore(context, name).Read(), reports);
-        }
-        catch (CommandFailure failure) when (failure.ExitCode != NativeExit.Disconnected && !context.Cancellation.IsCancellationRequested)
-        {
-            // Limited users and remote nodes cannot read records.
-            return (null, []);
-        }
     }
 }
 

@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Operations.Keepers;
 
 namespace Mainstay.Operations.Databases;
 
@@ -11,9 +12,7 @@ public sealed class DatabaseWait(OperationContext context, string name, Action<D
     /// <summary>The code of the last report if the keepers do not get on.</summary>
     internal const string StuckCode = "database-stuck";
 
-    private static readonly TimeSpan s_poll = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan s_faultLimit = TimeSpan.FromSeconds(7);
-    private static readonly TimeSpan s_stallLimit = TimeSpan.FromMinutes(3);
 
     /// <summary>Whether a copy is the primary, or a standby that could take over.</summary>
     public static bool IsReady(DatabaseCopyView copy) =>
@@ -31,9 +30,7 @@ public sealed class DatabaseWait(OperationContext context, string name, Action<D
     /// <exception cref="CommandFailure">One of the nodes has a lasting fault, or nothing has happened for a long time.</exception>
     internal DatabaseView Until(IReadOnlyList<string> nodes, Func<DatabaseFacts, DatabaseView, bool> isDone)
     {
-        var clock = context.Clock;
-        var lastWork = clock.GetTimestamp();
-        var lastSound = lastWork;
+        var patience = new KeeperPatience(context, s_faultLimit);
         while (true)
         {
             var facts = DatabaseFacts.Read(context, name);
@@ -41,10 +38,7 @@ public sealed class DatabaseWait(OperationContext context, string name, Action<D
             show(view);
             if (isDone(facts, view)) return view;
             var open = view.Copies.Where(copy => nodes.Contains(copy.Node, StringComparer.Ordinal) && !IsReady(copy)).ToList();
-            if (view.Copies.Any(IsBusy)) lastWork = clock.GetTimestamp();
-            if (!open.Exists(copy => IsFaulty(view, copy))) lastSound = clock.GetTimestamp();
-            if (clock.GetElapsedTime(lastSound) > s_faultLimit || clock.GetElapsedTime(lastWork) > s_stallLimit) throw Stuck(view, open);
-            if (!context.Waiter.Pause(s_poll)) throw CommandFailure.Of("command-interrupted", "interrupted", exitCode: 130);
+            if (!patience.Pause(view.Copies.Any(IsBusy), open.Exists(copy => IsFaulty(view, copy)))) throw Stuck(view, open);
         }
     }
 

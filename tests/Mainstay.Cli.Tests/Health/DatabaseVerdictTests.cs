@@ -6,6 +6,7 @@ using Mainstay.Databases.Core;
 using Mainstay.Databases.Core.Hosting;
 using Mainstay.Keeping.Core;
 using Mainstay.Operations.Databases;
+using Mainstay.Operations.Keepers;
 
 namespace Mainstay.Cli.Tests.Health;
 
@@ -27,7 +28,7 @@ public sealed class DatabaseVerdictTests
     [InlineData(3, 4, true)]
     [InlineData(3, 5, false)]
     public void A_failover_needs_the_managers_of_half_the_nodes(int managers, int nodes, bool isPossible) =>
-        Assert.Equal(isPossible, DatabaseFacts.RecordLoss(managers, nodes) is null);
+        Assert.Equal(isPossible, KeptClone.RecordLoss(managers, nodes) is null);
 
     [Fact]
     public void A_whole_database_is_protected() =>

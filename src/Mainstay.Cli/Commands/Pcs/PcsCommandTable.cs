@@ -38,6 +38,7 @@ internal static class PcsCommandTable
         ("sync", "make the files of a service equal on all nodes"),
         ("tag", "names for sets of resources"),
         ("unprotect", "take a service out of the cluster, and leave it running"),
+        ("volume", "file systems that two nodes mirror, for services with data"),
     ];
 
     /// <summary>The parts of all groups.</summary>
@@ -87,6 +88,7 @@ internal static class PcsCommandTable
         new("sync", "sync", "The files of a service", SyncDeclarations.All),
         new("tag", "tag", "Tags", TagDeclarations.All),
         new("unprotect", "unprotect", "Giving a service back", () => [GuidedDeclarations.Unprotect]),
+        new("volume", "volume", "Replicated volumes", VolumeDeclarations.All),
     ];
 
     /// <summary>The groups, sorted.</summary>

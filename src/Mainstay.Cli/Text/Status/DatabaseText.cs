@@ -51,7 +51,7 @@ internal static class DatabaseText
         return view.Timeline is { } timeline ? [$"timeline {timeline}", .. backlogs] : [.. backlogs];
     }
 
-    private static string Bar(int percent)
+    public static string Bar(int percent)
     {
         const int Width = 20;
         return $"[{new string('#', Math.Clamp(percent, 0, 100) * Width / 100).PadRight(Width, '.')}] {percent}%";

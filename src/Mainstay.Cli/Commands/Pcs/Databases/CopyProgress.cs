@@ -1,6 +1,7 @@
 using Mainstay.Api;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Operations.Databases;
+using Mainstay.Operations.Volumes;
 
 namespace Mainstay.Cli.Commands.Pcs.Databases;
 
@@ -14,8 +15,18 @@ internal sealed class CopyProgress(ToolContext context) : IDisposable
     public void Show(DatabaseView view)
     {
         if (view.Copies.Where(DatabaseWait.IsBusy).MaxBy(copy => copy.Percent) is not { } copy) return;
-        var state = DatabaseText.Describe(copy with { Problem = null });
-        var report = Report.Info("database-progress", $"{copy.Node:node}: {state:state}");
+        Show(copy.Node, DatabaseText.Describe(copy with { Problem = null }));
+    }
+
+    public void Show(VolumeView view)
+    {
+        if (view.Copies.FirstOrDefault(VolumeWait.IsBusy) is not { } copy) return;
+        Show(copy.Node, VolumeText.Describe(copy with { Problem = null }));
+    }
+
+    public void Show(string node, string state)
+    {
+        var report = Report.Info("database-progress", $"{node:node}: {state:state}");
         if (report.Text == _shown) return;
         _shown = report.Text;
         if (context.Terminal.IsInteractive) Draw(_shown);

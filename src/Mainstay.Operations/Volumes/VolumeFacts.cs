@@ -1,0 +1,82 @@
+using Mainstay.Api;
+using Mainstay.Client;
+using Mainstay.Keeping.Core;
+using Mainstay.Operations.Keepers;
+using Mainstay.Operations.Local;
+using Mainstay.Scheduler;
+using Mainstay.Volumes.Core;
+using CibDocument = Mainstay.Cib.CibDocument;
+using CibUpgrade = Mainstay.Cib.CibUpgrade;
+
+namespace Mainstay.Operations.Volumes;
+
+/// <summary>What the manager of this host knows about a volume. Reading it asks no other host.</summary>
+/// <param name="Volume">Its resource.</param>
+/// <param name="Nodes">The nodes of its two copies.</param>
+/// <param name="Stored">Its record; null if the caller may not read that.</param>
+public sealed record VolumeFacts(ConfiguredVolume Volume, IReadOnlyList<VolumeNode> Nodes, DurableRecord? Stored)
+{
+    /// <summary>Whether the resource is disabled.</summary>
+    public bool IsDisabled { get; init; }
+
+    /// <summary>Whether the cluster leaves the resource alone on some node.</summary>
+    public bool IsUnmanaged { get; init; }
+
+    /// <summary>Why the cluster would promote nobody after the loss of the primary's node, although the copies allow it.</summary>
+    public Lazy<Message?>? ClusterObstacle { get; init; }
+
+    /// <summary>The content of the record, which may be outdated. That of an earlier volume of the same name does not count.</summary>
+    public VolumeRecord? Record => VolumeJson.ReadRecord(Stored?.Value) is { } record && record.Id == Volume.Settings.Id ? record : null;
+
+    /// <summary>The node that has been promoted, or null.</summary>
+    public VolumeNode? Primary => Nodes.FirstOrDefault(node => node.IsServing);
+
+    /// <summary>Reads all volumes of the running cluster.</summary>
+    public static List<VolumeFacts> ReadAll(OperationContext context) =>
+        ReadAll(context, CibUpgrade.UpgradeInPlace(new CibLiveSource(context, user: null).ReadBrief()).Document);
+
+    /// <summary>Reads the volumes of a CIB that has just come from the running cluster.</summary>
+    public static List<VolumeFacts> ReadAll(OperationContext context, CibDocument cib)
+    {
+        var volumes = ConfiguredVolume.AllIn(cib.Section("resources"));
+        if (volumes.Count == 0) return [];
+        var state = Planner.ReadState(cib, PlanningInput.ManagerOptions(context.Now.ToUnixTimeSeconds()));
+        return volumes.ConvertAll(volume => Read(context, volume, cib, state));
+    }
+
+    /// <summary>Reads one volume.</summary>
+    /// <exception cref="CommandFailure">There is none of that name.</exception>
+    public static VolumeFacts Read(OperationContext context, string name) =>
+        ReadAll(context).Find(facts => facts.Volume.Name == name) ?? throw ConfiguredVolume.NotFound(name);
+
+    /// <summary>The state as people and programs see it.</summary>
+    public VolumeView View() => new VolumeVerdict(this).View();
+
+    /// <summary>The report of a node's keeper, or null.</summary>
+    public VolumeReport? ReportOf(string node) => Nodes.FirstOrDefault(entry => entry.Name == node)?.Report;
+
+    private static VolumeFacts Read(OperationContext context, ConfiguredVolume volume, CibDocument cib, ClusterState state)
+    {
+        var clone = new KeptClone(context, cib, state, volume.Name, volume.Service);
+        var store = new VolumeRecordStore(context, volume.Name);
+        var (stored, reports) = clone.AskManager(VolumeNames.ReportAttribute(volume.Name), store.Read);
+        var nodes =
+            from name in volume.Nodes
+            let node = state.Nodes.FirstOrDefault(known => known.Name == name)
+            let isOnline = node is { Online: true, Unclean: false }
+            let text = isOnline ? reports.FirstOrDefault(value => value.Node == name)?.Value : null
+            select new VolumeNode(name, isOnline, VolumeJson.ReadReport(text)) { HasFailed = node is not null && clone.HasFailedOn(node) };
+        var facts = new VolumeFacts(volume, [.. nodes], stored) { IsDisabled = clone.IsDisabled, IsUnmanaged = clone.IsUnmanaged };
+        return facts with { ClusterObstacle = clone.ObstacleWithout(facts.Primary?.Name) };
+    }
+}
+
+/// <summary>The node of a copy. It has a report only while it is online.</summary>
+public sealed record VolumeNode(string Name, bool IsOnline, VolumeReport? Report)
+{
+    /// <summary>Whether an action of the resource has failed there lately.</summary>
+    public bool HasFailed { get; init; }
+
+    /// <summary>Whether the node has been promoted. It stays the primary for a while after its disk has failed.</summary>
+    public bool IsServing => Report is { Phase: KeeperPhase.Primary } or { IsPrimary: true, Phase: KeeperPhase.Failing };
+}
