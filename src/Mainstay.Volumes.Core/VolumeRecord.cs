@@ -113,7 +113,11 @@ public sealed record ListedCopy(string Node, string Token);
 public sealed record CopyCount(string Node, long Count);
 
 /// <summary>An order to write blank meta-data on some storage.</summary>
-public sealed record BuildOrder(string Node, VolumeBacking Backing);
+public sealed record BuildOrder(string Node, VolumeBacking Backing)
+{
+    /// <summary>The token of the copy that the owner has found worthless; null in the order of an administrator.</summary>
+    public string? Token { get; init; }
+}
 
 /// <summary>An order to compare the copies. A repair then copies the differing blocks from the primary.</summary>
 public sealed record VerifyOrder(bool Repairs);

@@ -19,9 +19,6 @@ public sealed record VolumeReport(KeeperPhase Phase)
     /// <summary>The token of the other copy if that may connect, because DRBD would copy away from this one.</summary>
     public string? Invites { get; init; }
 
-    /// <summary>The token of the other copy if that must give up its data before it connects.</summary>
-    public string? Overwrites { get; init; }
-
     /// <summary>Whether DRBD has the primary role here.</summary>
     public bool IsPrimary { get; init; }
 
