@@ -15,6 +15,7 @@ public readonly partial struct FileStatus
     private const int ModeOffset = 28;
     private const int InodeOffset = 32;
     private const int SizeOffset = 40;
+    private const int BlocksOffset = 48;
     private const int ChangedOffset = 96;
     private const int ModifiedOffset = 112;
     private const int MajorOffset = 128;
@@ -23,12 +24,13 @@ public readonly partial struct FileStatus
     private const int CurrentDirectory = -100;
     private const int NoFollow = 0x100;
     private const int EmptyPath = 0x1000;
-    private const uint WantedFields = 0x3df;
+    private const uint WantedFields = 0x7df;
 
     private const int KindMask = 0xf000;
     private const int Pipe = 0x1000;
     private const int Character = 0x2000;
     private const int Folder = 0x4000;
+    private const int Block = 0x6000;
     private const int Regular = 0x8000;
     private const int Link = 0xa000;
 
@@ -54,6 +56,12 @@ public readonly partial struct FileStatus
 
     /// <summary>The number of a character device as sysfs writes it ("10:130"), or null.</summary>
     public string? CharacterDevice { get; private init; }
+
+    /// <summary>The number of a block device in the same form, or null.</summary>
+    public string? BlockDevice { get; private init; }
+
+    /// <summary>The bytes of the blocks that it has on the disk. A file with holes has fewer than its size.</summary>
+    public ulong AllocatedBytes { get; private init; }
 
     /// <summary>The value that all names of one file have in common.</summary>
     public (ulong Device, ulong Inode) Identity { get; private init; }
@@ -85,7 +93,7 @@ public readonly partial struct FileStatus
         Pipe => "a named pipe",
         Character => "a character device",
         Folder => "a directory",
-        0x6000 => "a block device",
+        Block => "a block device",
         Regular => "a regular file",
         0xc000 => "a socket",
         _ => "something of another kind",
@@ -125,6 +133,8 @@ public readonly partial struct FileStatus
         {
             Mode = (UnixFileMode)(mode & ~KindMask),
             CharacterDevice = kind == Character ? $"{major}:{minor}" : null,
+            BlockDevice = kind == Block ? $"{major}:{minor}" : null,
+            AllocatedBytes = MemoryMarshal.Read<ulong>(status[BlocksOffset..]) * 512,
             Owner = MemoryMarshal.Read<uint>(status[OwnerOffset..]),
             Group = MemoryMarshal.Read<uint>(status[GroupOffset..]),
             Identity = (MemoryMarshal.Read<ulong>(status[DeviceOffset..]), MemoryMarshal.Read<ulong>(status[InodeOffset..])),

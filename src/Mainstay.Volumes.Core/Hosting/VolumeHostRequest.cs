@@ -5,6 +5,10 @@ namespace Mainstay.Volumes.Core.Hosting;
 /// <summary>Work that a command asks of one host. Each request can be repeated.</summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "request")]
 [JsonDerivedType(typeof(DescribeDrbd), "describe-drbd")]
+[JsonDerivedType(typeof(InspectStorage), "inspect-storage")]
+[JsonDerivedType(typeof(TryVolumePort), "try-port")]
+[JsonDerivedType(typeof(AllocateStorage), "allocate-storage")]
+[JsonDerivedType(typeof(MarkDisk), "mark-disk")]
 [JsonDerivedType(typeof(SurveyFolder), "survey-folder")]
 [JsonDerivedType(typeof(LookUpOwners), "look-up-owners")]
 [JsonDerivedType(typeof(StartCopy), "start-copy")]
@@ -22,6 +26,9 @@ public sealed record VolumeHostAnswer(IReadOnlyList<Message> Obstacles, IReadOnl
 {
     /// <summary>The version of DRBD's module, such as 8.4.11.</summary>
     public string? DrbdVersion { get; init; }
+
+    /// <summary>The answer to <see cref="InspectStorage"/>.</summary>
+    public Storage.VolumeHostFacts? Host { get; init; }
 
     /// <summary>The answer to <see cref="SurveyFolder"/>.</summary>
     public FolderSurvey? Survey { get; init; }

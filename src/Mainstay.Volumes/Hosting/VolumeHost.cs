@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Mainstay.Volumes.Core.Hosting;
 using Mainstay.Volumes.Drbd;
+using Mainstay.Volumes.Storage;
 
 namespace Mainstay.Volumes.Hosting;
 
@@ -28,6 +29,10 @@ internal static class VolumeHost
     private static VolumeHostAnswer CarryOut(VolumeHostRequest? request) => request switch
     {
         DescribeDrbd => Done with { DrbdVersion = DrbdModule.Load() },
+        InspectStorage inspection => Done with { Host = StorageInspection.Describe(inspection) },
+        TryVolumePort trial => PortTrial.Run(trial),
+        AllocateStorage allocation => StorageInspection.Allocate(allocation),
+        MarkDisk mark => DeviceInspection.Mark(mark),
         _ => throw new KeeperException(Message.Of("database-request-unknown", "the host runs another release: upgrade all nodes")),
     };
 }
