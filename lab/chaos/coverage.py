@@ -32,6 +32,8 @@ EXCUSES = {
     "mainstay database create, mainstay database switchover, mainstay database rebuild, mainstay database reload, "
     "mainstay database restart, mainstay database rotate-password":
         "Only runs with --database play them.",
+    "mainstay volume create":
+        "It needs DRBD, which only the virtual machines of lab/vmlab have.",
     "mainstay database promote, mainstay database release":
         "They lose rows or end the service on purpose. lab/databases.py plays them.",
     "mainstay cluster add, mainstay cluster replace":

@@ -57,6 +57,9 @@ public sealed record RemoveNodesStep(IReadOnlyList<string> Nodes) : StepRequest;
 /// <summary>Turn a running server into a replicated database.</summary>
 public sealed record CreateDatabaseStep(DatabaseRequest Request) : StepRequest;
 
+/// <summary>Create a replicated volume.</summary>
+public sealed record CreateVolumeStep(Volumes.VolumeRequest Request) : StepRequest;
+
 /// <summary>Move the primary of a database to a node, or else to the best standby.</summary>
 public sealed record SwitchDatabaseStep(string Database, string? Node) : StepRequest;
 

@@ -4,6 +4,7 @@ using Mainstay.Databases.Core;
 using Mainstay.Databases.Core.Hosting;
 using Mainstay.Keeping.Core;
 using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Keepers;
 using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 using EffectiveResource = Mainstay.Cib.EffectiveResource;
@@ -141,15 +142,8 @@ public sealed class DatabaseCreation(HostSession session, DatabaseRequest reques
     private void CheckCluster(XDocument cib, ClusterState state, List<string> standbys)
     {
         var findings = new Findings(session);
-        foreach (var name in standbys.Prepend(request.Source).Union(request.Replaced, StringComparer.Ordinal))
-        {
-            var node = state.Nodes.FirstOrDefault(candidate => candidate.Name == name);
-            if (node is { Kind: NodeKind.Cluster, Online: true, Unclean: false, Standby: false, Maintenance: false }) continue;
-            findings.Add(Report.Error(
-                "database-node-unavailable",
-                $"'{name:node}' is no online cluster node, or is in standby or maintenance: see 'mainstay status'"));
-        }
-
+        var named = standbys.Prepend(request.Source).Union(request.Replaced, StringComparer.Ordinal);
+        foreach (var error in KeeperPreconditions.UnavailableNodes(state, named)) findings.Add(error);
         var needed = request.Policy.Mode == ReplicationMode.Strict ? 3 : 2;
         if (standbys.Count + 1 < needed)
         {
@@ -157,14 +151,13 @@ public sealed class DatabaseCreation(HostSession session, DatabaseRequest reques
             findings.Add(Report.Error("database-too-few-nodes", $"{mode:mode} replication needs at least {needed:count} nodes"));
         }
 
-        var means = new FencingMeans(Cib.CibDocument.FromRoot(new XElement(cib.Root!)), _context.Now.ToUnixTimeSeconds());
-        if (!means.IsEnabled || !(means.Devices.Any(device => device.IsMeans) || means.AllowsWatchdogs))
+        if (!KeeperPreconditions.HasFencing(_context, cib))
         {
             findings.Add(Report.Error(
                 "database-needs-fencing", "a database needs fencing: add a fence device or watchdogs, and enable fencing"));
         }
 
-        if (state.Options.MaintenanceMode || !state.Options.Values!.Boolean("symmetric-cluster"))
+        if (!KeeperPreconditions.StartsNewResources(state))
         {
             findings.Add(Report.Error(
                 "database-would-not-start", "the cluster would not start the database: see maintenance-mode and symmetric-cluster"));

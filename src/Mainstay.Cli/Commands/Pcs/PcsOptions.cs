@@ -47,6 +47,13 @@ internal sealed class PcsOptions
         new('h', "", AliasOf: "help"), new('V', "", AliasOf: "full"), Option.Flag("return").Alias("failback"),
     ];
 
+    // The commands for volumes have their own table, because their --overwrite takes a value, and that of other commands takes none.
+    private static readonly Option[] s_knownForVolumes =
+    [
+        .. s_known.Where(option => option.Name != "overwrite"),
+        .. new[] { "file-in", "link", "mount", "overwrite", "size", "vg" }.Select(name => Option.Valued(name)),
+    ];
+
     // Understood by every command; a command's own options are listed with it.
     private static readonly string[] s_everywhere =
         ["f", "corosync_conf", "force", "skip-offline", "debug", "help", "version", "request-timeout", "yes", "future", "full"];
@@ -118,12 +125,14 @@ internal sealed class PcsOptions
     /// <exception cref="CommandFailure">An option is unknown, lacks its value, or was given twice.</exception>
     public static PcsOptions Parse(IReadOnlyList<string> args)
     {
-        var given = OptionReader.Read(s_known, args, new PcsDialect());
+        var given = OptionReader.Read(s_knownForVolumes, args, new PcsDialect());
+        var isForVolumes = given.Rest is ["volume" or "protect", ..];
+        if (!isForVolumes) given = OptionReader.Read(s_known, args, new PcsDialect());
         List<KeyValuePair<string, string>> options = [];
         foreach (var (name, value) in given.Given)
         {
             // Only the options for files, and the old ones for sbd and clones, are given once for each value.
-            var isRepeatable = IsForPaths(name) || name is "device" or "watchdog" or "cloneopt";
+            var isRepeatable = IsForPaths(name) || name is "device" or "watchdog" or "cloneopt" || (isForVolumes && name == "overwrite");
             if (!isRepeatable && options.Exists(option => option.Key == name))
             {
                 throw CommandFailure.Of("pcs-option-twice", $"{Dashed(name):option} can only be used once");
