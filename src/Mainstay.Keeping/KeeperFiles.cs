@@ -11,6 +11,9 @@ internal sealed class KeeperFiles(string runRoot, string resource)
     /// <summary>The line that asks the keeper to reload its server. The answer is an empty line, or the reason for a failure.</summary>
     public const string ReloadRequest = "reload";
 
+    /// <summary>Tells this program's file from the one that an upgrade puts in its place.</summary>
+    public static string ThisProgram => field ??= $"{FileStatus.Of("/proc/self/exe").Identity.Inode}";
+
     public string Folder { get; } = Path.Join(runRoot, resource, "keeper");
 
     /// <summary>Exists from the start of the resource to its stop.</summary>

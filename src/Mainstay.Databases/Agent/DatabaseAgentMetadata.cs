@@ -1,34 +1,18 @@
+using static Mainstay.Keeping.MetadataText;
+
 namespace Mainstay.Databases.Agent;
 
 /// <summary>The meta-data of the three agents.</summary>
 internal static class DatabaseAgentMetadata
 {
-    private const string Required = " required=\"1\"";
-    private const string Reloadable = " reloadable=\"1\"";
-
-    public static string Of(DatabaseEngine engine) => $"""
-        <?xml version="1.0"?>
-        <resource-agent name="{engine}" version="1.0">
-          <version>1.1</version>
-          <longdesc lang="en">Runs {engine} as a primary with standbys. It fails over without losing a commit, and takes a former
-        primary back. Create this resource with 'mainstay database create', which also prepares the hosts.</longdesc>
-          <shortdesc lang="en">Replicated {engine} database</shortdesc>
-          <parameters>
-        {string.Join('\n', Parameters(engine))}
-          </parameters>
-          <actions>
-            <action name="start" timeout="120s" />
-            <action name="stop" timeout="120s" />
-            <action name="promote" timeout="300s" />
-            <action name="demote" timeout="120s" />
-            <action name="monitor" timeout="60s" interval="10s" role="Promoted" />
-            <action name="monitor" timeout="60s" interval="11s" role="Unpromoted" />
-            <action name="reload-agent" timeout="60s" />
-            <action name="validate-all" timeout="20s" />
-            <action name="meta-data" timeout="5s" />
-          </actions>
-        </resource-agent>
-        """;
+    public static string Of(DatabaseEngine engine) => Promotable(
+        $"{engine}",
+        $"Replicated {engine} database",
+        $"""
+        Runs {engine} as a primary with standbys. It fails over without losing a commit, and takes a former
+        primary back. Create this resource with 'mainstay database create', which also prepares the hosts.
+        """,
+        Parameters(engine));
 
     private static IEnumerable<string> Parameters(DatabaseEngine engine)
     {
@@ -47,7 +31,8 @@ internal static class DatabaseAgentMetadata
         yield return Parameter(
             "spare", "The folder for new copies and replaced data; the default is the data folder's name with .mainstay");
         yield return Parameter("tls_ca", "The file with the authorities against which the nodes verify each other's servers");
-        yield return Parameter("replication", "When a commit succeeds", Reloadable, usual.Mode);
+        string[] modes = [.. Enum.GetValues<ReplicationMode>().Select(DatabaseParameters.WordOf)];
+        yield return Parameter("replication", "When a commit succeeds", Reloadable, usual.Mode, modes);
         yield return Parameter("max_lag", "The seconds of lag up to which a standby has caught up", Reloadable, usual.MaxLagSeconds);
         yield return Parameter("auto_rebuild", "Whether a standby may rewind or replace its data by itself", Reloadable, usual: true);
         yield return Parameter("hang_timeout", "The seconds after which a silent server is killed", Reloadable, usual.HangSeconds);
@@ -57,20 +42,5 @@ internal static class DatabaseAgentMetadata
         yield return Parameter("events", "Whether the primary runs the event scheduler", usual: false);
         if (engine == DatabaseEngine.MySQL) yield break;
         yield return Parameter("copy_port", "The TCP port on which the primary sends a copy", usual: ServerInstallation.UsualCopyPort);
-    }
-
-    private static string Parameter(string name, string description, string attributes = "", object? usual = null)
-    {
-        var type = usual switch { int => "integer", bool => "boolean", ReplicationMode => "select", _ => "string" };
-        var choices = usual is ReplicationMode ? Enum.GetValues<ReplicationMode>().Select(DatabaseParameters.WordOf) : [];
-        var options = string.Concat(choices.Select(word => $"<option value=\"{word}\" />"));
-        var fallback = usual is null ? "" : $" default=\"{usual}\"".ToLowerInvariant();
-        return $"""
-                <parameter name="{name}"{attributes}>
-                  <longdesc lang="en">{description}.</longdesc>
-                  <shortdesc lang="en">{description}</shortdesc>
-                  <content type="{type}"{fallback}>{options}</content>
-                </parameter>
-            """;
     }
 }

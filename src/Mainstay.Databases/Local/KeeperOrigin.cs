@@ -8,11 +8,8 @@ namespace Mainstay.Databases.Local;
 /// <param name="Password">A digest of the password.</param>
 internal sealed record KeeperOrigin(string Program, string Password)
 {
-    public static KeeperOrigin OfThisProcess(string password)
-    {
-        var program = FileStatus.Of("/proc/self/exe");
-        return new KeeperOrigin($"{program.Identity.Inode}", Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(password))));
-    }
+    public static KeeperOrigin OfThisProcess(string password) =>
+        new(KeeperFiles.ThisProgram, Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(password))));
 
     /// <summary>Whether a keeper has another password, and can be replaced now. Without the right one, no work of it can succeed.</summary>
     public bool HasNewPasswordFor(KeeperAnswer keeper) =>

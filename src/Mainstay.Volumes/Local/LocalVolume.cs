@@ -17,6 +17,18 @@ internal sealed class LocalVolume(string name)
     /// <summary>DRBD's file for <c>drbdadm -c</c>. It exists while the resource is started, and has the secret.</summary>
     public string DrbdFile => InRun("drbd.conf");
 
+    /// <summary>The parameters from which that file was made.</summary>
+    public string AppliedFile => InRun("applied");
+
+    /// <summary>The JSON of the settings, for the agent of the folders.</summary>
+    public string SettingsFile => InRun("settings");
+
+    /// <summary>The link by which DRBD's file names the block device.</summary>
+    public string DiskLink => InRun("disk");
+
+    /// <summary>A link to the backing file whose loop device is set up.</summary>
+    public string FileLink => InRun("file");
+
     /// <summary>Exists while DRBD is cut off and the record says that this copy is alone. The fence handler waits for it.</summary>
     public string AloneMark => InRun("alone");
 

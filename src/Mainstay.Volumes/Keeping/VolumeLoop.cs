@@ -1,0 +1,206 @@
+using System.Collections.Concurrent;
+using Mainstay.Volumes.Core.Keeping;
+using Mainstay.Volumes.Drbd;
+
+namespace Mainstay.Volumes.Keeping;
+
+/// <summary>
+/// The process that looks after one copy. One thread observes, asks the <see cref="VolumeKeeper"/>, and carries out its steps. That
+/// thread never touches the volume, whose writes may be waiting for it.
+/// </summary>
+internal sealed class VolumeLoop : IDisposable
+{
+    private const int HurriedPauseMs = 200;
+    private const int UsualPauseMs = 1000;
+    private const int CalmPauseMs = 3000;
+
+    /// <summary>More steps in a row than any change needs. Beyond them, a step that does not help must not take a processor.</summary>
+    private const int HastyStepsMax = 20;
+
+    private readonly LocalVolume _volume;
+    private readonly KeeperJournal _journal;
+    private readonly VolumeLink _cluster;
+    private readonly AgentQuestions<VolumeQuestion, VolumeAnswer> _questions;
+    private readonly DrbdCopy _copy;
+    private readonly DrbdEvents _events;
+    private readonly CountFile _count;
+    private readonly VolumeKeeper _keeper = new(Guid.NewGuid().ToString("N")[..12]);
+    private readonly ManualResetEventSlim _wake = new(initialState: false, spinCount: 0);
+    private readonly ConcurrentQueue<Action> _results = new();
+    private VolumeQuestion _question;
+    private string? _loggedState;
+    private string? _loggedStep;
+    private int _stepsInRow;
+
+    private VolumeLoop(LocalVolume volume, VolumeQuestion question, KeeperJournal journal)
+    {
+        _volume = volume;
+        _question = question;
+        _journal = journal;
+        _cluster = new VolumeLink(volume.Name);
+        _questions = new(volume.Keeper, VolumeSocketJson.Default.VolumeQuestion, VolumeSocketJson.Default.VolumeAnswer, _wake.Set);
+        _copy = new DrbdCopy(volume, () => _cluster.Node);
+        _events = new DrbdEvents(volume.Resource, _wake.Set);
+        _count = new CountFile(volume.CountFile);
+    }
+
+    private static long Now => Environment.TickCount64;
+
+    public static int Run(LocalVolume volume)
+    {
+        using var single = ManagerLock.TryLock(volume.Keeper.Lock);
+        if (single is null) return 1;
+        var question = VolumeQuestion.OfAgent(new VolumeParameters(AgentVariables.Parameter));
+        var journal = new KeeperJournal(VolumeNames.LogTag(volume.Name), question.Secret);
+        try
+        {
+            using var trimmer = new MemoryTrimmer(TimeProvider.System) { GrowthMinBytes = 512 << 10 };
+            using var loop = new VolumeLoop(volume, question, journal);
+            loop.RunForever();
+        }
+        catch (Exception error)
+        {
+            journal.Write($"The keeper ends, and the next monitor starts another: {error}");
+        }
+
+        return 1;
+    }
+
+    public void Dispose() => _wake.Dispose();
+
+    private static void Mark(string file, bool isSet)
+    {
+        if (isSet == File.Exists(file)) return;
+        if (isSet) File.Create(file).Dispose();
+        else File.Delete(file);
+    }
+
+    private void RunForever()
+    {
+        // The attempt to attach the disk reports a missing module.
+        _journal.FailureOf(() => DrbdModule.Load());
+        _ = OwnThread.Run(_events.FollowForever);
+        _ = _cluster.WatchAsync(_wake.Set);
+        _ = _questions.ListenAsync();
+        while (true)
+        {
+            _wake.Reset();
+            var sight = Look();
+            var decision = _keeper.Decide(sight);
+            Mark(_volume.AloneMark, decision.IsAlone);
+            Mark(_volume.PrimaryMark, sight.Drbd.IsPrimary);
+            Log(decision.Report);
+            var isPublished = _cluster.Publish(decision.Report);
+
+            // The answer comes before the step, so that the agent hears from a keeper whose disk is slow.
+            _questions.Answer(new VolumeAnswer(decision.Report, KeeperFiles.ThisProgram)
+            {
+                IsPublished = isPublished,
+                IsCalm = decision.Step is null,
+                MayMount = decision.MayMount,
+                RefusesPromotion = decision.RefusesPromotion,
+            });
+            var hasActed = decision.Step is { } step && Try(step, decision.Report);
+            if (decision.Step is null && sight.Record is not null) Tune(sight.Drbd);
+            _wake.Wait(PauseAfter(decision, hasActed));
+        }
+    }
+
+    private int PauseAfter(VolumeDecision decision, bool hasActed)
+    {
+        _stepsInRow = decision.Step is null ? 0 : _stepsInRow + 1;
+        if (decision.Step is not null) return hasActed && _stepsInRow < HastyStepsMax ? 0 : HurriedPauseMs;
+        var isMirrored = decision.Report is { Disk: DiskState.UpToDate, PeerDisk: DiskState.UpToDate, Progress: null, Score: not null };
+        return isMirrored ? CalmPauseMs : UsualPauseMs;
+    }
+
+    private VolumeSight Look()
+    {
+        while (_results.TryDequeue(out var take)) take();
+        if (_questions.Take() is { } question)
+        {
+            _question = question;
+            _cluster.Invalidate();
+        }
+
+        var isPromoted = File.Exists(_volume.Keeper.Promoted);
+        _cluster.Refresh(Now);
+        var peer = _cluster.PeerOf(_question.Settings.OtherThan(_cluster.Node).Node);
+        var drbd = _copy.Observe() with { DiskChanges = _events.ReadDiskChanges(), LinkChanges = _events.ReadLinkChanges() };
+        return new VolumeSight(Now, _cluster.Node, _question.Settings, _cluster.Record, peer, drbd)
+        {
+            Time = DateTimeOffset.UtcNow.ToUnixTimeSeconds(),
+            IsPromoted = isPromoted,
+            IsUnmanaged = _cluster.IsUnmanaged,
+            Count = _count.Value,
+        };
+    }
+
+    private void Log(VolumeReport report)
+    {
+        var state = $"{report.Phase}, disk {report.Disk}, other disk {report.PeerDisk}";
+        var line = report.Problem is { } problem ? $"{state}: {problem}" : state;
+        if (line != _loggedState) _journal.Write(line);
+        _loggedState = line;
+    }
+
+    private void Tune(DrbdFacts drbd)
+    {
+        if (_journal.FailureOf(() => _copy.Tune(_question.Settings, drbd)) is { } refusal)
+        {
+            _journal.Write($"The new parameters take effect only with the next connection: {refusal}");
+        }
+
+        if (_journal.FailureOf(() => _copy.NotePlaceOfMetaData(drbd)) is { } failure)
+        {
+            _journal.Write($"DRBD has not noted the place of its meta-data: {failure}");
+        }
+    }
+
+    private bool Try(VolumeStep step, VolumeReport report)
+    {
+        var earlier = _cluster.Record;
+        var failure = _journal.FailureOf(() => CarryOut(step, report));
+        _keeper.NoteStep(step, failure);
+        var line = failure is null ? StepText.Of(step, earlier) : $"The step {step.GetType().Name} has failed: {failure}";
+        if (line is null || line == _loggedStep) return failure is null;
+        _journal.Write(line);
+        _loggedStep = line;
+        return failure is null;
+    }
+
+    private void CarryOut(VolumeStep step, VolumeReport report)
+    {
+        switch (step)
+        {
+            case VolumeStep.WriteRecord write: _cluster.Write(write.Record); break;
+            case VolumeStep.Build build:
+                _copy.Build(_question);
+                _count.Write(build.Count);
+                break;
+            case VolumeStep.Attach: _copy.Attach(_question); break;
+            case VolumeStep.Connect: _copy.Connect(_question); break;
+            case VolumeStep.Disconnect: _copy.Adm("disconnect", "--force"); break;
+            case VolumeStep.Promote promote: _copy.Adm(promote.IsForced ? ["primary", "--force"] : ["primary"]); break;
+            case VolumeStep.Demote: _copy.Adm("secondary"); break;
+            case VolumeStep.Resume: _copy.Adm("resume-io"); break;
+            case VolumeStep.NewGeneration: _copy.Adm("new-current-uuid"); break;
+            case VolumeStep.Verify: _copy.Verify(_question.Settings); break;
+            case VolumeStep.SetCount set: _count.Write(set.Count); break;
+            case VolumeStep.Format: FormatInBackground(_question.Settings); break;
+            case VolumeStep.RequestFencing: _cluster.RequestFencing(report); break;
+            default: throw new InvalidOperationException($"no way to carry out {step.GetType().Name}");
+        }
+    }
+
+    private void FormatInBackground(VolumeSettings settings) => _ = OwnThread.Run(() =>
+    {
+        var device = LocalVolume.DeviceOf(settings);
+        var start = settings.FileSystem == "xfs"
+            ? KeeperTool.Prepare("mkfs.xfs", "-q", "-f", "-K", "-m", $"uuid={settings.Id}", device)
+            : KeeperTool.Prepare("mkfs.ext4", "-q", "-F", "-b", "4096", "-E", "nodiscard", "-U", settings.Id, device);
+        var failure = _journal.FailureOf(() => KeeperTool.Run(start, cancellation: CancellationToken.None));
+        _results.Enqueue(() => _keeper.NoteFormat(Now, failure));
+        _wake.Set();
+    });
+}
