@@ -9,7 +9,7 @@ inhibit_rules:
     target_matchers: ['alertname=~"Cluster(WithoutQuorum|NodeUnclean|NodeOffline|NodeNotScraped|SourceDown|FencingFails)"']
     equal: [cluster]
   - source_matchers: ['alertname="ClusterOutage"']
-    target_matchers: ['alertname=~"Cluster(ServiceUnknown|ServiceAtRisk|HealthUnknown|Database.*)"']
+    target_matchers: ['alertname=~"Cluster(ServiceUnknown|ServiceAtRisk|HealthUnknown|Database.*|Volume.*)"']
     equal: [cluster]
   # A service that is down for a reason of its own is still reported.
   - source_matchers: ['alertname="ClusterOutage"']
@@ -18,19 +18,19 @@ inhibit_rules:
   - source_matchers: ['alertname="ClusterOutage"']
     target_matchers:
       - 'alertname=~"ClusterHealth(Critical|Warning)"'
-      - 'code=~"no-quorum|planning-fails|no-fence-device|fencing-fails|node-unclean|service-down|service-unpromoted|database-.*|loss-.*"'
+      - 'code=~"no-quorum|planning-fails|no-fence-device|fencing-fails|node-unclean|service-(down|unpromoted)|(database|volume|loss)-.*"'
     equal: [cluster]
 
   # Each service that is down has its own ClusterServiceDown.
   - source_matchers: ['alertname="ClusterServiceDown"']
     target_matchers:
       - 'alertname="ClusterHealthCritical"'
-      - 'code=~"service-down|service-unpromoted|database-waits|database-blocked"'
+      - 'code=~"service-down|service-unpromoted|(database|volume)-(waits|blocked)"'
     equal: [cluster]
   - source_matchers: ['alertname="ClusterServiceDown"']
-    target_matchers: ['alertname=~"Cluster(ServiceAtRisk|ServiceUnknown|DatabaseDown|DatabaseDegraded|DatabaseCopyStuck)"']
+    target_matchers: ['alertname=~"Cluster(ServiceAtRisk|ServiceUnknown|(Database|Volume)(Down|Degraded|CopyStuck))"']
     equal: [cluster, service]
-  - source_matchers: ['alertname="ClusterDatabaseDegraded"']
+  - source_matchers: ['alertname=~"Cluster(Database|Volume)Degraded"']
     target_matchers: ['alertname="ClusterServiceAtRisk"']
     equal: [cluster, service]
   - source_matchers: ['alertname="ClusterResourceFailed"']

@@ -178,6 +178,21 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "The copy of {{ $labels.database }} on {{ $labels.node }} is a minute or more behind"}
+      - alert: ClusterVolumeDown
+        expr: max by (cluster, volume) (mainstay_volume_writable) == 0
+        for: 1m
+        labels: {severity: critical, service: "{{ $labels.volume }}"}
+        annotations: {summary: "{{ $labels.volume }} accepts no writes: 'mainstay volume status' says why"}
+      - alert: ClusterVolumeDegraded
+        expr: max by (cluster, volume) (mainstay_volume_failover_possible) == 0
+        for: 5m
+        labels: {severity: warning, service: "{{ $labels.volume }}"}
+        annotations: {summary: "{{ $labels.volume }} is not protected: 'mainstay volume status' says why"}
+      - alert: ClusterVolumeCopyStuck
+        expr: max by (cluster, node, volume) (mainstay_volume_copy{activity=~"held|failing|waiting"})
+        for: 5m
+        labels: {severity: warning, service: "{{ $labels.volume }}"}
+        annotations: {summary: "The copy of {{ $labels.volume }} on {{ $labels.node }} gets no writes"}
       - alert: ClusterSbdDiskUnreadable
         expr: ha_cluster_sbd_devices{status!="healthy"}
         for: 1m

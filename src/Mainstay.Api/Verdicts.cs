@@ -34,7 +34,7 @@ public enum FactKind
     /// <summary>The state of a systemd unit follows the service's processes.</summary>
     Unit,
 
-    /// <summary>A database has a primary that accepts writes.</summary>
+    /// <summary>A database or a volume has a primary that accepts writes.</summary>
     Primary,
 
     /// <summary>The service runs now, which its survival presupposes.</summary>
@@ -100,6 +100,9 @@ public enum FactSource
 
     /// <summary>The servers of a replicated database.</summary>
     Database,
+
+    /// <summary>The keepers of a replicated volume.</summary>
+    Volume,
 }
 
 /// <summary>One of the facts on which an answer rests.</summary>
@@ -163,6 +166,9 @@ public enum BlockerKind
     /// <summary>No running copy of a database is known to be complete, or no standby stores its commits.</summary>
     DatabaseCopy,
 
+    /// <summary>No present copy of a volume is known to be complete, or its writes wait.</summary>
+    VolumeCopy,
+
     /// <summary>An operation of the service has failed.</summary>
     Failure,
 
@@ -190,7 +196,7 @@ public sealed record Blocker(
 
 /// <summary>Whether a service runs, and whether it would survive the loss of its node with its data.</summary>
 public sealed record ServiceVerdict(
-    [property: Description("The id of the outermost resource, or the name of a replicated database.")] string Name,
+    [property: Description("The id of the outermost resource, or the name of a replicated database or volume.")] string Name,
     [property: Description("The outermost resources of the service. A database has its clone first, and then its addresses.")]
     IReadOnlyList<string> Resources,
     [property: Description("Does it run?")] Conclusion Runs,

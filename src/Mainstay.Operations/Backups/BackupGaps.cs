@@ -2,6 +2,7 @@ using System.Xml.Linq;
 using Mainstay.Agents;
 using Mainstay.Hosts.Backups;
 using Mainstay.Operations.Databases;
+using Mainstay.Operations.Volumes;
 
 namespace Mainstay.Operations.Backups;
 
@@ -43,6 +44,13 @@ public static class BackupGaps
             yield return Report.Info(
                 "backup-leaves-out-database",
                 $"  - the data of {database.Name:resource}, and which copy is complete: after a restore, run 'mainstay database promote'");
+        }
+
+        foreach (var volume in ConfiguredVolume.AllIn(CibTree.FindSection(backup.ReadCib(), "resources")))
+        {
+            yield return Report.Info(
+                "backup-leaves-out-volume",
+                $"  - the data on {volume.Name:resource}, and which copy is complete: after a restore, run 'mainstay volume promote'");
         }
 
         if (ring.Device?.Find("net")?["host"] is { } arbiter)

@@ -4,6 +4,7 @@ using Mainstay.Hosts.Calls;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Nodes;
 using Mainstay.Operations.Quorum;
+using Mainstay.Operations.Volumes;
 
 namespace Mainstay.Operations.Cluster;
 
@@ -84,6 +85,7 @@ public sealed class ClusterDaemons(HostSession session)
     private void GuardStop(IReadOnlyList<string> nodes)
     {
         session.RefuseDuringRoutine();
+        OnlyCopies.GuardStop(session, nodes);
         var loss = Report.Error("stop-loses-quorum", "Stopping the node(s) will cause a loss of the quorum");
         if (!session.IsForced && QuorumGuard.CheckLeaving(session.Peers, nodes, loss) is { } risk)
         {

@@ -5,6 +5,7 @@ using Mainstay.Operations.Quorum;
 using Mainstay.Operations.Resources;
 using Mainstay.Operations.Ring;
 using Mainstay.Operations.Sites;
+using Mainstay.Operations.Volumes;
 
 namespace Mainstay.Operations.Cluster;
 
@@ -247,6 +248,7 @@ public sealed class ClusterMembers(HostSession session)
         var leaving = change.Members.FindAll(names.Contains);
         RequireSafelyDown(names.Except(leaving, StringComparer.Ordinal));
         RequireNoServiceLeft(names);
+        OnlyCopies.GuardRemoval(session, names);
         var quorumLoss = Report.Error(
             "node-removal-loses-quorum", "Removing the node(s) will cause a loss of the quorum");
         if (QuorumGuard.CheckLeaving(session.Peers, leaving, quorumLoss) is { } risk) session.Overridable(risk);
@@ -362,6 +364,7 @@ public sealed class ClusterMembers(HostSession session)
             throw CommandFailure.Of("node-name-unusable", $"Node name '{name:node}' is empty or already used");
         }
 
+        OnlyCopies.RefuseRenaming(session, old);
         RingChange.FindNode(change.Conf, old).Set("name", name);
         change.Conf.Print();
         return change;

@@ -3,6 +3,7 @@ using Mainstay.Operations.Databases;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Health.Verdicts;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Volumes;
 using Mainstay.Scheduler;
 using CibDocument = Mainstay.Cib.CibDocument;
 using CibUpgrade = Mainstay.Cib.CibUpgrade;
@@ -31,6 +32,9 @@ public sealed class ClusterFacts(CibDocument cib, long time)
 
     /// <summary>The replicated databases of a running cluster.</summary>
     public IReadOnlyList<DatabaseFacts> Databases { get; init; } = [];
+
+    /// <summary>The replicated volumes of a running cluster.</summary>
+    public IReadOnlyList<VolumeFacts> Volumes { get; init; } = [];
 
     /// <summary>Where the cluster sends notifications. It is null for a file, and for a user who may not read that.</summary>
     public IReadOnlyList<Mainstay.Api.DestinationView>? Destinations { get; init; }
@@ -63,6 +67,8 @@ public sealed class ClusterFacts(CibDocument cib, long time)
     internal AllowedNodes AllowedNodes => field ??= new AllowedNodes(State);
 
     internal ResourceDefinitionReader Definitions => field ??= new ResourceDefinitionReader(cib, Planning);
+
+    internal List<DrbdMirror> Mirrors => field ??= DrbdMirror.AllOf(this);
 
     internal TicketWaits Tickets => field ??= new TicketWaits(this);
 
@@ -101,6 +107,7 @@ public sealed class ClusterFacts(CibDocument cib, long time)
             Status = status,
             Fencing = fencing,
             Databases = DatabaseFacts.ReadAll(context, upgraded),
+            Volumes = VolumeFacts.ReadAll(context, upgraded),
             Destinations = new Notifications.DestinationStore(context).TryViews(),
             IsBrief = isBrief,
             Ring = RingFacts.Read(context),

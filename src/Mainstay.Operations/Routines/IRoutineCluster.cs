@@ -18,13 +18,16 @@ public interface IRoutineCluster
     /// <summary>The top-level resources that would not run while a node is stopped.</summary>
     IReadOnlyList<LostService> LostWithout(string node);
 
+    /// <summary>The volumes whose only complete copy is on a node, each with a sentence about that.</summary>
+    IReadOnlyList<(string Volume, Message Reason)> OnlyCopiesOn(string node);
+
     /// <summary>Whether a service would run, or be promoted, nowhere if it were banned from its present node.</summary>
     bool WouldStopIfBanned(ServicePlace place);
 
     /// <summary>What is wrong with the cluster's health.</summary>
     IReadOnlyList<Surprise> Health();
 
-    /// <summary>A sentence about each standby of a database that is still catching up by itself.</summary>
+    /// <summary>A sentence about each copy of a database or a volume that is still catching up by itself.</summary>
     IReadOnlyList<Message> CatchingUp();
 
     /// <summary>Has a node rebooted by fencing, and returns the name of the device.</summary>

@@ -7,6 +7,7 @@ using Mainstay.Operations.Health;
 using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Records;
+using Mainstay.Operations.Volumes;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Routines;
@@ -54,6 +55,18 @@ internal sealed class LiveRoutineCluster(OperationContext context) : IRoutineClu
            from copy in facts.View().Copies
            where DatabaseWait.IsOnItsWay(copy)
            select DatabaseVerdict.Describe(facts.Database.Name, copy),
+        .. from facts in VolumeFacts.ReadAll(context)
+           from copy in facts.View().Copies
+           where VolumeWait.IsOnItsWay(copy)
+           select VolumeVerdict.Describe(facts.Volume.Name, copy),
+    ];
+
+    public IReadOnlyList<(string Volume, Message Reason)> OnlyCopiesOn(string node) =>
+    [
+        .. from facts in VolumeFacts.ReadAll(context)
+           let reason = OnlyCopies.Of(facts, [node])
+           where reason is not null
+           select (facts.Volume.Name, reason),
     ];
 
     public string Fence(string node)

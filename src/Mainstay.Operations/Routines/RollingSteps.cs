@@ -139,7 +139,8 @@ internal sealed class RollingSteps(RoutineSession session)
 
         session.Await(
             () => session.Cluster.CatchingUp().Count == 0,
-            Message.Of("routine-standby-behind", "a standby has not caught up: see 'mainstay database status'"));
+            Message.Of(
+                "routine-standby-behind", "a standby has not caught up: see 'mainstay database status' or 'mainstay volume status'"));
     }
 
     // The command, a boot or an administrator may have started the daemons again.

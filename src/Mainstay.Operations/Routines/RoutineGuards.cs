@@ -47,7 +47,8 @@ internal sealed class RoutineGuards(IRoutineCluster cluster)
             Message.Of(
                 "routine-would-stop",
                 $"{lost.Resource:resource} would not run as now without {node:node}: {lost.Reason:reason}")));
-        return [.. Quorum(node), .. losses];
+        var copies = cluster.OnlyCopiesOn(node).Select(only => new Surprise($"only-copy/{node}/{only.Volume}", only.Reason));
+        return [.. Quorum(node), .. copies, .. losses];
     }
 
     /// <summary>What speaks against stopping the present node at this moment.</summary>

@@ -31,6 +31,11 @@ public sealed record VolumeFacts(ConfiguredVolume Volume, IReadOnlyList<VolumeNo
     /// <summary>The node that has been promoted, or null.</summary>
     public VolumeNode? Primary => Nodes.FirstOrDefault(node => node.IsServing);
 
+    /// <summary>The folders whose original still counts. The list is empty if the record cannot tell.</summary>
+    public IReadOnlyList<ConfiguredFolder> UnmovedFolders => Record is { } record && Stored!.IsCurrent
+        ? [.. Volume.Folders.Where(folder => !record.Folders.Contains(folder.Directory, StringComparer.Ordinal))]
+        : [];
+
     /// <summary>Reads all volumes of the running cluster.</summary>
     public static List<VolumeFacts> ReadAll(OperationContext context) =>
         ReadAll(context, CibUpgrade.UpgradeInPlace(new CibLiveSource(context, user: null).ReadBrief()).Document);

@@ -1,5 +1,5 @@
 using System.Xml.Linq;
-using Mainstay.Cli.Text.Status;
+using Mainstay.Api;
 using Mainstay.Testing;
 
 namespace Mainstay.Cli.Tests.Health;
@@ -10,16 +10,42 @@ public sealed class MirrorVerdictTests
     // The agent's default scores, from ocf_linbit_drbd(7).
     private const int WithSoundDisk = 10_000;
     private const int WithOnlyThePeersDisk = 10;
+    private const int WithoutPeer = 1000;
+    private const int WithDiskOfUnknownAge = 5;
 
     private readonly SampleCluster _cluster = new(size: 2);
 
+    [Theory]
+    [InlineData(WithSoundDisk, WithSoundDisk, null, VerdictAnswer.Yes)]
+    [InlineData(WithSoundDisk, WithOnlyThePeersDisk, null, VerdictAnswer.No)]
+    [InlineData(WithSoundDisk, WithoutPeer, null, VerdictAnswer.No)]
+    [InlineData(30, 30, "0 10 20 30", VerdictAnswer.Yes)]
+    [InlineData(30, 30, "0 30 30 30", VerdictAnswer.Unknown)]
+    public void A_mirror_is_said_to_survive_only_if_the_scores_prove_two_disks(int first, int second, string? scores, VerdictAnswer answer)
+    {
+        var report = Check(first, second, scores);
+
+        Assert.DoesNotContain(report.Findings, finding => finding.Code is "service-down" or "service-unpromoted");
+        Assert.Equal(answer, report.Survives!.Answer);
+        Assert.Equal(answer == VerdictAnswer.No, report.Findings.Any(finding => finding is { Code: "mirror-degraded", Node: "n2" }));
+    }
+
     [Fact]
-    public void A_mirror_whose_secondary_has_lost_its_disk_is_not_said_to_survive()
+    public void A_disk_of_unknown_age_is_not_promoted()
+    {
+        var facts = Check(WithSoundDisk, WithDiskOfUnknownAge, scores: null).Services.Single().Survives.Facts;
+
+        var recovery = facts.Single(fact => fact is { Kind: FactKind.Recovery, Node: "n1" });
+        KnownFault.Expect("drbd-failed-disk-unnoticed", () => Assert.Equal(FactState.Fails, recovery.State));
+    }
+
+    private HealthReport Check(int first, int second, string? scores)
     {
         _cluster.Find("web").ReplaceWith(XElement.Parse("""
             <clone id="mirror">
               <meta_attributes id="mirror-meta"/>
               <primitive id="disk" class="ocf" provider="linbit" type="drbd">
+                <instance_attributes id="disk-set"/>
                 <operations>
                   <op id="disk-primary" name="monitor" interval="10s" role="Promoted"/>
                   <op id="disk-secondary" name="monitor" interval="20s" role="Unpromoted"/>
@@ -28,14 +54,10 @@ public sealed class MirrorVerdictTests
             </clone>
             """));
         _cluster.Set("mirror-meta", "promotable", "true");
-        Record("n1", "promote", WithSoundDisk);
-        Record("n2", "start", WithOnlyThePeersDisk);
-
-        var report = _cluster.Check();
-
-        Assert.DoesNotContain(report.Findings, finding => finding.Code is "service-down" or "service-unpromoted");
-        var headline = HealthText.Lines(report).First();
-        KnownFault.Expect("drbd-failed-disk-unnoticed", () => Assert.DoesNotContain("would survive", headline));
+        if (scores is not null) _cluster.Set("disk-set", "adjust_master_score", scores);
+        Record("n1", "promote", first);
+        Record("n2", "start", second);
+        return _cluster.Check();
     }
 
     private void Record(string node, string operation, int promotionScore)
@@ -46,7 +68,7 @@ public sealed class MirrorVerdictTests
         state.Descendants("lrm_resources").Single().ReplaceNodes(XElement.Parse($"""
             <lrm_resource id="disk" class="ocf" provider="linbit" type="drbd">
               <lrm_rsc_op id="disk_last_0" operation_key="disk_{operation}_0" operation="{operation}" call-id="5" interval="0"
-                          rc-code="0" op-status="0" op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"
+                          rc-code="0" op-status="0"
                           transition-key="1:1:0:aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa"
                           transition-magic="0:0;1:1:0:aaaaaaaa-aaaa-aaaa-aaaa-aaaaaaaaaaaa"/>
               <lrm_rsc_op id="disk_monitor_{interval}" operation_key="disk_monitor_{interval}" operation="monitor" call-id="99"

@@ -8,6 +8,7 @@ using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Health.Readiness;
 using Mainstay.Operations.Health.Rules;
 using Mainstay.Operations.Quorum;
+using Mainstay.Operations.Volumes;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Tests.Health;
@@ -79,6 +80,8 @@ internal sealed class SampleCluster
 
     public List<DatabaseFacts> Databases { get; } = [];
 
+    public List<VolumeFacts> Volumes { get; } = [];
+
     public ClusterReadiness Readiness => ClusterReadiness.None with { Checked = [.. Hosts.Keys], Issues = Issues, Units = Units };
 
     public ClusterFacts Facts => SeenFrom("n1");
@@ -97,6 +100,7 @@ internal sealed class SampleCluster
         HasQuorumDevice = HasQuorumDevice,
         Fencing = Fencing,
         Databases = Databases,
+        Volumes = Volumes,
     };
 
     public HealthMemory Survey() => HealthMemory.Empty with

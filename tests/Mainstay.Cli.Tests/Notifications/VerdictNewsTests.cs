@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Cli.Tests.Health;
 using static Mainstay.Api.VerdictAnswer;
 using static Mainstay.Cli.Tests.Notifications.VirtualCluster;
 
@@ -34,6 +35,22 @@ public sealed class VerdictNewsTests
         Assert.Equal(
             "The cause is Fencing.\nWhat you can do, the safest first:\n- End the Fencing.\n    mainstay end Fencing", _cluster.Mails[0].Body());
         Assert.Contains("mainstay end Maintenance", _cluster.Mails[1].Body());
+    }
+
+    [Fact]
+    public void A_volume_that_is_degraded_blocked_or_waiting_is_told_with_its_reason()
+    {
+        Hold(Volume(SampleVolume.Facts(SampleVolume.Alone, SampleVolume.LonePrimary, SampleVolume.Stale)), 3 * Minute);
+        Hold(Volume(SampleVolume.Facts(SampleVolume.Mirrored, SampleVolume.Primary with { IsHanging = true }, null)), 2 * Minute);
+        Hold(Volume(SampleVolume.Whole), 30 * Minute);
+        Hold(Volume(SampleVolume.Facts(SampleVolume.Alone, null, SampleVolume.Stale)), 30 * Minute);
+
+        var mails = _cluster.Mails.Select(mail => mail.Body()).ToList();
+        Assert.Contains("n2 cannot take over: it has no connection", mails[0]);
+        Assert.Contains("its disk does not answer", mails[1]);
+        Assert.Contains("mainstay volume promote data n2 --accept-data-loss", mails[^1]);
+
+        static ServiceVerdict Volume(Operations.Volumes.VolumeFacts facts) => SampleVolume.Cluster(facts).Check().Services[0];
     }
 
     [Fact]

@@ -42,6 +42,8 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
 
     public DateTimeOffset CaughtUpAt { get; set; }
 
+    public string? OnlyCopyOn { get; set; }
+
     public string? Stopping { get; set; }
 
     public string? CommandFailsOn { get; set; }
@@ -128,6 +130,9 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
     public IReadOnlyList<LostService> LostWithout(string node) => WebCanRunOn is [var only] && only == node
         ? [new LostService("web", ServiceLoss.Stopped, 1, 0, default, Message.Verbatim("banned"))]
         : [];
+
+    public IReadOnlyList<(string Volume, Message Reason)> OnlyCopiesOn(string node) =>
+        node == OnlyCopyOn ? [("data", Message.Verbatim($"{node} has the only complete copy"))] : [];
 
     public bool WouldStopIfBanned(ServicePlace place) => LostWithout(place.Nodes[0]).Count > 0;
 

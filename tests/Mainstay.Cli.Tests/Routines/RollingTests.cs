@@ -36,6 +36,26 @@ public sealed class RollingTests
     }
 
     [Fact]
+    public void The_only_complete_copy_of_a_volume_is_taken_away_only_by_force()
+    {
+        _cluster.OnlyCopyOn = "n3";
+
+        _cluster.Expect(1, Restart, "n3 has the only complete copy");
+        Assert.Empty(_cluster.Deeds);
+        _cluster.Expect(0, Restart + " --force", "n3 has the only complete copy");
+    }
+
+    [Fact]
+    public void The_work_stops_before_a_node_whose_copy_has_become_the_only_one()
+    {
+        _cluster.After["start n2"] = () => _cluster.OnlyCopyOn = "n3";
+
+        _cluster.Expect(1, Restart, "n3 has the only complete copy");
+
+        Assert.Equal(["stop n2", "start n2"], _cluster.Deeds);
+    }
+
+    [Fact]
     public void A_standby_that_never_catches_up_stops_the_work()
     {
         _cluster.After["start n2"] = () => _cluster.CaughtUpAt = DateTimeOffset.MaxValue;

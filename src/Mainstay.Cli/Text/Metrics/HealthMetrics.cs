@@ -20,6 +20,7 @@ internal static class HealthMetrics
         }
 
         DatabaseMetrics.Collect(set, report.Databases ?? []);
+        VolumeMetrics.Collect(set, report.Volumes ?? []);
         var inspected = set.Family(MetricCatalog.HealthInspectedTimestampSeconds);
         if (report.InspectedAt is { } time) inspected.Add(time / 1000.0);
 

@@ -163,6 +163,38 @@ internal static class MetricCatalog
     public static Metric DatabasePrimary { get; } = Metric.Gauge(
         "mainstay_database_primary", "The node that has the primary; always 1.", "database", "node");
 
+    /// <summary>The metric <c>mainstay_volume_writable</c>.</summary>
+    public static Metric VolumeWritable { get; } = Metric.Gauge(
+        "mainstay_volume_writable", "1 if the volume has a primary whose writes succeed.", "volume");
+
+    /// <summary>The metric <c>mainstay_volume_failover_possible</c>.</summary>
+    public static Metric VolumeFailoverPossible { get; } = Metric.Gauge(
+        "mainstay_volume_failover_possible", "1 if the other node has a complete copy, and could take over now.", "volume");
+
+    /// <summary>The metric <c>mainstay_volume_primary</c>.</summary>
+    public static Metric VolumePrimary { get; } = Metric.Gauge(
+        "mainstay_volume_primary", "The node that has mounted the volume; always 1.", "node", "volume");
+
+    /// <summary>The metric <c>mainstay_volume_size_bytes</c>.</summary>
+    public static Metric VolumeSizeBytes { get; } = Metric.Gauge(
+        "mainstay_volume_size_bytes", "The size of the volume.", "volume");
+
+    /// <summary>The metric <c>mainstay_volume_copy</c>.</summary>
+    public static Metric VolumeCopy { get; } = Metric.Gauge(
+        "mainstay_volume_copy", "What a node does with its copy of the volume; always 1.", "activity", "node", "volume");
+
+    /// <summary>The metric <c>mainstay_volume_resync_ratio</c>.</summary>
+    public static Metric VolumeResyncRatio { get; } = Metric.Gauge(
+        "mainstay_volume_resync_ratio", "How far the resync to a node has come, from 0 to 1.", "node", "volume");
+
+    /// <summary>The metric <c>mainstay_volume_verified_timestamp_seconds</c>.</summary>
+    public static Metric VolumeVerifiedTimestamp { get; } = Metric.Gauge(
+        "mainstay_volume_verified_timestamp_seconds", "When the last comparison of the copies ended.", "volume");
+
+    /// <summary>The metric <c>mainstay_volume_different_bytes</c>.</summary>
+    public static Metric VolumeDifferentBytes { get; } = Metric.Gauge(
+        "mainstay_volume_different_bytes", "What differed at the last comparison, and has not been repaired.", "volume");
+
     /// <summary>The metric <c>mainstay_cluster_runs</c>.</summary>
     public static Metric ClusterRuns { get; } = Metric.Gauge(
         "mainstay_cluster_runs", "Whether this is the answer to: do all services run?", "answer");
@@ -302,7 +334,7 @@ internal static class MetricCatalog
     /// <summary>The metric <c>ha_cluster_drbd_connections_sync</c>.</summary>
     public static Metric DrbdConnectionsSync { get; } = Metric.Gauge(
         "ha_cluster_drbd_connections_sync",
-        "DRBD's value 'percent-in-sync' for a peer's volume.",
+        "The percentage of a peer's volume that is in sync.",
         "peer_node_id", "resource", "volume");
 
     /// <summary>The metric <c>ha_cluster_drbd_connections_received</c>.</summary>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json.Nodes;
 using Mainstay.Hosts;
 
 namespace Mainstay.Cli.Text.Metrics;
@@ -28,19 +27,20 @@ internal static class StorageMetrics
 
     /// <summary>Adds the volumes of DRBD.</summary>
     /// <param name="set">Takes them.</param>
-    /// <param name="status">The answer of <c>drbdsetup status --json</c>.</param>
+    /// <param name="events">The answer of <c>drbdsetup events2 --now --statistics</c>, which DRBD 8.4 and 9 share.</param>
     /// <param name="marks">The names of the files that a handler of split brains has left.</param>
-    public static void AddDrbd(MetricSet set, JsonNode? status, IEnumerable<string> marks)
+    public static void AddDrbd(MetricSet set, string events, IEnumerable<string> marks)
     {
-        var volumes = status.ItemsAt().SelectMany(resource => resource.ItemsAt("devices"), (resource, volume) => (resource, volume))
-            .ToList();
+        var objects = events.Split('\n').Select(DrbdObject.Parse).OfType<DrbdObject>().ToLookup(one => one.Kind, StringComparer.Ordinal);
         var states = set.Family(MetricCatalog.DrbdResources);
         var quorum = set.Family(MetricCatalog.DrbdQuorum);
-        foreach (var (resource, volume) in volumes)
+        foreach (var device in objects["device"])
         {
-            var (name, number) = (resource.TextAt("name"), volume.TextAt("volume"));
-            states.Add(1, volume.TextAt("disk-state")?.ToLowerInvariant(), name, resource.TextAt("role"), number);
-            quorum.Add(volume.IsTrueAt("quorum"), name, number);
+            var role = device.Among(objects["resource"], "name")?["role"];
+            states.Add(1, device["disk"]?.ToLowerInvariant(), device["name"], role, device["volume"]);
+
+            // DRBD 8.4 has no quorum that it could lose.
+            quorum.Add(device["quorum"] != "no", device["name"], device["volume"]);
         }
 
         (string Key, Metric Metric)[] figures =
@@ -55,10 +55,10 @@ internal static class StorageMetrics
         foreach (var (key, metric) in figures)
         {
             var family = set.Family(metric);
-            foreach (var (resource, volume) in volumes) family.Add(Number(volume, key), resource.TextAt("name"), volume.TextAt("volume"));
+            foreach (var device in objects["device"]) family.Add(device.Number(key), device["name"], device["volume"]);
         }
 
-        AddConnections(set, status);
+        AddConnections(set, objects);
         var split = set.Family(MetricCatalog.DrbdSplitBrain);
         foreach (var mark in marks.Where(mark => mark.StartsWith(SplitBrain, StringComparison.Ordinal)))
         {
@@ -66,26 +66,21 @@ internal static class StorageMetrics
         }
     }
 
-    private static double Number(JsonNode? node, string key) =>
-        double.TryParse(node.TextAt(key), CultureInfo.InvariantCulture, out var number) ? number : 0;
-
-    private static void AddConnections(MetricSet set, JsonNode? status)
+    private static void AddConnections(MetricSet set, ILookup<string, DrbdObject> objects)
     {
-        var ends = (
-            from resource in status.ItemsAt()
-            from peer in resource.ItemsAt("connections")
-            from volume in peer.ItemsAt("peer_devices")
-            select (Name: resource.TextAt("name"), Id: peer.TextAt("peer-node-id"), Role: peer.TextAt("peer-role"), Volume: volume))
-                .ToList();
         var states = set.Family(MetricCatalog.DrbdConnections);
-        foreach (var (name, id, role, volume) in ends)
+        var inSync = set.Family(MetricCatalog.DrbdConnectionsSync);
+        foreach (var peer in objects["peer-device"])
         {
-            states.Add(1, volume.TextAt("peer-disk-state")?.ToLowerInvariant(), id, role, name, volume.TextAt("volume"));
+            var role = peer.Among(objects["connection"], "name", "peer-node-id")?["role"];
+            states.Add(1, peer["peer-disk"]?.ToLowerInvariant(), peer["peer-node-id"], role, peer["name"], peer["volume"]);
+            var size = peer.Among(objects["device"], "name", "volume")?.Number("size") ?? 0;
+            var percent = size > 0 ? Math.Floor(10_000 * Math.Max(0, size - peer.Number("out-of-sync")) / size) / 100 : 0;
+            inSync.Add(percent, peer["peer-node-id"], peer["name"], peer["volume"]);
         }
 
         (string Key, Metric Metric)[] figures =
         [
-            ("percent-in-sync", MetricCatalog.DrbdConnectionsSync),
             ("received", MetricCatalog.DrbdConnectionsReceived),
             ("sent", MetricCatalog.DrbdConnectionsSent),
             ("pending", MetricCatalog.DrbdConnectionsPending),
@@ -94,7 +89,34 @@ internal static class StorageMetrics
         foreach (var (key, metric) in figures)
         {
             var family = set.Family(metric);
-            foreach (var (name, id, _, volume) in ends) family.Add(Number(volume, key), id, name, volume.TextAt("volume"));
+            foreach (var peer in objects["peer-device"]) family.Add(peer.Number(key), peer["peer-node-id"], peer["name"], peer["volume"]);
         }
+    }
+
+    /// <summary>A line such as <c>exists device name:r0 volume:0 disk:UpToDate</c>.</summary>
+    private sealed record DrbdObject(string Kind, Dictionary<string, string> Values)
+    {
+        public string? this[string key] => Values.GetValueOrDefault(key);
+
+        public static DrbdObject? Parse(string line)
+        {
+            if (line.Split(' ', StringSplitOptions.RemoveEmptyEntries) is not ["exists", var kind, .. var words]) return null;
+            var values = new Dictionary<string, string>(StringComparer.Ordinal);
+            string? key = null;
+            foreach (var word in words)
+            {
+                // DRBD does not quote a name with a space.
+                if (word.Split(':', 2) is [var name, var value]) (key, values[name]) = (name, value);
+                else if (key is not null) values[key] += $" {word}";
+            }
+
+            return new DrbdObject(kind, values);
+        }
+
+        public double Number(string key) => double.TryParse(this[key], CultureInfo.InvariantCulture, out var number) ? number : 0;
+
+        /// <summary>The object that has the same values for some keys.</summary>
+        public DrbdObject? Among(IEnumerable<DrbdObject> others, params string[] keys) =>
+            others.FirstOrDefault(other => Array.TrueForAll(keys, key => other[key] == this[key]));
     }
 }

@@ -4,6 +4,7 @@ using Mainstay.Cib.Secrets;
 using Mainstay.Operations.Health.Inspection;
 using Mainstay.Operations.Health.Readiness.Probes;
 using Mainstay.Scheduler;
+using Mainstay.Volumes.Core;
 
 namespace Mainstay.Operations.Health.Readiness;
 
@@ -29,7 +30,8 @@ internal sealed class ReadinessQuestions
         _instances = PrimitivesOf(present.State).ToLookup(ResourceFamily.ConfiguredId, StringComparer.Ordinal);
         ManagesFirewall = _primitives.Exists(primitive => primitive.AgentType == "portblock");
         Relations = new ServiceRelations(wanted);
-        var unknown = _primitives.Where(primitive => !IsAddress(primitive) && primitive.AgentType is not ("Filesystem" or "Dummy"));
+        var unknown = _primitives.Where(primitive =>
+            !IsAddress(primitive) && !IsOfVolume(primitive) && primitive.AgentType is not ("Filesystem" or "Dummy"));
         _afterUnknownProvider = Relations.After(unknown.Select(ResourceFamily.ConfiguredId));
     }
 
@@ -105,6 +107,9 @@ internal sealed class ReadinessQuestions
     private static bool IsAddress(ClusterResource primitive) =>
         primitive is { AgentClass: "ocf", AgentType: "Address" or "IPaddr" or "IPaddr2" or "IPv6addr" };
 
+    private static bool IsOfVolume(ClusterResource primitive) =>
+        ResourceStatus.Agent(primitive) is $"ocf:mainstay:{VolumeNames.Agent}" or $"ocf:mainstay:{VolumeNames.FolderAgent}";
+
     private static bool ProvidesNetwork(ClusterResource primitive) =>
         Array.Exists(s_networkWords, word => primitive.AgentType?.Contains(word, StringComparison.OrdinalIgnoreCase) == true);
 
@@ -120,6 +125,8 @@ internal sealed class ReadinessQuestions
         var path = primitive.AgentType switch
         {
             "Filesystem" => parameters.GetValueOrDefault("directory"),
+            VolumeNames.Agent when IsOfVolume(primitive) => parameters.GetValueOrDefault("mount"),
+            VolumeNames.FolderAgent when IsOfVolume(primitive) => parameters.GetValueOrDefault("directory"),
             "symlink" => parameters.GetValueOrDefault("link"),
             var type when Path.GetExtension(type) == ".mount" =>
                 "/" + UnitDefinition.Unescape(Path.GetFileNameWithoutExtension(type!)),

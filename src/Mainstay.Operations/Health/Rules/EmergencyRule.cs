@@ -74,6 +74,7 @@ internal sealed class EmergencyRule(
         {
             "service-down" or "service-unpromoted" or CopyRules.Code => isOfWaitingService,
             DatabaseRules.Waits or DatabaseRules.Blocked or DatabaseRules.Electing => isOfWaitingService,
+            VolumeRules.Waits or VolumeRules.Blocked or VolumeRules.Electing => isOfWaitingService,
             "node-unclean" or "node-offline" or "fencing-fails" or PartitionRules.OutsideRing => isOfRootNode,
             "operation-failed" => root.Summary.Arguments.Any(argument => argument.Message == finding.Summary),
             "no-quorum" => root.Kind == BlockerKind.Quorum,

@@ -28,9 +28,10 @@ public static class HealthRules
         var readiness = new ReadinessRules(cluster, survey);
         var partition = new PartitionRules(cluster, (isCurrent ? survey!.Outside : null) ?? []);
         var databases = cluster.Databases.Select(facts => facts.View()).ToList();
+        var volumes = cluster.Volumes.Select(facts => facts.View()).ToList();
         var blockers = new ClusterBlockers(cluster, partition);
         var files = new FileRules(cluster, survey);
-        var inputs = new VerdictInputs(survey, fencing.Nodes, readiness, databases, blockers) { Files = files };
+        var inputs = new VerdictInputs(survey, fencing.Nodes, readiness, databases, blockers) { Files = files, Volumes = volumes };
         var verdicts = new ServiceVerdicts(cluster, inputs);
         List<HealthFinding> findings =
         [
@@ -49,6 +50,8 @@ public static class HealthRules
             .. new ServiceRules(cluster).Find(),
             .. VerdictRules.Find(cluster, verdicts.Services),
             .. DatabaseRules.Find(cluster),
+            .. VolumeRules.Find(cluster, volumes),
+            .. DrbdMirror.Find(cluster),
             .. RingRules.Find(cluster, hosts),
             .. PrerequisiteRules.Find(cluster, hosts),
             .. readiness.Find(),
@@ -72,8 +75,9 @@ public static class HealthRules
             Survives = verdicts.Survives,
             Services = [.. verdicts.Services.Select(service => VerdictRules.Date(service, byResource, memory))],
             Emergency = new EmergencyRule(partition, blockers, verdicts.Services, sorted).Find(),
-            Readiness = [.. readiness.Views().Select(entry => DatabaseRules.Correct(entry, databases))],
+            Readiness = [.. readiness.Views().Select(entry => VolumeRules.Correct(DatabaseRules.Correct(entry, databases), volumes))],
             Databases = databases.Count > 0 ? databases : null,
+            Volumes = volumes.Count > 0 ? volumes : null,
             NotChecked = [.. readiness.NotChecked(), .. UnprovenPlugs(fencing.Nodes)],
         };
     }

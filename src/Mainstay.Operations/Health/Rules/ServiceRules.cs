@@ -56,7 +56,8 @@ internal sealed class ServiceRules(ClusterFacts cluster)
 
     /// <summary>Whether a finding says that its resource is down.</summary>
     public static bool IsOutage(HealthFinding finding) =>
-        finding.Code is "service-down" or "service-unpromoted" or CopyRules.Code or DatabaseRules.Waits or DatabaseRules.Blocked;
+        finding.Code is "service-down" or "service-unpromoted" or CopyRules.Code or DatabaseRules.Waits or DatabaseRules.Blocked
+            or VolumeRules.Waits or VolumeRules.Blocked;
 
     /// <summary>Whether a finding is the outage of a service that the administrator has told the cluster to leave alone.</summary>
     public static bool IsLeftDown(HealthFinding finding, IEnumerable<HealthFinding> all) =>

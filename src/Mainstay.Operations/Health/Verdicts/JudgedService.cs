@@ -1,4 +1,5 @@
 using Mainstay.Operations.Databases;
+using Mainstay.Operations.Volumes;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Health.Verdicts;
@@ -9,12 +10,15 @@ namespace Mainstay.Operations.Health.Verdicts;
 /// <param name="NeedsPromotion">Whether only a promoted instance will do.</param>
 internal sealed record ServicePart(string Id, IReadOnlyList<ClusterResource> Instances, bool NeedsPromotion);
 
-/// <summary>What users call one service: an outermost resource, or a replicated database with its addresses.</summary>
-/// <param name="Name">The id of the resource, or the name of the database.</param>
+/// <summary>What users call one service: an outermost resource, a volume, or a replicated database with its addresses.</summary>
+/// <param name="Name">The id of the resource, or the name of the database or the volume.</param>
 /// <param name="Tops">The outermost resources. The clone of a database comes first.</param>
 /// <param name="IsDatabase">Whether it is a database of Mainstay's own agents.</param>
 internal sealed record JudgedService(string Name, IReadOnlyList<ClusterResource> Tops, bool IsDatabase)
 {
+    /// <summary>Whether it is a replicated volume.</summary>
+    public bool IsVolume { get; init; }
+
     /// <summary>The resource that commands name.</summary>
     public ClusterResource Main => Tops[0];
 
@@ -53,12 +57,17 @@ internal sealed record JudgedService(string Name, IReadOnlyList<ClusterResource>
             databases.TryAdd(database.Service, new JudgedService(database.Name, [.. ids.SelectMany(id => byId[id])], IsDatabase: true));
         }
 
+        var volumes = ConfiguredVolume.AllIn(cluster.Cib.Section("resources")).ToLookup(volume => volume.Service, StringComparer.Ordinal);
         var addresses = databases.Values.SelectMany(database => database.Tops.Skip(1)).ToHashSet();
         return
         [
             .. tops.Where(top => !addresses.Contains(top))
-                .Select(top => databases.GetValueOrDefault(top.Id) ?? new JudgedService(top.Id, [top], IsDatabase: false)),
+                .Select(top => databases.GetValueOrDefault(top.Id) ?? Alone(top)),
         ];
+
+        JudgedService Alone(ClusterResource top) => volumes[top.Id].FirstOrDefault() is { } volume
+            ? new(volume.Name, [top], IsDatabase: false) { IsVolume = true }
+            : new(top.Id, [top], IsDatabase: false);
     }
 
     /// <summary>Whether the cluster is meant to run a primitive.</summary>

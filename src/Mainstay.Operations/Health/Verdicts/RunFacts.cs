@@ -7,7 +7,7 @@ using static Mainstay.Api.FactState;
 namespace Mainstay.Operations.Health.Verdicts;
 
 /// <summary>Gathers the facts that decide whether a service runs.</summary>
-internal sealed class RunFacts(ClusterFacts cluster, HealthSurvey? survey, IReadOnlyList<DatabaseView> databases)
+internal sealed class RunFacts(ClusterFacts cluster, HealthSurvey? survey, IReadOnlyList<DatabaseView> databases, StorageNeeds storage)
 {
     private readonly WatchFacts _watch = new(cluster, survey);
     private readonly List<string> _missingFromRing = cluster.MissingFromRing;
@@ -21,7 +21,7 @@ internal sealed class RunFacts(ClusterFacts cluster, HealthSurvey? survey, IRead
     public List<VerdictFact> Of(JudgedService service)
     {
         if (View.State != Holds) return [View];
-        return [View, .. OfPrimary(service), .. service.Parts.SelectMany(OfPart), .. OfHeldBack(service)];
+        return [View, .. OfPrimary(service), .. storage.Blockages(service), .. service.Parts.SelectMany(OfPart), .. OfHeldBack(service)];
     }
 
     /// <summary>The nodes on which an instance of a part is active without evidence that it works.</summary>
@@ -69,30 +69,39 @@ internal sealed class RunFacts(ClusterFacts cluster, HealthSurvey? survey, IRead
     // The cluster calls an instance started while it recovers, copies or waits. Only the server knows whether it takes writes.
     private IEnumerable<VerdictFact> OfPrimary(JudgedService service)
     {
-        if (!service.IsDatabase || !service.Parts.Exists(part => part.NeedsPromotion)) yield break;
-        var database = databases.FirstOrDefault(database => database.Name == service.Name);
+        if (!(service.IsDatabase || service.IsVolume) || !service.Parts.Exists(part => part.NeedsPromotion)) yield break;
+        var (condition, primary, verdict) = service.IsVolume ? AskVolume(service.Name) : AskDatabase(service.Name);
 
         // The report of a node that waits for its fencing does not count, although its server may still serve.
         var isUnseen = !cluster.State.HasQuorum || service.Instances.Exists(instance =>
             instance.CurrentRole == Role.Promoted && instance.ActiveNodes.Any(node => node.Unclean || IsOutOfSight(node)));
         isUnseen |= _watch.IsBeingProbed(service.Instances[0]);
-        var (state, summary) = database switch
+        var (state, summary) = condition switch
         {
-            null => (Missing, Message.Of("fact-database-unasked", $"The servers of {service.Name:resource} cannot be asked here.")),
-            { Condition: DatabaseCondition.Protected or DatabaseCondition.Degraded } => (Holds, Message.Of(
-                "fact-database-serves", $"The primary of {service.Name:resource} on {database.Primary:node} accepts writes.")),
-            { Condition: DatabaseCondition.Unknown } => (Missing, database.Verdict),
-            { Primary: null } when isUnseen => (Missing, Message.Of(
+            DatabaseCondition.Protected or DatabaseCondition.Degraded => (Holds, Message.Of(
+                "fact-database-serves", $"The primary of {service.Name:resource} on {primary:node} accepts writes.")),
+            DatabaseCondition.Unknown => (Missing, verdict),
+            _ when primary is null && isUnseen => (Missing, Message.Of(
                 "fact-primary-unseen", $"{service.Name:resource} has no primary on the nodes that can be reached.")),
-            _ => (Fails, database.Verdict),
+            _ => (Fails, verdict),
         };
-        yield return new VerdictFact(FactKind.Primary, state, FactSource.Database, summary)
+        yield return new VerdictFact(FactKind.Primary, state, service.IsVolume ? FactSource.Volume : FactSource.Database, summary)
         {
             Resource = service.Name,
-            Node = database?.Primary,
+            Node = primary,
             AgeMs = state == Holds ? _watch.AgeOfPrimary(service) : null,
         };
     }
+
+    private (DatabaseCondition Condition, string? Primary, Message Verdict) AskDatabase(string name) =>
+        databases.FirstOrDefault(database => database.Name == name) is { } view
+            ? (view.Condition, view.Primary, view.Verdict)
+            : (DatabaseCondition.Unknown, null, Message.Of(
+                "fact-database-unasked", $"The servers of {name:resource} cannot be asked here."));
+
+    private (DatabaseCondition Condition, string? Primary, Message Verdict) AskVolume(string name) => storage.ViewOf(name) is { } view
+        ? (view.Condition, view.Primary, view.Verdict)
+        : (DatabaseCondition.Unknown, null, StorageNeeds.Unasked(name));
 
     /// <summary>The facts about the instance with the best evidence, since one working instance is enough.</summary>
     private List<VerdictFact> OfPart(ServicePart part)

@@ -59,6 +59,7 @@ internal sealed class ServiceBlockers(ClusterFacts cluster, VerdictInputs inputs
             .. OfBlockedParts(service),
             .. OfPossibleCopies(service),
             .. OfDatabase(service),
+            .. OfVolume(service),
             .. Placement.Of(service, unplaced),
         ];
         _own[service.Name] = [.. found.DistinctBy(blocker => blocker.Summary).OrderBy(blocker => blocker.Kind)];
@@ -108,32 +109,49 @@ internal sealed class ServiceBlockers(ClusterFacts cluster, VerdictInputs inputs
         var database = service.IsDatabase ? inputs.Databases.FirstOrDefault(view => view.Name == service.Name) : null;
         if (database is not { Condition: DatabaseCondition.Waiting or DatabaseCondition.Blocked }) yield break;
         var waits = database.Condition == DatabaseCondition.Waiting;
-
-        // The election comes only after the fencing, and it may well find a complete copy.
-        if (waits && cluster.IsFencingNeeded) yield break;
         var names = waits ? database.WaitsFor : database.Copies.Select(copy => copy.Node).Where(node => node != database.Primary);
-        var nodes = names.Distinct(StringComparer.Ordinal).Select(cluster.State.FindNode).OfType<ClusterNode>().ToList();
-        var status = Message.Of("emergency-way-copies", $"See the state of each copy of {database.Name:resource}");
-        List<WayOut> ways =
-        [
-            .. nodes.Where(node => node.Standby).Select(Ways.EndStandby),
-            .. nodes.Where(node => !node.Online).Select(Ways.Start),
-            Ways.Run(status, ChangeStep.Of("database status", database.Name)) with { Resource = database.Name },
-        ];
-
-        // Copies that are only starting need no decision.
-        var isStarting = cluster.IsBusy && nodes.TrueForAll(node => node is { Online: true, Standby: false });
-        if (isStarting) yield break;
-        if (waits) ways.AddRange(database.Copies.Where(copy => copy.CanBeForced).Select(copy => AcceptLoss(database, copy.Node)));
+        if (WaysToCopies("database status", database.Name, waits, names) is not { } ways) yield break;
+        var forceable = database.Copies.Where(copy => waits && copy.CanBeForced).Select(copy => copy.Node);
+        ways.AddRange(forceable.Select(node => AcceptLoss("database promote", database.Name, node, Message.Of(
+            "emergency-way-promote", $"Only if no complete copy will return, promote {node:node} and lose the commits that it lacks"))));
         yield return new Blocker(BlockerKind.DatabaseCopy, database.Verdict, ways);
     }
 
-    private static WayOut AcceptLoss(DatabaseView database, string node)
+    private IEnumerable<Blocker> OfVolume(JudgedService service)
     {
-        var summary = Message.Of(
-            "emergency-way-promote", $"Only if no complete copy will return, promote {node:node} and lose the commits that it lacks");
-        var step = ChangeStep.Of("database promote", database.Name, node).With("accept-data-loss");
-        return Ways.Run(summary, step) with { Resource = database.Name, Node = node, IsDangerous = true };
+        var volume = service.IsVolume ? inputs.Volumes.FirstOrDefault(view => view.Name == service.Name) : null;
+        if (volume is not { Condition: DatabaseCondition.Waiting or DatabaseCondition.Blocked }) yield break;
+        var waits = volume.Condition == DatabaseCondition.Waiting;
+        var names = waits ? volume.WaitsFor : volume.Copies.Select(copy => copy.Node).Where(node => node != volume.Primary);
+        if (WaysToCopies("volume status", volume.Name, waits, names) is not { } ways) yield break;
+        var forceable = volume.Copies.Where(copy => waits && copy.CanBeForced).Select(copy => copy.Node);
+        ways.AddRange(forceable.Select(node => AcceptLoss("volume promote", volume.Name, node, Message.Of(
+            "volume-way-promote", $"Only if no complete copy will return, promote {node:node} and lose the writes that it lacks"))));
+        yield return new Blocker(BlockerKind.VolumeCopy, volume.Verdict, ways);
+    }
+
+    /// <summary>The harmless ways to the copies on some nodes. It is null while an administrator has nothing to decide.</summary>
+    private List<WayOut>? WaysToCopies(string statusCommand, string name, bool lacksPrimary, IEnumerable<string> awaited)
+    {
+        // The election comes only after the fencing, and it may well find a complete copy.
+        if (lacksPrimary && cluster.IsFencingNeeded) return null;
+        var nodes = awaited.Distinct(StringComparer.Ordinal).Select(cluster.State.FindNode).OfType<ClusterNode>().ToList();
+
+        // Copies that are only starting need no decision.
+        if (cluster.IsBusy && nodes.TrueForAll(node => node is { Online: true, Standby: false })) return null;
+        var status = Message.Of("emergency-way-copies", $"See the state of each copy of {name:resource}");
+        return
+        [
+            .. nodes.Where(node => node.Standby).Select(Ways.EndStandby),
+            .. nodes.Where(node => !node.Online).Select(Ways.Start),
+            Ways.Run(status, ChangeStep.Of(statusCommand, name)) with { Resource = name },
+        ];
+    }
+
+    private static WayOut AcceptLoss(string command, string name, string node, Message summary)
+    {
+        var step = ChangeStep.Of(command, name, node).With("accept-data-loss");
+        return Ways.Run(summary, step) with { Resource = name, Node = node, IsDangerous = true };
     }
 
     private Dictionary<string, List<Blocker>> FindInherited()

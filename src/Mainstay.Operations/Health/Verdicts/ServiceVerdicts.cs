@@ -20,6 +20,9 @@ internal sealed record VerdictInputs(
 {
     /// <summary>Whether the services would find their files and data; null if the asking node cannot know.</summary>
     public FileRules? Files { get; init; }
+
+    /// <summary>The replicated volumes.</summary>
+    public IReadOnlyList<VolumeView> Volumes { get; init; } = [];
 }
 
 /// <summary>Answers for each service, and for all together, whether it runs and whether it would survive.</summary>
@@ -32,8 +35,9 @@ internal sealed class ServiceVerdicts
     public ServiceVerdicts(ClusterFacts cluster, VerdictInputs inputs)
     {
         _cluster = cluster;
-        _runFacts = new RunFacts(cluster, inputs.Survey, inputs.Databases);
-        _survivalFacts = new SurvivalFacts(cluster, inputs, _runFacts);
+        var storage = new StorageNeeds(cluster, inputs.Volumes);
+        _runFacts = new RunFacts(cluster, inputs.Survey, inputs.Databases, storage);
+        _survivalFacts = new SurvivalFacts(cluster, inputs, _runFacts, storage);
         var services = JudgedService.AllOf(cluster);
         var verdicts = services.ConvertAll(Judge);
         var down = services.Where((service, index) => IsDown(service, verdicts[index])).ToList();

@@ -7,7 +7,7 @@ using static Mainstay.Api.FactState;
 namespace Mainstay.Operations.Health.Verdicts;
 
 /// <summary>Gathers the facts that decide whether a service would survive the loss of its node, with its data.</summary>
-internal sealed class SurvivalFacts(ClusterFacts cluster, VerdictInputs inputs, RunFacts runFacts)
+internal sealed class SurvivalFacts(ClusterFacts cluster, VerdictInputs inputs, RunFacts runFacts, StorageNeeds storage)
 {
     private readonly Dictionary<string, HashSet<string>> _followers = new(StringComparer.Ordinal);
     private readonly Dictionary<ServicePart, HashSet<string>> _doubtfulNodes = [];
@@ -37,6 +37,7 @@ internal sealed class SurvivalFacts(ClusterFacts cluster, VerdictInputs inputs, 
             running,
             OfManagement(service),
             .. OfData(service),
+            .. storage.DataOf(service),
             .. hosts.SelectMany(node => OfRecovery(service, node)),
             .. carriers.SelectMany(node => OfCarrier(service, node)),
             .. hosts.Concat(carriers).Where(node => !node.IsGuest).Select(OfFencing),

@@ -10,11 +10,16 @@ from pathlib import Path
 SBD = """#!/bin/sh
 [ "$2" = /dev/a ] && printf '%s\\n' 'Header version     : 2.1' 'Timeout (watchdog) : 5' 'Timeout (msgwait)  : 10'
 """
-VOLUME = {"volume": 0, "disk-state": "UpToDate", "quorum": True, "read": 11, "written": 12, "al-writes": 13, "bm-writes": 14,
-          "upper-pending": 15, "lower-pending": 16}
-PEER = {"volume": 0, "peer-disk-state": "Inconsistent", "received": 21, "sent": 22, "pending": 23, "unacked": 24, "percent-in-sync": 99.5}
-DRBD = [{"name": "r0", "role": "Primary", "devices": [VOLUME],
-         "connections": [{"peer-node-id": 2, "peer-role": "Secondary", "peer_devices": [PEER]}]}]
+DRBD = """#!/bin/sh
+[ "$1" = events2 ] || exit 20
+echo exists resource name:r0 role:Primary
+echo exists connection name:r0 peer-node-id:2 connection:Connected role:Secondary
+echo exists device name:r0 volume:0 disk:UpToDate size:1000 read:11 written:12 al-writes:13 bm-writes:14 \\
+    upper-pending:15 lower-pending:16
+echo exists peer-device name:r0 peer-node-id:2 volume:0 peer-disk:Inconsistent received:21 sent:22 out-of-sync:5 \\
+    pending:23 unacked:24
+echo exists -
+"""
 
 
 def values_of(query: str) -> list[float]:
@@ -50,7 +55,7 @@ def tiles(file: str, cluster: str) -> None:
 def stand_ins() -> None:
     for name, text in {
         "/usr/sbin/sbd": SBD,
-        "/sbin/drbdsetup": f"#!/bin/sh\necho '{json.dumps(DRBD)}'\n",
+        "/sbin/drbdsetup": DRBD,
         "/etc/default/sbd": 'SBD_DEVICE="/dev/a;/dev/b"\n',
         "/var/run/drbd/splitbrain/drbd-split-brain-detected-r0-0": "",
     }.items():

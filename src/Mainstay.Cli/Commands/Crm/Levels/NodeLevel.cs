@@ -8,6 +8,7 @@ using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Nodes;
 using Mainstay.Operations.Quorum;
+using Mainstay.Operations.Volumes;
 
 namespace Mainstay.Cli.Commands.Crm.Levels;
 
@@ -116,6 +117,8 @@ internal static class NodeLevel
     private static void BeginStandby(CrmShell shell, string[] args)
     {
         var nodes = FindNodes(shell, args is [.. var names, "reboot" or "forever"] ? names : args);
+        var leaving = nodes.ConvertAll(node => node.Text("uname") ?? "");
+        if (shell.Source.IsLive) OnlyCopies.GuardStandby(shell.Context, shell.Draft.Cib, leaving, shell.IsForced);
         if (args is [.., "reboot"])
         {
             foreach (var node in nodes) SetTransientStandby(shell, node);

@@ -97,7 +97,7 @@ internal static class ClusterDeclarations
         [
             Flag("all", "Stop all nodes of the cluster, and so all services."),
             WaitFor("Has no effect: the command always waits until the nodes have stopped."),
-            Flag("force", "Stop the nodes even if the rest loses quorum."),
+            Flag("force", "Stop the nodes even if the rest loses quorum, or the only complete copy of a volume."),
         ],
         Examples = [new("cluster stop node2")],
     };

@@ -54,7 +54,13 @@ internal static class NodeDeclarations
             The resources move to other nodes, or stop if none can take them. The node stays a member and keeps its
             vote. Standby lasts until `node unstandby`, also across a reboot. The default is this node.
             """,
-        Options = [Flag("all", "Put all nodes into standby, which stops all resources."), Wait, DryRun],
+        Options =
+        [
+            Flag("all", "Put all nodes into standby, which stops all resources."),
+            Flag("force", "Go on although a node has the only complete copy of a volume."),
+            Wait,
+            DryRun,
+        ],
         Examples = [new("node standby node2 --wait")],
     };
 

@@ -142,9 +142,13 @@ internal sealed class Scrape(PcsSession session)
 
     private static void AddDrbd(MetricSet set, CancellationToken end)
     {
+        // DRBD 8.4 has no 'status --json'. Without the module, which only /proc shows, there is nothing to measure.
+        var events = Limited("drbdsetup", ["events2", "--now", "--statistics", "all"], end);
+        if (events.Code != 0 && !File.Exists("/proc/drbd")) return;
         var marks = new DirectoryInfo("/var/run/drbd/splitbrain");
         StorageMetrics.AddDrbd(
-            set, JsonReading.Parse(Limited("drbdsetup", ["status", "--json"], end).OrFail("drbdsetup"), "the status of DRBD"),
+            set,
+            events.OrFail("drbdsetup"),
             marks.Exists ? marks.GetFiles().Select(file => file.Name).Order(StringComparer.Ordinal) : []);
     }
 }

@@ -7,6 +7,7 @@ using Mainstay.Cli.Text.Scripts;
 using Mainstay.Operations.Changes;
 using Mainstay.Operations.Definitions;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Volumes;
 
 namespace Mainstay.Cli.Commands.Pcs.Nodes;
 
@@ -68,8 +69,9 @@ internal static class NodeCommands
             switched.Add(node.Text("uname") ?? "");
         }
 
-        session.Push();
         var beginsStandby = attribute == "standby" && value.Length > 0;
+        if (beginsStandby && session.IsLive) OnlyCopies.GuardStandby(session.Context, session.Cib, switched, session.IsForced);
+        session.Push();
         if (beginsStandby && session.IsLive) LastNodeCheck.Warn(session.Context, switched);
         return 0;
     }
