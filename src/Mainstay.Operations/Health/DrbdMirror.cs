@@ -38,10 +38,10 @@ internal sealed record DrbdMirror(string Id, string Name, List<string> Sound, Li
            select Read(cluster, primitive),
     ];
 
-    /// <summary>A mirror with an instance on one node only has the findings of the other node.</summary>
+    /// <summary>Only a running cluster has these findings, because the scores in a forecast are mere assumptions.</summary>
     public static IEnumerable<HealthFinding> Find(ClusterFacts cluster) =>
         from mirror in cluster.Mirrors
-        where mirror.State == FactState.Fails
+        where cluster.Status is not null && mirror.State == FactState.Fails
         select new HealthFinding("mirror-degraded", HealthSeverity.Warning, HealthArea.Service, mirror.Summary)
         {
             Resource = mirror.Id,

@@ -108,7 +108,7 @@ internal sealed class ReadinessQuestions
         primitive is { AgentClass: "ocf", AgentType: "Address" or "IPaddr" or "IPaddr2" or "IPv6addr" };
 
     private static bool IsOfVolume(ClusterResource primitive) =>
-        ResourceStatus.Agent(primitive) is $"ocf:mainstay:{VolumeNames.Agent}" or $"ocf:mainstay:{VolumeNames.FolderAgent}";
+        primitive is { Provider: "mainstay", AgentType: VolumeNames.Agent or VolumeNames.FolderAgent };
 
     private static bool ProvidesNetwork(ClusterResource primitive) =>
         Array.Exists(s_networkWords, word => primitive.AgentType?.Contains(word, StringComparison.OrdinalIgnoreCase) == true);
