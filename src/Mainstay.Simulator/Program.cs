@@ -14,9 +14,10 @@ try
     if (args is ["quorum", .. var ofQuorum]) return DeviceSimulationTool.Run(terminal, ofQuorum);
     if (args is ["predictions", .. var ofPredictions]) return PredictionTool.Run(terminal, ofPredictions);
     if (args is ["database", .. var ofDatabase]) return DatabaseSimulationTool.Run(terminal, ofDatabase);
+    if (args is ["volume", .. var ofVolume]) return VolumeSimulationTool.Run(terminal, ofVolume);
     if (args is ["interruptions", .. var ofInterruptions]) return InterruptionTool.Run(terminal, ofInterruptions);
     terminal.Error.WriteLine(
-        "usage: mainstay-sim ring|cluster|interruptions|large|quorum|predictions|database [OPTION...]; each has a --help");
+        "usage: mainstay-sim ring|cluster|interruptions|large|quorum|predictions|database|volume [OPTION...]; each has a --help");
     return 64;
 }
 catch (IOException)

@@ -61,6 +61,6 @@ public sealed class DatabaseSimulationTests
         Assert.Equal(first.ToString(), second.ToString());
     }
 
-    private static IEnumerable<DatabaseRun> Runs(int count, DatabaseMutation mutation) =>
+    private static IEnumerable<KeeperRun> Runs(int count, DatabaseMutation mutation) =>
         Enumerable.Range(1, count).Select(seed => new DatabaseSimulation((ulong)seed, mutation).Run());
 }

@@ -1,66 +1,18 @@
-using System.Collections.Concurrent;
 using Mainstay.Simulator.Databases;
-using Mainstay.Simulator.Excusing;
 
 namespace Mainstay.Simulator.CommandLine;
 
 /// <summary><c>mainstay-sim database</c>.</summary>
-internal sealed record DatabaseSimulationTool(DatabaseMutation Mutation = DatabaseMutation.None) : CampaignOptions
+internal sealed record DatabaseSimulationTool : KeeperCampaign<DatabaseMutation>
 {
-    private const string Usage = """
+    protected override string Usage => """
         usage: mainstay-sim database [--seed=N|random] [--count=N] [--jobs=N] [--mutation=NAME] [--trace] [--coverage]
 
         The keepers of a replicated database and its record under faults. Exit code 1: a commit was lost, two servers accepted
         writes, a copy was destroyed wrongly, or the database did not heal. --coverage lists the points at which something crashed.
         """;
 
-    protected override ulong DefaultCount => 1000;
+    public static int Run(Terminal terminal, IReadOnlyList<string> args) => new DatabaseSimulationTool().RunCampaign(terminal, args);
 
-    protected override IReadOnlyList<string> OwnOptions => ["mutation"];
-
-    public static int Run(Terminal terminal, IReadOnlyList<string> args)
-    {
-        var options = Parse(new DatabaseSimulationTool(), args, out var problem);
-        if (options is not { Json: false, Progress: false })
-        {
-            terminal.Error.WriteLine($"{problem}\n{Usage}".Trim());
-            return 64;
-        }
-
-        options.AnnounceSeed(terminal);
-        if (!options.Help) return options.RunSeeds(TextWriter.Synchronized(terminal.Out), terminal.Cancellation);
-        terminal.Out.WriteLine($"{Usage}\nMutations: {string.Join(", ", Enum.GetNames<DatabaseMutation>())}");
-        return 0;
-    }
-
-    protected override CampaignOptions? Take(string name, string value) =>
-        name == "mutation" && Enum.TryParse<DatabaseMutation>(value, out var mutation) ? this with { Mutation = mutation } : null;
-
-    private int RunSeeds(TextWriter output, CancellationToken cancellation)
-    {
-        var (runs, failovers, violations) = (0L, 0L, 0L);
-        var points = new ConcurrentDictionary<string, int>(StringComparer.Ordinal);
-        var excused = new ExcuseCounts();
-        SeedWorkers.Run(Seed, Count, Jobs, RunSeed, cancellation);
-        foreach (var point in Coverage ? points.Keys.Order(StringComparer.Ordinal).ToList() : [])
-        {
-            output.WriteLine($"{points[point],8} {point}");
-        }
-
-        output.WriteLine(excused);
-        output.WriteLine($"{runs} runs, {failovers} failovers, {points.Count} kinds of crash point, {violations} violations");
-        return violations == 0 ? 0 : 1;
-
-        void RunSeed(ulong seed)
-        {
-            var run = new DatabaseSimulation(seed, Mutation, Trace ? output : null).Run();
-            Interlocked.Increment(ref runs);
-            Interlocked.Add(ref failovers, run.Failovers);
-            excused.Add(run.Excused);
-            foreach (var point in run.CrashPoints) points.AddOrUpdate(point, 1, (_, count) => count + 1);
-            if (run.Violation is null) return;
-            Interlocked.Increment(ref violations);
-            output.WriteLine($"--seed={seed}: {run.Violation}");
-        }
-    }
+    protected override KeeperRun Simulate(ulong seed, TextWriter? trace) => new DatabaseSimulation(seed, Mutation, trace).Run();
 }

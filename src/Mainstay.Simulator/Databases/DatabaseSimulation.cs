@@ -4,7 +4,7 @@ using Mainstay.Simulator.Excusing;
 namespace Mainstay.Simulator.Databases;
 
 /// <summary>The result of one run. The violation is null if all checks have held.</summary>
-public sealed record DatabaseRun(string? Violation, int Failovers, IReadOnlySet<string> CrashPoints, ExcuseCounts Excused);
+public sealed record KeeperRun(string? Violation, int Failovers, IReadOnlySet<string> CrashPoints, ExcuseCounts Excused);
 
 /// <summary>Plays faults on a replicated database. After each storm, it must become whole again without an administrator.</summary>
 public sealed class DatabaseSimulation(ulong seed, DatabaseMutation mutation = DatabaseMutation.None, TextWriter? trace = null)
@@ -17,7 +17,7 @@ public sealed class DatabaseSimulation(ulong seed, DatabaseMutation mutation = D
     private bool IsSound => _world.Checker.Violation is null;
 
     /// <summary>Runs the seed.</summary>
-    public DatabaseRun Run()
+    public KeeperRun Run()
     {
         _world.Log($"{_world.Hosts.Count} nodes, {_world.Policy.Mode}");
         var withAdministrators = _world.Chance(25);
@@ -33,7 +33,7 @@ public sealed class DatabaseSimulation(ulong seed, DatabaseMutation mutation = D
         TryRestore(isWholeHost: false);
         TryRestore(isWholeHost: true);
         var checker = _world.Checker;
-        return new DatabaseRun(checker.Violation, checker.Failovers - orderly, _world.Faults.CrashPoints, checker.Excused);
+        return new KeeperRun(checker.Violation, checker.Failovers - orderly, _world.Faults.CrashPoints, checker.Excused);
     }
 
     private void Tick(int count)

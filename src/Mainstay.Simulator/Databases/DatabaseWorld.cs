@@ -8,14 +8,9 @@ namespace Mainstay.Simulator.Databases;
 /// <summary>A cluster with one database, in virtual time.</summary>
 internal sealed class DatabaseWorld
 {
-    private const string RecordName = "database";
-
     private readonly Prng _random;
     private readonly TextWriter? _trace;
-
-    /// <summary>Every record that was proposed. The replicas store an index into this list.</summary>
-    private readonly List<DatabaseRecord> _records = [];
-    private long _newestVersion;
+    private readonly RingRecord<DatabaseRecord> _record;
     private int _origins;
 
     public DatabaseWorld(ulong seed, DatabaseMutation mutation, TextWriter? trace)
@@ -31,12 +26,7 @@ internal sealed class DatabaseWorld
         Checker = new DatabaseChecker(this);
         Checker.LossExcuse = Checker.LossExcuseOfMode;
         Faults = new DatabaseFaults(this);
-        Record = DatabaseRecord.First(Hosts[0].Name);
-        _records.Add(Record);
-        var snapshot = new RecordSnapshot(
-            Term: 1, Sequence: 1, Ring.Members.ConvertAll(member => member.Id), [new(RecordName, Version: 1, "0")]);
-        FirstFile = RecordFile.Empty with { Promised = 1, Snapshot = snapshot };
-        foreach (var member in Ring.Members) member.Disk = FirstFile;
+        _record = new RingRecord<DatabaseRecord>(Ring, DatabaseRecord.First(Hosts[0].Name));
         Hosts[0].Copy = CopyState.Complete;
     }
 
@@ -49,7 +39,7 @@ internal sealed class DatabaseWorld
 
     public RecordRing Ring { get; }
 
-    public RecordFile FirstFile { get; }
+    public RecordFile FirstFile => _record.FirstFile;
 
     public List<ModelHost> Hosts { get; }
 
@@ -66,7 +56,7 @@ internal sealed class DatabaseWorld
     public bool HasForced { get; set; }
 
     /// <summary>The newest record that any node has seen confirmed.</summary>
-    public DatabaseRecord Record { get; private set; }
+    public DatabaseRecord Record => _record.Newest;
 
     public ModelHost? Primary => Hosts.Find(host => host.Server.State == ServerState.Writable);
 
@@ -97,24 +87,11 @@ internal sealed class DatabaseWorld
            select new KeeperPeer(peer.Name, host.IsOnline && peer.IsOnline ? peer.Report : null, IsDown: !peer.IsOnline && !peer.IsUnclean),
     ];
 
-    public (DatabaseRecord? Record, long Version) Read(ModelHost host) =>
-        host.Member.Replica?.Current?.Entries[0] is { } entry ? (_records[int.Parse(entry.Value)], entry.Version) : (null, 0);
+    public (DatabaseRecord? Record, long Version) Read(ModelHost host) => _record.Read(host.Member);
 
-    /// <summary>Proposes a record, and returns the number of the request.</summary>
-    public long Write(ModelHost host, long version, DatabaseRecord record)
-    {
-        var request = _records.Count;
-        _records.Add(record);
-        if (host.Member.Replica is { } replica) replica.Write(request, RecordName, version, $"{request}");
-        else host.Member.Replies[request] = RecordOutcome.Unknown;
-        return request;
-    }
+    public long Write(ModelHost host, long version, DatabaseRecord record) => _record.Write(host.Member, version, record);
 
-    /// <summary>Changes the record as a command does. A null result leaves it alone.</summary>
-    public void Change(ModelHost host, Func<DatabaseRecord, DatabaseRecord?> change)
-    {
-        if (Read(host) is ({ } record, var version) && change(record) is { } next) Write(host, version, next);
-    }
+    public void Change(ModelHost host, Func<DatabaseRecord, DatabaseRecord?> change) => _record.Change(host.Member, change);
 
     public void Tick()
     {
@@ -136,10 +113,8 @@ internal sealed class DatabaseWorld
 
     private void NoteRecord(ModelHost host)
     {
-        if (Read(host) is not ({ } record, var version) || version < _newestVersion) return;
-        Checker.Require(version > _newestVersion || ReferenceEquals(record, Record), "one version of the record has two values");
-        if (version > _newestVersion) _trace?.WriteLine($"{Now,8} record {DatabaseJson.Write(record)}");
-        _newestVersion = version;
-        Record = record;
+        var version = _record.NewestVersion;
+        Checker.Require(_record.Note(host.Member), "one version of the record has two values");
+        if (_record.NewestVersion > version) _trace?.WriteLine($"{Now,8} record {DatabaseJson.Write(Record)}");
     }
 }

@@ -268,6 +268,31 @@ internal static class Excuses
         "A node waits for an order to rebuild after a restore, a forced promotion or a write on a standby.",
         new StatedReason("It may hold the only copy of some changes. Too wide: it lasts for the rest of the run."));
 
+    public static Excuse AcceptedVolumeLoss { get; } = Define(
+        "accepted-volume-loss", "volume", "no write is lost",
+        "Acknowledged writes are missing on a copy that is promoted by force.",
+        new StatedReason("The administrator has accepted the loss."));
+
+    public static Excuse HeldCopy { get; } = Define(
+        "held-copy", "volume", "heals by itself",
+        "A copy waits for an order to rebuild after a forced promotion or a promotion by hand.",
+        new StatedReason("It may hold the only copy of some writes."));
+
+    public static Excuse UnprovenAfterMeddling { get; } = Define(
+        "unproven-after-meddling", "volume", "heals by itself",
+        "No copy is promoted after a restore or a promotion by hand, and a further fault.",
+        new StatedReason("The changed copy can no longer show that the other one is complete."));
+
+    public static Excuse UnprovenWhileJoining { get; } = Define(
+        "unproven-while-joining", "volume", "heals by itself",
+        "No copy is promoted after the owner's disk has failed in the mode `joining`, and a further fault has prevented the hand-over.",
+        new StatedReason("The other copy is newer, but was never listed. The volume waits for a forced promotion."));
+
+    public static Excuse DiskGivenUp { get; } = Define(
+        "disk-given-up", "volume", "heals by itself",
+        "A disk stays detached after it has failed eight times.",
+        new StatedReason("Such a disk should be replaced."));
+
     public static Excuse DoubtedPrediction { get; } = Define(
         "doubted-prediction", "predictions", "predictions come true",
         "More harm comes than a prediction with a doubt has listed.",

@@ -1,0 +1,110 @@
+using Mainstay.Volumes.Core;
+
+namespace Mainstay.Simulator.Volumes;
+
+/// <summary>The way of a write. One is under way at a time.</summary>
+internal sealed partial class ModelDrbd
+{
+    private Write? _write;
+
+    /// <summary>The last write that the peer has confirmed but not flushed, with the block's earlier content.</summary>
+    private (int Block, int Earlier)? _unflushed;
+
+    /// <summary>The blocks that a frozen primary sends again if its peer returns.</summary>
+    private int _toResend;
+
+    public bool IsWriting => _write is not null;
+
+    /// <summary>Whether the peer's disk may lack an acknowledged write after a power cut.</summary>
+    public bool HasUnflushedWrite => _unflushed is not null;
+
+    public bool HasLastWriteFailed { get; private set; }
+
+    public void StartWrite(int block) => _write ??= new Write(block, world.NewId());
+
+    public void Advance()
+    {
+        if (IsConnected && !world.Replication.IsAlive && world.Chance(25)) LoseConnection();
+        if (AreHandlersKilled) IsHandlerRunning = false;
+        if (IsHandlerRunning && host.IsMarkedAlone && world.Chance(70)) EndHandler();
+        if (_unflushed is not null && world.Replication.IsAlive && !Peer.IsHanging && world.Chance(40)) _unflushed = null;
+        if (_write is { } write && !IsFrozen) Continue(write);
+        var isQuiet = _write is null && _unflushed is null && _toResend == 0 && !Peer.IsWriting;
+        if (isQuiet && IsAttached && Disk.IsInUse && world.Chance(20)) Disk.ActivityLog &= world.Below(ModelDisk.AllBlocks);
+    }
+
+    /// <summary>The peer has returned in time: the handler's answer no longer counts, and no generation begins.</summary>
+    public void ThawWithPeer()
+    {
+        IsHandlerRunning = false;
+        if (IsFrozen && IsPrimary && IsAttached && Peer.IsAttached)
+        {
+            for (var block = 0; block < ModelDisk.Size; block++)
+            {
+                if ((_toResend & (1 << block)) != 0) Peer.Disk.Write(block, Disk.Blocks[block]);
+            }
+
+            Disk.Bitmap &= ~_toResend;
+        }
+
+        IsFrozen = false;
+        _toResend = 0;
+    }
+
+    private void EndHandler()
+    {
+        if (!Resume()) return;
+        world.Log($"the handler of {host.Name} answers 4");
+        IsHandlerRunning = false;
+        _toResend = 0;
+        if (IsAttached) Disk.IsPeerOutdated = true;
+    }
+
+    private void KeepUnflushed()
+    {
+        if (_unflushed is var (block, _) && IsAttached)
+        {
+            Disk.Bitmap |= 1 << block;
+            _toResend |= 1 << block;
+        }
+
+        _unflushed = null;
+    }
+
+    private void Continue(Write write)
+    {
+        var bit = 1 << write.Block;
+        if (IsAttached && IsHanging) return;
+        if (IsAttached) Disk.ActivityLog |= bit;
+        if (IsAttached && !write.IsLocal && world.Chance(85))
+        {
+            Disk.Write(write.Block, write.Number);
+            write = write with { IsLocal = true };
+        }
+
+        var isSent = IsConnected && PeerDisk > DiskState.Diskless && (IsAttached || PeerDisk == DiskState.UpToDate);
+        if (isSent && !write.IsOnPeer && world.Replication.IsAlive && !Peer.IsHanging && world.Chance(85))
+        {
+            WriteOnPeer(write);
+            write = write with { IsOnPeer = true };
+        }
+
+        _write = write;
+        if ((IsAttached && !write.IsLocal) || (isSent && !write.IsOnPeer) || world.Chance(15)) return;
+        _write = null;
+        if (!isSent && IsAttached) Disk.Bitmap |= bit;
+        if (isSent && !IsAttached) Peer.Disk.Bitmap |= bit;
+        HasLastWriteFailed = !IsAttached && !isSent;
+        if (!HasLastWriteFailed) world.Checker.NoteAcknowledged(host, write.Block, write.Number, isMirrored: isSent);
+    }
+
+    private void WriteOnPeer(Write write)
+    {
+        // A write that only the peer has cannot be lost by any rule's fault, so the model flushes it.
+        _unflushed = IsAttached ? (write.Block, Peer.Disk.Blocks[write.Block]) : null;
+        Peer.Disk.Write(write.Block, write.Number);
+        if (!IsAttached) Peer.Disk.ActivityLog |= 1 << write.Block;
+    }
+
+    private readonly record struct Write(int Block, int Number, bool IsLocal = false, bool IsOnPeer = false);
+}

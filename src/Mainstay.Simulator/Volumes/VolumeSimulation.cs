@@ -1,0 +1,159 @@
+using Mainstay.Simulator.Databases;
+
+namespace Mainstay.Simulator.Volumes;
+
+/// <summary>Plays faults on a replicated volume. After each storm, it must become a mirror again without an administrator.</summary>
+public sealed class VolumeSimulation(ulong seed, VolumeMutation mutation = VolumeMutation.None, TextWriter? trace = null)
+{
+    private const int Storms = 12;
+    private const long ShortTickMs = 400;
+    private const long LongTickMs = 3000;
+    private const long PatienceMs = 200_000;
+    private const long HealingLimitMs = 900_000;
+
+    private static readonly VolumeFault[] s_ofSecondary =
+    [
+        VolumeFault.Power, VolumeFault.DiskFailure, VolumeFault.DiskHang, VolumeFault.LinkCut, VolumeFault.Partition, VolumeFault.Standby,
+    ];
+
+    private readonly VolumeWorld _world = new(seed, mutation, trace);
+
+    private VolumeChecker Checker => _world.Checker;
+
+    private bool IsSound => Checker.Violation is null;
+
+    /// <summary>Runs the seed.</summary>
+    public KeeperRun Run()
+    {
+        _world.Log($"{_world.Hosts.Count} nodes");
+        var meddles = _world.Chance(30);
+        _world.Faults.HealAll();
+        if (_world.Chance(60)) DisturbFirstBuild();
+        Heal();
+        _world.Administrator.TakeSnapshot(_world.Pick(_world.Copies));
+        for (var storm = 0; storm < Storms && IsSound; storm++)
+        {
+            if (meddles && _world.Chance(15)) _world.Administrator.Restore(trustsKeeper: false);
+            PlayStorm(meddles);
+            Heal();
+        }
+
+        var failovers = Checker.Failovers;
+        if (_world.Primary is { } primary && IsSound) TryOneThing(primary);
+        return new KeeperRun(Checker.Violation, failovers, _world.Faults.CrashPoints, Checker.Excused);
+    }
+
+    private void Tick(int count, long longestMs = ShortTickMs)
+    {
+        for (var tick = 0; tick < count && IsSound; tick++) _world.Tick(longestMs);
+    }
+
+    private void DisturbFirstBuild()
+    {
+        _world.IsStormy = true;
+        _world.Faults.CrashPercent = 8;
+        for (var round = 0; round < 8 && Checker.Mounts == 0; round++)
+        {
+            Tick(12);
+            _world.Faults.HealAll();
+        }
+
+        _world.IsStormy = false;
+    }
+
+    private void PlayStorm(bool meddles)
+    {
+        _world.IsStormy = true;
+        _world.Faults.CrashPercent = _world.Pick([0, 2, 4, 12]);
+        do
+        {
+            if (_world.Chance(15)) _world.Administrator.GiveCommand();
+            else _world.Faults.PlayOne();
+            Tick(_world.Pick([0, 1, 3, 8, 15, 15, 25]), _world.Chance(15) ? LongTickMs : ShortTickMs);
+            if (meddles && _world.Chance(50)) _world.Administrator.Meddle();
+            if (_world.Chance(40)) _world.Faults.Heal(_world.Pick(_world.Hosts));
+        }
+        while (_world.Chance(60));
+
+        // Resyncs take place after the hosts have returned, and they must meet crashes too.
+        if (_world.Chance(40))
+        {
+            _world.Faults.HealAll();
+            Tick(30);
+        }
+
+        _world.IsStormy = false;
+    }
+
+    private void Heal()
+    {
+        const int QuickTicks = 30;
+        _world.Faults.HealAll();
+        var start = _world.Now;
+        var lastHelp = start;
+        for (var tick = 0; IsSound && !_world.IsWhole; tick++)
+        {
+            _world.Tick(tick < QuickTicks ? ShortTickMs : LongTickMs);
+            Checker.Require(_world.Now - start < HealingLimitMs, $"the volume does not become whole");
+            if (tick % 10 != 9) continue;
+
+            // A fenced host is switched on again.
+            _world.Hosts.ForEach(_world.Manager.Boot);
+            if (_world.Administrator.Help(isOverdue: _world.Now - lastHelp > PatienceMs)) lastHelp = _world.Now;
+        }
+
+        _world.Administrator.NoteWhole();
+        Checker.HasOwnerFailedWhileJoining = false;
+    }
+
+    /// <summary>Without any other fault, more can be demanded than that the volume heals.</summary>
+    private void TryOneThing(MirrorHost primary)
+    {
+        Tick(5);
+        var mounts = Checker.Mounts;
+        switch (_world.Below(6))
+        {
+            case 0:
+                _world.Administrator.SwitchOver();
+                Tick(20);
+                Heal();
+                Checker.Require(_world.Primary == primary.Peer, $"a switchover does not move the volume");
+                return;
+            case 1: TryRepair(primary.Peer); break;
+            case 2: TryRestore(primary.Peer); break;
+            default: TryLoss(primary.Peer); break;
+        }
+
+        Checker.Require(_world.Primary == primary && Checker.Mounts == mounts, $"a fault of the secondary demotes the primary");
+    }
+
+    private void TryLoss(MirrorHost secondary)
+    {
+        const int TicksMax = 400;
+        _world.Faults.Play(_world.Pick(s_ofSecondary), secondary);
+        Tick(15);
+        var writes = Checker.Writes;
+        for (var tick = 0; tick < TicksMax && Checker.Writes < writes + 3; tick++) Tick(1);
+        Checker.Require(Checker.Writes > writes, $"the writes do not go on without the secondary");
+        Heal();
+    }
+
+    private void TryRepair(MirrorHost secondary)
+    {
+        _world.BlocksInUse = ModelDisk.Size - 1;
+        Tick(10);
+        secondary.Drbd.Disk.Flaws = 1 << _world.BlocksInUse;
+        _world.Administrator.Verify(repairs: true);
+        for (var tick = 0; tick < 400 && _world.Record.Newest.Verified is not { IsRepaired: true }; tick++) Tick(1);
+        Heal();
+        Checker.Require(_world.Copies.TrueForAll(host => host.Drbd.Disk.Flaws == 0), $"a repair leaves a changed block");
+    }
+
+    private void TryRestore(MirrorHost secondary)
+    {
+        _world.Administrator.TakeSnapshot(secondary);
+        Tick(25, LongTickMs);
+        _world.Administrator.Restore(trustsKeeper: true);
+        Heal();
+    }
+}
