@@ -37,7 +37,7 @@ public sealed class PlanningTests
         // They judge the CIB that the tools show, or one of Pacemaker.
         string[] plain =
         [
-            "ChangeReach", "CibVerification", "DatabaseFacts", "LossRules", "ScsiDiskUpdate", "SimulateBatch", "SimulateProfile",
+            "ChangeReach", "CibVerification", "KeptClone", "LossRules", "ScsiDiskUpdate", "SimulateBatch", "SimulateProfile",
             "TakeoverCib",
         ];
         var planning = FilesWith(

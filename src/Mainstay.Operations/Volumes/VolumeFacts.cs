@@ -28,8 +28,8 @@ public sealed record VolumeFacts(ConfiguredVolume Volume, IReadOnlyList<VolumeNo
     /// <summary>The content of the record, which may be outdated. That of an earlier volume of the same name does not count.</summary>
     public VolumeRecord? Record => VolumeJson.ReadRecord(Stored?.Value) is { } record && record.Id == Volume.Settings.Id ? record : null;
 
-    /// <summary>The node that has been promoted, or null.</summary>
-    public VolumeNode? Primary => Nodes.FirstOrDefault(node => node.IsServing);
+    /// <summary>The node that has been promoted, or null. After a second promotion by hand, it is the one in the record.</summary>
+    public VolumeNode? Primary => Nodes.Where(node => node.IsServing).MaxBy(node => node.Name == Record?.Primary);
 
     /// <summary>The folders whose original still counts. The list is empty if the record cannot tell.</summary>
     public IReadOnlyList<ConfiguredFolder> UnmovedFolders => Record is { } record && Stored!.IsCurrent

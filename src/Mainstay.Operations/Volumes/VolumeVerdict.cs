@@ -170,6 +170,7 @@ internal sealed class VolumeVerdict(VolumeFacts facts)
         }
 
         if (!isCurrent) return Message.Of("database-no-record-quorum", "too few nodes can confirm its record");
+        if (record.Primary != _primary!.Name) return Message.Of("volume-primary-unrecorded", "its record does not name that primary");
         if (record.Verified is { DifferentBytes: > 0, IsRepaired: false } verified)
         {
             return Message.Of("volume-copies-differ", $"the last comparison found {verified.DifferentBytes:bytes} bytes that differ");

@@ -31,6 +31,7 @@ public sealed class VolumeVerdictTests
             Facts(Mirrored, Primary, Secondary with { Disk = DiskState.Outdated }),
             Facts(Mirrored, Primary with { PeerDisk = DiskState.Diskless }, Secondary),
             Facts(Mirrored, LonePrimary, Secondary),
+            Facts(Mirrored with { Primary = null }, Primary, Secondary),
             Whole with { Stored = Whole.Stored! with { IsCurrent = false } },
             Whole with { IsUnmanaged = true },
             Whole with { ClusterObstacle = new(Message.Verbatim("n1 could not be fenced")) },
