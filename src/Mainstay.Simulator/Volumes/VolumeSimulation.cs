@@ -39,6 +39,10 @@ public sealed class VolumeSimulation(ulong seed, VolumeMutation mutation = Volum
         }
 
         var failovers = Checker.Failovers;
+
+        // A command may still be on its way.
+        Tick(15);
+        Heal();
         if (_world.Primary is { } primary && IsSound) TryOneThing(primary);
         return new KeeperRun(Checker.Violation, failovers, _world.Faults.CrashPoints, Checker.Excused);
     }
@@ -109,7 +113,6 @@ public sealed class VolumeSimulation(ulong seed, VolumeMutation mutation = Volum
     /// <summary>Without any other fault, more can be demanded than that the volume heals.</summary>
     private void TryOneThing(MirrorHost primary)
     {
-        Tick(5);
         var mounts = Checker.Mounts;
         switch (_world.Below(6))
         {

@@ -58,8 +58,9 @@ internal sealed class DiskTender
                 return new VolumeStep.WriteRecord(record with { Builds = [.. record.Builds.Where(other => other != order)] });
             }
 
-            // An order can be old. Without a proven copy elsewhere, this one may have become the best.
-            var isSafe = !record.IsFormatted || (record.Owner == sight.Peer.Node && sight.FreshPeer?.Score is not null);
+            // An order can be old. Unless a proven copy elsewhere has cut it off, this one may have become the best.
+            var isSafe = !record.IsFormatted
+                || (record.Mode == VolumeMode.Alone && record.Owner == sight.Peer.Node && sight.FreshPeer?.Score is not null);
             var isConfigured = order.Backing == sight.Settings.CopyOn(sight.Node)?.Backing;
             var build = new VolumeStep.Build(Math.Max(sight.Count, record.CountOf(sight.Node)));
             if (isSafe && isConfigured) return sight.Now >= _nextAttempt || _error is null ? build : null;

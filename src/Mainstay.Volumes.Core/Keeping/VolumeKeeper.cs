@@ -115,18 +115,12 @@ public sealed class VolumeKeeper(string incarnation)
             return drbd.IsFrozen && sight.IsPromoted ? new VolumeStep.RequestFencing(reason) : null;
         }
 
-        if (drbd.Disk == DiskState.Diskless) return Primary.HandOver(sight, record) ?? LeaveFrozen(sight, record);
+        if (drbd.Disk == DiskState.Diskless) return Primary.HandOver(sight, record) ?? Primary.LeaveFrozen(sight, record);
         if (!leads) return null;
         var mustYield = _disk.IsHanging && IsPeerFit(sight, record) && !sight.IsUnmanaged;
         if (mustYield) return new VolumeStep.RequestFencing(VolumeProblems.DiskHangs);
         return EndSwitchover(sight, record) ?? Leader.Decide(sight, record) ?? Primary.Format(sight, record);
     }
-
-    /// <summary>The writes of a frozen primary without a disk can never end, so it cannot unmount the volume.</summary>
-    private static VolumeStep.RequestFencing? LeaveFrozen(VolumeSight sight, VolumeRecord record) =>
-        sight is { Drbd.IsFrozen: true, IsUnmanaged: false, Peer.Report.Score: not null } && record.Owner != sight.Node
-            ? new VolumeStep.RequestFencing(VolumeProblems.DiskFailed)
-            : null;
 
     private VolumeStep? Stand(VolumeSight sight, bool isProven, bool leads)
     {

@@ -5,12 +5,15 @@ internal sealed class VolumePrimary(RecordEntries entries, MirrorLeader leader)
 {
     private const long FormatPauseMs = 10_000;
 
+    private readonly ConditionTimer _stuck = new();
+
     /// <summary>The connection in which this node has had a sound disk, and has mirrored or resynced.</summary>
     private long? _soundLink;
     private VolumeRecord? _entered;
     private long _nextFormat;
     private bool _isFormatting;
     private bool _hasFormatted;
+    private bool _isStuck;
 
     /// <summary>Why the file system was not made, or null.</summary>
     public Message? FormatError { get; private set; }
@@ -22,6 +25,8 @@ internal sealed class VolumePrimary(RecordEntries entries, MirrorLeader leader)
         if (drbd is { IsPrimary: true, Disk: DiskState.UpToDate } && isSource) _soundLink = drbd.LinkChanges;
         if (!drbd.IsPrimary) _soundLink = null;
         if (!sight.IsPromoted || drbd.IsPrimary) _entered = null;
+        var waits = drbd is { IsPrimary: true, IsFrozen: true, Disk: DiskState.Diskless };
+        _isStuck = _stuck.HasLasted(waits, sight.Now, sight.Settings.HangSeconds * 1000L);
     }
 
     /// <summary>Rule 3: the promotion of a proven copy enters the record first.</summary>
@@ -57,9 +62,21 @@ internal sealed class VolumePrimary(RecordEntries entries, MirrorLeader leader)
             Owner = sight.Peer.Node,
             Listed = [new(sight.Peer.Node, token)],
             Generations = RecordEntries.With(record.Generations, generation.Current),
+            Builds = [],
             MirroredUntil = sight.Time,
             Successor = null,
         });
+    }
+
+    /// <summary>
+    /// The writes of a frozen primary without a disk can never end, so it cannot unmount the volume. If it cannot hand over, only its
+    /// own disk can help, which it may attach after a reset.
+    /// </summary>
+    public VolumeStep? LeaveFrozen(VolumeSight sight, VolumeRecord record)
+    {
+        if (!sight.Drbd.IsFrozen || sight.IsUnmanaged || sight.Peer.Report is not { } peer) return null;
+        var hasHandedOver = record.Owner != sight.Node && peer.Score is not null;
+        return hasHandedOver || _isStuck ? new VolumeStep.RequestFencing(VolumeProblems.DiskFailed) : null;
     }
 
     /// <summary>Rule 8: the file system is made only before the volume is first handed out.</summary>
