@@ -25,6 +25,9 @@ build_deb() {
     install -m 644 packaging/debian/apt-guard.conf "$root/usr/share/mainstay/"
     mkdir -p "$root/etc/apt/apt.conf.d"
     ln -s /usr/share/mainstay/apt-guard.conf "$root/etc/apt/apt.conf.d/50mainstay"
+    install -m 644 packaging/debian/dpkg-cover.cfg "$root/usr/share/mainstay/"
+    mkdir -p "$root/etc/dpkg/dpkg.cfg.d"
+    ln -s /usr/share/mainstay/dpkg-cover.cfg "$root/etc/dpkg/dpkg.cfg.d/mainstay"
 
     install -D -m 755 -t "$root/DEBIAN" packaging/debian/{preinst,postinst,prerm,postrm}
     printf '%s\n' /etc/default/mainstay /etc/logrotate.d/corosync /etc/needrestart/conf.d/mainstay.conf \

@@ -16,6 +16,7 @@ namespace Mainstay.Volumes.Core;
 [JsonSerializable(typeof(VolumeSettings))]
 [JsonSerializable(typeof(VolumeHostRequest))]
 [JsonSerializable(typeof(VolumeHostAnswer))]
+[JsonSerializable(typeof(FolderCopy))]
 public sealed partial class VolumeJson : JsonSerializerContext
 {
     /// <summary>The text of a record.</summary>

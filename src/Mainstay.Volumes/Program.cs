@@ -1,8 +1,10 @@
 using System.Runtime.InteropServices;
 using System.Runtime.Versioning;
 using Mainstay.Volumes.Agent;
+using Mainstay.Volumes.Folders;
 using Mainstay.Volumes.Hosting;
 using Mainstay.Volumes.Keeping;
+using Mainstay.Volumes.Mounts;
 
 [assembly: DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
 [assembly: SupportedOSPlatform("linux")]
@@ -17,6 +19,18 @@ switch (args)
         return FenceHandler.Run(new LocalVolume(name));
     case ["host"]:
         Console.WriteLine(VolumeHost.Serve(Console.In.ReadToEnd()));
+        return 0;
+    case ["agent", VolumeNames.FolderAgent, var folderAction, ..]:
+        return FolderAgent.Run(folderAction);
+    case ["copy", var volume, var folder] when KeeperNames.IsValid(volume) && LocalFolder.IsValid(folder):
+        return new BackgroundCopy(LocalFolder.Of(volume, folder)).Run();
+    case ["copy-tree", "live" or "last", var source, var work]:
+        return FolderHost.CopyTree(source, work, isLast: args[1] == "last");
+    case ["cover"]:
+        MountPoint.CoverAll();
+        return 0;
+    case ["uncover"]:
+        MountPoint.UncoverAll();
         return 0;
     default:
         Console.Error.WriteLine("The cluster starts mainstay-volume. To manage volumes, see 'mainstay volume --help'.");

@@ -15,11 +15,12 @@ public sealed class PlatformUseTests
 
     /// <summary>
     /// Three other files set a file aside under another name. LinkFreePath replaces a service's file inside a folder that it holds open,
-    /// because DurableFile would follow a link that the service's user has put in the way.
+    /// because DurableFile would follow a link that the service's user has put in the way. InodeCalls renames the folder that
+    /// has moved into a volume, and must not replace anything.
     /// </summary>
     [Fact]
     public void Files_are_replaced_by_DurableFile() => Assert.Equal(
-        ["ConfigurationStore", "FileReplacement", "ForkBook", "HostFile", "LinkFreePath"],
+        ["ConfigurationStore", "FileReplacement", "ForkBook", "HostFile", "InodeCalls", "LinkFreePath"],
         FilesWith(@"\bFile\.(Move|Replace)\(|Point = ""rename"));
 
     /// <summary>The watchdog's pauses must depend on nothing else, and ThreadReserve only starts the timer's thread.</summary>

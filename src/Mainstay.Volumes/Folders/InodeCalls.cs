@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace Mainstay.Volumes.Folders;
 
-/// <summary>The C library's calls on files, as glibc 2.28 has them. A name is its bytes with a final zero, since it need not be UTF-8.</summary>
+/// <summary>The C library's calls on files, as glibc 2.28 has them. A name is bytes with a final zero, and need not be UTF-8.</summary>
 internal static unsafe partial class InodeCalls
 {
     public const int NotPermitted = 1;
@@ -119,7 +119,8 @@ internal static unsafe partial class InodeCalls
     public static partial nint GetAttribute(ReadOnlySpan<byte> path, ReadOnlySpan<byte> name, Span<byte> value, nint size);
 
     [LibraryImport("libc", EntryPoint = "setxattr", SetLastError = true)]
-    public static partial int SetAttribute(ReadOnlySpan<byte> path, ReadOnlySpan<byte> name, ReadOnlySpan<byte> value, nint size, int flags);
+    public static partial int SetAttribute(
+        ReadOnlySpan<byte> path, ReadOnlySpan<byte> name, ReadOnlySpan<byte> value, nint size, int flags);
 
     [LibraryImport("libc", EntryPoint = "removexattr", SetLastError = true)]
     public static partial int RemoveAttribute(ReadOnlySpan<byte> path, ReadOnlySpan<byte> name);

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using Mainstay.Volumes.Core.Hosting;
 using Mainstay.Volumes.Drbd;
+using Mainstay.Volumes.Folders;
 using Mainstay.Volumes.Storage;
 
 namespace Mainstay.Volumes.Hosting;
@@ -33,6 +34,11 @@ internal static class VolumeHost
         TryVolumePort trial => PortTrial.Run(trial),
         AllocateStorage allocation => StorageInspection.Allocate(allocation),
         MarkDisk mark => DeviceInspection.Mark(mark),
+        SurveyFolder survey => FolderHost.Survey(survey),
+        LookUpOwners owners => FolderHost.LookUp(owners),
+        StartCopy start => FolderHost.Start(start),
+        CopyState state => FolderHost.Describe(state),
+        RetireFolder retirement => FolderHost.Retire(retirement),
         _ => throw new KeeperException(Message.Of("database-request-unknown", "the host runs another release: upgrade all nodes")),
     };
 }

@@ -3,7 +3,7 @@ using Mainstay.Volumes.Folders;
 
 namespace Mainstay.Volumes.Mounts;
 
-/// <summary>The places at which a volume and its folders appear. While it is unused, such a place is immutable, so nothing writes there.</summary>
+/// <summary>The places at which a volume and its folders appear. An unused one is immutable, so nothing writes there.</summary>
 internal static class MountPoint
 {
     private const string Notes = VolumeNames.StateFolder + "/mount-points";
@@ -57,7 +57,7 @@ internal static class MountPoint
     /// <param name="limit">The time after which this gives up. A frozen file system can still block the system call.</param>
     public static void UnmountAll(string device, TimeSpan limit) => new Unmounter(device, "/", limit).Run();
 
-    /// <summary>Puts a tmpfs on each immutable mount point that is unused. A package's scripts may then write there, to no effect.</summary>
+    /// <summary>Puts a tmpfs on each unused, immutable mount point. A package may then write there, to no effect.</summary>
     public static void CoverAll() => ForEachNoted(real =>
     {
         if (MountedAt(real) is not null) return;
@@ -75,7 +75,7 @@ internal static class MountPoint
 
     public static bool IsCover(MountEntry mount) => mount is { Type: "tmpfs", Source: CoverSource };
 
-    /// <summary>A short name for a path, by FNV-1a. It is stored. A cryptographic digest would load a library during each failover.</summary>
+    /// <summary>A short name for a path, by FNV-1a. It is stored. SHA-256 would load a library during each failover.</summary>
     public static string KeyOf(string path) =>
         $"{Encoding.UTF8.GetBytes(path).Aggregate(0xCBF29CE484222325, (hash, next) => unchecked((hash ^ next) * 0x100000001B3)):x16}";
 
@@ -181,7 +181,8 @@ internal static class MountPoint
         if (!File.Exists("/usr/bin/rpm") || File.Exists("/etc/debian_version")) return false;
         try
         {
-            return new ProcessRunner(KeeperTool.Prepare("rpm", "--query", "--file", real), TimeSpan.FromSeconds(3)).Run(default).ExitCode == 0;
+            var query = new ProcessRunner(KeeperTool.Prepare("rpm", "--query", "--file", real), TimeSpan.FromSeconds(3));
+            return query.Run(CancellationToken.None).ExitCode == 0;
         }
         catch (Exception error) when (KeeperException.IsExpected(error))
         {

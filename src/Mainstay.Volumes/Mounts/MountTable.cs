@@ -14,6 +14,9 @@ namespace Mainstay.Volumes.Mounts;
 /// <param name="IsReadOnly">Whether it refuses writes, as it may after an error.</param>
 internal sealed record MountEntry(int Id, int Parent, string Device, string Root, string Path, string Type, string Source, bool IsReadOnly)
 {
+    /// <summary>Whether it shows a folder of a file system, or something in that folder.</summary>
+    public bool Shows(string device, string folder) => Device == device && MountTable.IsWithin(Root, folder);
+
     /// <summary>Where a path below the mount point lies within the file system; null for any other path.</summary>
     public string? InFileSystem(string path) =>
         MountTable.IsWithin(path, Path) ? Root.TrimEnd('/') + path[Path.TrimEnd('/').Length..] : null;

@@ -4,7 +4,7 @@ using Mainstay.Volumes.Folders;
 
 namespace Mainstay.Volumes.Mounts;
 
-/// <summary>Finds the processes that use some files. It reads only <c>/proc</c>, so a frozen or failed file system cannot stop it.</summary>
+/// <summary>Finds the processes that use some files. It reads only <c>/proc</c>, so a frozen file system cannot stop it.</summary>
 internal sealed class MountUsers
 {
     private const string Deleted = " (deleted)";
@@ -36,15 +36,18 @@ internal sealed class MountUsers
         foreach (var mount in spaces.Values.SelectMany(table => table)) _mounts[mount.Id] = mount;
     }
 
-    /// <summary>The processes that use something in a folder, by whatever mount they reach it.</summary>
+    /// <summary>The processes that use something in a folder, by whatever mount, and the containers that have it mounted.</summary>
     public static List<int> OfFolder(string realPath)
     {
         var users = new MountUsers();
         if (MountTable.Holding(users._own, realPath) is not { } holder) return [];
         var folder = holder.InFileSystem(realPath)!;
-        return users.Find((mount, path) =>
+        var direct = users.Find((mount, path) =>
             mount.Device == holder.Device && MountTable.IsWithin(mount.InFileSystem(path) ?? mount.Root, folder));
+        return [.. direct.Union(users.Elsewhere(holder.Device, folder).Select(seen => seen.Pid).Where(IsInContainer))];
     }
+
+    public static bool IsInContainer(int pid) => Inode.TargetOf($"/proc/{pid}/ns/pid") != Inode.TargetOf("/proc/self/ns/pid");
 
     /// <summary>Names some processes for a message.</summary>
     public static Message Describe(IEnumerable<int> pids) =>
@@ -63,9 +66,9 @@ internal sealed class MountUsers
         }
     }
 
-    /// <summary>The processes in other namespaces that have a mount of a device, each with those mounts.</summary>
-    public IEnumerable<(int Pid, List<MountEntry> Table)> Elsewhere(string device) => _tables
-        .Where(seen => seen.Value != _own && seen.Value.Exists(mount => mount.Device == device))
+    /// <summary>The processes in other namespaces that have a folder of a file system mounted, each with all its mounts.</summary>
+    public IEnumerable<(int Pid, List<MountEntry> Table)> Elsewhere(string device, string folder) => _tables
+        .Where(seen => seen.Value != _own && seen.Value.Exists(mount => mount.Shows(device, folder)))
         .Select(seen => (seen.Key, seen.Value));
 
     /// <summary>The processes with an open, mapped or bound file, a root or a working folder that meets a condition.</summary>
@@ -89,7 +92,8 @@ internal sealed class MountUsers
         }
     }
 
-    private static string Plain(string? path) => path?.EndsWith(Deleted, StringComparison.Ordinal) == true ? path[..^Deleted.Length] : path ?? "";
+    private static string Plain(string? path) =>
+        path?.EndsWith(Deleted, StringComparison.Ordinal) == true ? path[..^Deleted.Length] : path ?? "";
 
     private HashSet<string> BoundSockets(Func<MountEntry, string, bool> isMeant) => Read("/proc/net/unix").Split('\n')
         .Select(line => line.Split(' ', 8, StringSplitOptions.RemoveEmptyEntries))

@@ -11,7 +11,7 @@ internal static class NfsExports
             .Select(line => MountTable.Unescape(line.Split('\t')[0]))
             .Any(export => MountTable.IsWithin(export, path) || MountTable.IsWithin(path, export));
 
-    /// <summary>Makes the server drop its locks and its cached exports. From Linux 6.9 on, it also closes the files of NFSv4 clients.</summary>
+    /// <summary>Makes the server drop its locks and its cached exports. Recent kernels also close the files of NFSv4 clients.</summary>
     public static void LetGo(string path)
     {
         Tell("/proc/fs/nfsd/unlock_filesystem", path);
@@ -20,12 +20,13 @@ internal static class NfsExports
         Tell("/proc/net/rpc/nfsd.export/flush", soon);
     }
 
-    /// <summary>Closes all files of all clients. Those of other exports recover, which is better than the fencing after a failed stop.</summary>
+    /// <summary>Closes all files of all clients. Those of other exports recover, and a failed stop would fence the node.</summary>
     public static void Restart()
     {
         try
         {
-            KeeperTool.Run(KeeperTool.Prepare("systemctl", "try-restart", "--no-block", "nfs-server.service"), limit: TimeSpan.FromSeconds(3));
+            var restart = KeeperTool.Prepare("systemctl", "try-restart", "--no-block", "nfs-server.service");
+            KeeperTool.Run(restart, limit: TimeSpan.FromSeconds(3));
         }
         catch (Exception error) when (KeeperException.IsExpected(error))
         {

@@ -22,7 +22,8 @@ internal sealed class Unmounter(string device, string root, TimeSpan limit)
     /// <exception cref="KeeperException">A mount is left.</exception>
     public void Run()
     {
-        if (!Waiter.Uninterrupted.Until(limit, () => RemoveOwn() && (root != "/" || RemoveForeign()))) throw new KeeperException(_obstacle!);
+        if (Waiter.Uninterrupted.Until(limit, () => RemoveOwn() && (root != "/" || RemoveForeign()))) return;
+        throw new KeeperException(_obstacle!);
     }
 
     /// <summary>Kernel threads have no program. Of Mainstay's programs, only those that read or copy folders may be ended.</summary>
@@ -38,7 +39,7 @@ internal sealed class Unmounter(string device, string root, TimeSpan limit)
     private static Message InUse(string path, IEnumerable<int> users) => Message.Of(
         "volume-mount-in-use", $"cannot unmount {path:path}, because it is still used by {MountUsers.Describe(users):processes}");
 
-    /// <summary>Detaches mounts in the namespace of a process. Only a thread that shares no working folder can go there, and it stays.</summary>
+    /// <summary>Detaches mounts in the namespace of a process. That takes a thread of its own, which cannot come back.</summary>
     private static bool DetachIn(int pid, List<MountEntry> mounts)
     {
         var descriptor = InodeCalls.Open(InodeCalls.AtWorkingFolder, Inode.Name($"/proc/{pid}/ns/mnt"), InodeCalls.CloseOnExec, 0);
@@ -53,7 +54,7 @@ internal sealed class Unmounter(string device, string root, TimeSpan limit)
         return hasDetached;
     }
 
-    private bool IsMeant(MountEntry mount) => mount.Device == device && MountTable.IsWithin(mount.Root, root);
+    private bool IsMeant(MountEntry mount) => mount.Shows(device, root);
 
     /// <summary>The mounts that have to go, each before the one on which it lies.</summary>
     private List<MountEntry> Doomed(List<MountEntry> table)
@@ -86,7 +87,7 @@ internal sealed class Unmounter(string device, string root, TimeSpan limit)
         var users = new MountUsers().Find((mount, _) => IsMeant(mount) || left.Contains(mount));
         _obstacle = users.Count > 0 ? InUse(left[^1].Path, users)
             : path.Length == 0 ? Message.Of("volume-mount-hidden", $"cannot unmount {left[0].Path:path}, because another mount hides it")
-            : Message.Of("volume-unmount-failed", $"cannot unmount {path:path}: {error:reason}; look for a loop device or a swap file in it");
+            : Message.Of("volume-unmount-failed", $"cannot unmount {path:path}: {error:reason}; look for a loop device or swap in it");
         users.ForEach(End);
         return false;
     }
@@ -108,12 +109,11 @@ internal sealed class Unmounter(string device, string root, TimeSpan limit)
     private bool RemoveForeign()
     {
         var processes = new MountUsers();
-        var holders = processes.Elsewhere(device).ToList();
+        var holders = processes.Elsewhere(device, root).ToList();
         if (holders.Count == 0) return true;
         _obstacle = InUse(Doomed(holders[0].Table)[^1].Path, holders.Select(holder => holder.Pid));
-        var ownSpace = Inode.TargetOf("/proc/self/ns/pid");
         var users = processes.Find((mount, _) => IsMeant(mount));
-        users.AddRange(holders.Select(holder => holder.Pid).Where(pid => Inode.TargetOf($"/proc/{pid}/ns/pid") != ownSpace));
+        users.AddRange(holders.Select(holder => holder.Pid).Where(MountUsers.IsInContainer));
         users.ForEach(End);
         if (users.Count > 0) return false;
         foreach (var space in holders.GroupBy(holder => holder.Table, holder => holder.Pid))
