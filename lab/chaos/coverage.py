@@ -32,8 +32,10 @@ EXCUSES = {
     "mainstay database create, mainstay database switchover, mainstay database rebuild, mainstay database reload, "
     "mainstay database restart, mainstay database rotate-password":
         "Only runs with --database play them.",
+    "mainstay volume switchover, mainstay volume resize, mainstay volume verify, mainstay volume rebuild, "
+    "mainstay volume inspect, mainstay volume promote, mainstay volume release, mainstay volume delete, "
     "mainstay volume create":
-        "It needs DRBD, which only the virtual machines of lab/vmlab have.",
+        "They need DRBD, which only the virtual machines of lab/vmlab have.",
     "mainstay database promote, mainstay database release":
         "They lose rows or end the service on purpose. lab/databases.py plays them.",
     "mainstay cluster add, mainstay cluster replace":

@@ -59,6 +59,12 @@ public sealed record VolumeRecord(int Format, string Id, VolumeMode Mode, string
     /// <summary>The folders whose data has moved in. Until a folder is here, the original counts.</summary>
     public IReadOnlyList<string> Folders { get; set; } = [];
 
+    /// <summary>The growth that <c>volume resize</c> has begun and not finished. The keepers ignore it.</summary>
+    public GrowthNote? Growth { get; init; }
+
+    /// <summary>What <c>volume release</c> or <c>delete</c> needs after it has removed the resource. The keepers ignore it.</summary>
+    public DepartureNote? Departure { get; init; }
+
     /// <summary>The record of a new volume. Both keepers build their copy, and that of <paramref name="source"/> is promoted.</summary>
     public static VolumeRecord First(VolumeSettings settings, string source) => new(CurrentFormat, settings.Id, VolumeMode.Alone, source)
     {
@@ -127,3 +133,9 @@ public sealed record VerifyOrder(bool Repairs);
 /// <param name="DifferentBytes">How much differed.</param>
 /// <param name="IsRepaired">Whether those blocks have been copied from the primary since.</param>
 public sealed record VerifyResult(long Time, long DifferentBytes, bool IsRepaired);
+
+/// <summary>The sizes of a volume before and after a growth.</summary>
+public sealed record GrowthNote(long From, long To);
+
+/// <summary>The parameters of a volume that is leaving the cluster, and whether its data is being deleted.</summary>
+public sealed record DepartureNote(VolumeSettings Settings, bool Deletes);

@@ -2,7 +2,7 @@ using Mainstay.Api;
 using Mainstay.Databases.Core;
 using Mainstay.Databases.Core.Hosting;
 using Mainstay.Operations.Hosts;
-using Mainstay.Operations.Local;
+using Mainstay.Operations.Keepers;
 
 namespace Mainstay.Operations.Databases;
 
@@ -55,7 +55,7 @@ public sealed class DatabaseRepair(HostSession session, string name, Action<Mess
         var members = CheckPromotion(DatabaseFacts.Read(_context, name).View(), node);
         _hosts.Ask(
             node, new DatabaseHostRequest.Prepare(name, facts.Database.Server, PreparedRole.Copy, Files: []) { KeepsAdopted = true });
-        if (!_record.Read().IsCurrent) ForceRecords();
+        if (!_record.Read().IsCurrent) ForcedPromotion.ForceRecords(session, name);
         _record.Change(record => record?.Generation == facts.Record?.Generation || facts.Stored is { IsCurrent: false }
             ? (record ?? facts.Record ?? DatabaseRecord.First(node)).Force(node, members)
             : throw CommandFailure.Of("database-changing", $"the primary of {name:resource} is changing: try again afterwards"));
@@ -92,24 +92,6 @@ public sealed class DatabaseRepair(HostSession session, string name, Action<Mess
                 "database-loss-needless", $"{view.Verdict:reason} To choose the primary, use 'mainstay database switchover'");
         }
 
-        var status = LocalManager.Ask(_context, static (client, token) => client.GetStatusAsync(token));
-        return status.HaveQuorum && !status.Nodes.Any(member => member.Unclean || member.Pending)
-            ? [.. status.Nodes.Select(member => member.Name)]
-            : throw CommandFailure.Of(
-                "database-needs-quorum", "the cluster needs quorum, and must have fenced all lost nodes: see 'mainstay health'");
-    }
-
-    /// <summary>The manager drops all records at once, so the other databases can no longer resume by themselves.</summary>
-    private void ForceRecords()
-    {
-        var others = DatabaseFacts.ReadAll(_context).Select(facts => facts.Database.Name).Where(other => other != name).ToList();
-        if (others.Count > 0)
-        {
-            session.Overridable(Report.Error(
-                "database-forces-others",
-                $"{Message.Join(ListStyle.And, others):resources} would lose their records, and need this command too"));
-        }
-
-        LocalManager.Tell(_context, static (client, token) => client.ForceRecordsAsync(token));
+        return ForcedPromotion.RequireQuorum(_context);
     }
 }

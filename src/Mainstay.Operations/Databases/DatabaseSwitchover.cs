@@ -1,10 +1,7 @@
-using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Databases.Core;
-using Mainstay.Keeping.Core;
+using Mainstay.Operations.Keepers;
 using Mainstay.Operations.Local;
-using Mainstay.Scheduler;
-using CibUpgrade = Mainstay.Cib.CibUpgrade;
 
 namespace Mainstay.Operations.Databases;
 
@@ -99,33 +96,10 @@ public sealed class DatabaseSwitchover(OperationContext context, string name)
             throw CommandFailure.Of("database-target-unfit", $"a switchover needs a standby without a lag. {reasons:reason}");
         }
 
-        return fit.Find(target => WouldKeepRole(facts.Database.Service, view.Primary!, target)) ?? throw CommandFailure.Of(
+        var forecast = new SwitchoverForecast(context, name, facts.Database.Service);
+        return fit.Find(target => forecast.Play(view.Primary!, target) is not null) ?? throw CommandFailure.Of(
             "database-target-constrained",
             $"constraints or failures keep the primary from {Message.Join(ListStyle.And, fit):nodes}: "
             + $"see 'mainstay explain {facts.Database.Service:resource}'");
     }
-
-    /// <summary>Plays the scores through. A former primary that the constraints prefer would take the role back at once.</summary>
-    private bool WouldKeepRole(string service, string former, string target)
-    {
-        var planning = PlanningInput.ManagerOptions(context.Now.ToUnixTimeSeconds());
-        var options = new ForecastOptions(planning, Live: null) { KeepsTransitions = false, AssumesPromotion = false };
-        var cib = CibUpgrade.Upgrade(CibSource.Of(context).ReadForPrediction()).Document;
-        return IsPromoted(KeeperScores.Successor, "-INFINITY") && IsPromoted(KeeperScores.Promoted, $"{KeeperScores.CaughtUp}");
-
-        bool IsPromoted(int score, string formerScore)
-        {
-            SetScore(cib.Xml, former, formerScore);
-            SetScore(cib.Xml, target, $"{score}");
-            var forecast = ClusterForecast.Of(cib, options);
-            cib = forecast.Cib;
-            return ResourceStatus.Locations(ResourceStatus.Find(forecast.State, service)).Contains((target, true));
-        }
-    }
-
-    private void SetScore(XDocument cib, string node, string score) => cib.Descendants("node_state")
-        .Where(state => state.Text("uname") == node)
-        .Descendants("nvpair")
-        .FirstOrDefault(pair => pair.Text("name") == KeeperNames.ScoreAttribute(name))?
-        .SetAttributeValue("value", score);
 }

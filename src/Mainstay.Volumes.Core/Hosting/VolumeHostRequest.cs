@@ -14,6 +14,14 @@ namespace Mainstay.Volumes.Core.Hosting;
 [JsonDerivedType(typeof(StartCopy), "start-copy")]
 [JsonDerivedType(typeof(CopyState), "copy-state")]
 [JsonDerivedType(typeof(RetireFolder), "retire-folder")]
+[JsonDerivedType(typeof(MeasureCopy), "measure-copy")]
+[JsonDerivedType(typeof(GrowCopy), "grow-copy")]
+[JsonDerivedType(typeof(GrowFileSystem), "grow-file-system")]
+[JsonDerivedType(typeof(NoteCopySize), "note-copy-size")]
+[JsonDerivedType(typeof(KeepCopy), "keep-copy")]
+[JsonDerivedType(typeof(OpenInspection), "open-inspection")]
+[JsonDerivedType(typeof(EndInspection), "end-inspection")]
+[JsonDerivedType(typeof(RemoveCopy), "remove-copy")]
 public abstract record VolumeHostRequest(string Volume);
 
 /// <summary>Asks for the version of DRBD's module, which is loaded if necessary.</summary>
@@ -29,6 +37,9 @@ public sealed record VolumeHostAnswer(IReadOnlyList<Message> Obstacles, IReadOnl
 
     /// <summary>The answer to <see cref="InspectStorage"/>.</summary>
     public Storage.VolumeHostFacts? Host { get; init; }
+
+    /// <summary>The answer to <see cref="MeasureCopy"/>.</summary>
+    public CopyMeasures? Measures { get; init; }
 
     /// <summary>The answer to <see cref="SurveyFolder"/>.</summary>
     public FolderSurvey? Survey { get; init; }

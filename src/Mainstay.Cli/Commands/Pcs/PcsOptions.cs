@@ -52,6 +52,7 @@ internal sealed class PcsOptions
     [
         .. s_known.Where(option => option.Name != "overwrite"),
         .. new[] { "file-in", "link", "mount", "overwrite", "size", "vg" }.Select(name => Option.Valued(name)),
+        Option.Valued("confirm"), Option.Flag("end"), Option.Flag("repair"),
     ];
 
     // Understood by every command; a command's own options are listed with it.

@@ -40,5 +40,6 @@ internal static class VolumeDeclarations
     [
         Create,
         Status,
+        .. VolumeUpkeepDeclarations.All(),
     ];
 }
