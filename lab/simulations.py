@@ -156,6 +156,12 @@ def databases(simulator: Simulator) -> None:
     evidence.count(number_of("failovers", output), "failovers")
 
 
+def volumes(simulator: Simulator) -> None:
+    """A run has five or six failovers."""
+    output = count_runs(simulator, "volume", 20_000)
+    evidence.count(number_of("failovers", output), "failovers")
+
+
 def count_runs(simulator: Simulator, subject: str, count: int) -> str:
     output = simulator.play(subject, count)
     print(output)
@@ -190,7 +196,7 @@ def large_cluster(simulator: Simulator) -> None:
 
 CAMPAIGNS = {
     "cluster": clusters, "ring": rings, "decoders": decoders, "quorum": quorum_devices, "database": databases,
-    "predictions": predictions, "large": large_cluster, "interruptions": interruptions,
+    "predictions": predictions, "large": large_cluster, "interruptions": interruptions, "volume": volumes,
 }
 
 

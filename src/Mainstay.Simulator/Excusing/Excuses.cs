@@ -273,9 +273,17 @@ internal static class Excuses
         "Acknowledged writes are missing on a copy that is promoted by force.",
         new StatedReason("The administrator has accepted the loss."));
 
+    public static Excuse DiskAndLinkInOneWrite { get; } = Define(
+        "disk-and-link-in-one-write", "volume", "no write is lost",
+        "The primary's disk fails a write that the peer has confirmed, and the link breaks before the peer hears of that."
+        + " It counts each time.",
+        new StatedReason(
+            "Both disks keep one generation. If the hand-over fails too, nothing shows that the peer has one more write,"
+            + " and the owner's copy wins."));
+
     public static Excuse HeldCopy { get; } = Define(
         "held-copy", "volume", "heals by itself",
-        "A copy waits for an order to rebuild after a forced promotion or a promotion by hand.",
+        "A copy waits for an order to rebuild after a forced promotion, a promotion by hand, or the restore of a forgotten generation.",
         new StatedReason("It may hold the only copy of some writes."));
 
     public static Excuse UnprovenAfterMeddling { get; } = Define(
@@ -287,6 +295,11 @@ internal static class Excuses
         "unproven-while-joining", "volume", "heals by itself",
         "No copy is promoted after the owner's disk has failed in the mode `joining`, and a further fault has prevented the hand-over.",
         new StatedReason("The other copy is newer, but was never listed. The volume waits for a forced promotion."));
+
+    public static Excuse OutdatedPromoted { get; } = Define(
+        "outdated-promoted", "volume", "no needless full resync",
+        "The other copy is built anew after the promotion of a complete copy that DRBD calls outdated.",
+        new StatedReason("DRBD promotes such a copy only by force, and then forgets its generation."));
 
     public static Excuse DiskGivenUp { get; } = Define(
         "disk-given-up", "volume", "heals by itself",

@@ -24,7 +24,8 @@ internal readonly record struct GenerationIds(int Current, int Base, int Earlier
 
     public bool IsRelatedTo(GenerationIds other) => Has(other.Current) || Has(other.Base) || Has(other.Earlier) || Has(other.Earliest);
 
-    public DataGeneration ToGeneration() => new(TextOf(Current), TextOf(Base), [.. new[] { Earlier, Earliest }.Select(TextOf).OfType<string>()]);
+    public DataGeneration ToGeneration() =>
+        new(TextOf(Current), TextOf(Base), [.. new[] { Earlier, Earliest }.Select(TextOf).OfType<string>()]);
 
     public override string ToString() => $"{Current}:{Base}:{Earlier}:{Earliest}";
 

@@ -1,3 +1,4 @@
+using Mainstay.Simulator.Excusing;
 using Mainstay.Volumes.Core;
 
 namespace Mainstay.Simulator.Volumes;
@@ -14,9 +15,6 @@ internal sealed partial class ModelDrbd
     private int _toResend;
 
     public bool IsWriting => _write is not null;
-
-    /// <summary>Whether the peer's disk may lack an acknowledged write after a power cut.</summary>
-    public bool HasUnflushedWrite => _unflushed is not null;
 
     public bool HasLastWriteFailed { get; private set; }
 
@@ -89,22 +87,24 @@ internal sealed partial class ModelDrbd
             write = write with { IsOnPeer = true };
         }
 
+        if (!IsAttached && write.IsOnPeer && world.Replication.IsAlive) write = write with { IsKnownAsOnlyCopy = true };
         _write = write;
         if ((IsAttached && !write.IsLocal) || (isSent && !write.IsOnPeer) || world.Chance(15)) return;
         _write = null;
         if (!isSent && IsAttached) Disk.Bitmap |= bit;
-        if (isSent && !IsAttached) Peer.Disk.Bitmap |= bit;
         HasLastWriteFailed = !IsAttached && !isSent;
-        if (!HasLastWriteFailed) world.Checker.NoteAcknowledged(host, write.Block, write.Number, isMirrored: isSent);
+        if (HasLastWriteFailed) return;
+        if (!write.IsLocal && !write.IsKnownAsOnlyCopy) world.Checker.LetPass(Excuses.DiskAndLinkInOneWrite);
+        else world.Checker.NoteAcknowledged(host, write.Block, write.Number, isMirrored: isSent);
     }
 
     private void WriteOnPeer(Write write)
     {
-        // A write that only the peer has cannot be lost by any rule's fault, so the model flushes it.
         _unflushed = IsAttached ? (write.Block, Peer.Disk.Blocks[write.Block]) : null;
         Peer.Disk.Write(write.Block, write.Number);
-        if (!IsAttached) Peer.Disk.ActivityLog |= 1 << write.Block;
+        if (!IsAttached) Peer.Disk.Bitmap |= 1 << write.Block;
     }
 
-    private readonly record struct Write(int Block, int Number, bool IsLocal = false, bool IsOnPeer = false);
+    private readonly record struct Write(
+        int Block, int Number, bool IsLocal = false, bool IsOnPeer = false, bool IsKnownAsOnlyCopy = false);
 }

@@ -209,6 +209,9 @@ internal sealed partial class ModelDrbd(MirrorHost host, VolumeWorld world)
         if (!IsAttached) return;
         IsAttached = false;
         _diskChanges++;
+
+        // The peer flushes its disk with its new generation.
+        if (world.Replication.IsAlive) _unflushed = null;
         world.Checker.NoteDiskFailure(host);
         world.Replication.EndActivity();
     }

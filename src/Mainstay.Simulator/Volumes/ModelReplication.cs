@@ -82,8 +82,11 @@ internal sealed class ModelReplication(ModelDrbd first, ModelDrbd second, Volume
         second.Disconnect();
     }
 
-    private void Tell(ModelDrbd listener, ModelDrbd other) =>
-        listener.Hear(listener == _source && listener.Activity == DrbdActivity.Sending ? DiskState.Inconsistent : other.State, other.IsPrimary);
+    private void Tell(ModelDrbd listener, ModelDrbd other)
+    {
+        var isSending = listener == _source && listener.Activity == DrbdActivity.Sending;
+        listener.Hear(isSending ? DiskState.Inconsistent : other.State, other.IsPrimary);
+    }
 
     private void Meet()
     {
@@ -214,7 +217,7 @@ internal sealed class ModelReplication(ModelDrbd first, ModelDrbd second, Volume
         _source = null;
     }
 
-    /// <summary>The kernel was seen to keep the flag of a crashed primary after a resync, and to drop it.</summary>
+    /// <summary>After a resync, the flag of a crashed primary stays on the disk until the next change of state.</summary>
     private void Settle(ModelDrbd end)
     {
         if (world.Chance(50)) end.Disk.IsCrashedPrimary = false;

@@ -4,7 +4,7 @@ using Mainstay.Volumes.Core.Keeping;
 
 namespace Mainstay.Simulator.Volumes;
 
-/// <summary>The shell around a real <see cref="VolumeKeeper"/>. Time can pass, and anything can fail, between any two of its acts.</summary>
+/// <summary>The shell around a real <see cref="VolumeKeeper"/>. Time passes, and anything can fail, between its acts.</summary>
 internal sealed class ModelVolumeKeeper(MirrorHost host, VolumeWorld world)
 {
     private const long WriteLimitMs = 6000;
@@ -150,7 +150,9 @@ internal sealed class ModelVolumeKeeper(MirrorHost host, VolumeWorld world)
             case VolumeStep.Resume: return drbd.Resume();
             case VolumeStep.NewGeneration: return drbd.NewGeneration();
             case VolumeStep.Verify: return world.Replication.Verify();
-            case VolumeStep.Promote promote: return drbd.Promote(promote.IsForced, host.IsMarkedAlone);
+            case VolumeStep.Promote promote:
+                if (promote.IsForced && drbd.State == DiskState.Outdated) world.Checker.NoteForcedOutdated();
+                return drbd.Promote(promote.IsForced, host.IsMarkedAlone);
             case VolumeStep.Build build when drbd.Build():
                 world.Faults.MayCrash(host, "during", nameof(VolumeStep.Build));
                 if (host.Keeper == this) host.Count = build.Count;

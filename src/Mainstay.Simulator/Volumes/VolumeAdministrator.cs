@@ -78,7 +78,7 @@ internal sealed class VolumeAdministrator(VolumeWorld world)
             return true;
         }
 
-        if (world.Primary is { Peer.Published.Phase: KeeperPhase.Held } && (_hasForced || HasPromotedByHand) && Rebuild())
+        if (world.Primary is { Peer.Published.Phase: KeeperPhase.Held } primary && MayBeHeld(primary.Peer) && Rebuild())
         {
             world.Checker.LetPass(Excuses.HeldCopy);
             return true;
@@ -92,16 +92,17 @@ internal sealed class VolumeAdministrator(VolumeWorld world)
         return true;
     }
 
-    private bool Rebuild() => Command("rebuild", (primary, record) =>
-    {
-        primary.Peer.Drbd.Disk.HasWritesByHand = false;
-        return record.Rebuild(world.Settings.OtherThan(primary.Name));
-    });
+    private bool MayBeHeld(MirrorHost host) => _hasForced || HasPromotedByHand
+        || (host.Drbd.Disk is { IsRestored: true, Ids.Current: var id }
+            && !world.Record.Newest.Generations.Contains($"{id}", StringComparer.Ordinal));
+
+    private bool Rebuild() => Command("rebuild", (primary, record) => record.Rebuild(world.Settings.OtherThan(primary.Name)));
 
     /// <summary>A command that needs a proven primary.</summary>
     private bool Command(string name, Func<MirrorHost, VolumeRecord, VolumeRecord?> change)
     {
-        if (world.Primary is not { Report: { Phase: KeeperPhase.Primary, Disk: DiskState.UpToDate, Score: not null } } primary) return false;
+        if (world.Primary is not { } primary) return false;
+        if (primary.Report is not { Phase: KeeperPhase.Primary, Disk: DiskState.UpToDate, Score: not null }) return false;
         world.Log($"the administrator orders a {name}");
         world.Record.Change(primary.Member, record => record.Owner == primary.Name ? change(primary, record) : null);
         return true;

@@ -9,6 +9,7 @@ internal sealed class VolumeChecker(VolumeWorld world)
 {
     private readonly int[] _acknowledged = new int[ModelDisk.Size];
     private MirrorHost? _lastMounted;
+    private bool _hasForcedOutdated;
 
     public string? Violation { get; private set; }
 
@@ -21,7 +22,7 @@ internal sealed class VolumeChecker(VolumeWorld world)
     public ExcuseCounts Excused { get; } = new();
 
     /// <summary>Whether the disk of a primary has failed before its peer was listed, since the volume was last whole.</summary>
-    public bool HasOwnerFailedWhileJoining { get; set; }
+    public bool HasOwnerFailedWhileJoining { get; private set; }
 
     private VolumeRecord Record => world.Record.Newest;
 
@@ -98,13 +99,22 @@ internal sealed class VolumeChecker(VolumeWorld world)
         var isLast = IsComplete(host) && !(IsComplete(host.Peer) && other.State > DiskState.Inconsistent);
         Require(!isLast, $"the last complete copy, on {host.Name}, is overwritten");
         Require(Record.Held != host.Name, $"the held copy on {host.Name} is overwritten");
-        Require(!host.Drbd.Disk.HasWritesByHand, $"the copy on {host.Name} is overwritten, and only it has some writes");
+        var isOrdered = Record.BuildOf(host.Name) is { Token: null };
+        Require(!host.Drbd.Disk.HasWritesByHand || isOrdered, $"the copy on {host.Name} is overwritten, and only it has some writes");
     }
 
     public void NoteFullResync(MirrorHost target) =>
         Require(target.Drbd.Disk.Ids.IsBlank || MayCopyAll, $"{target.Name} gets a needless full resync");
 
-    public void NoteBuildOrder(MirrorHost target) => Require(MayCopyAll, $"{target.Name} is needlessly built anew");
+    public void NoteBuildOrder(MirrorHost target)
+    {
+        if (!MayCopyAll && _hasForcedOutdated) LetPass(Excuses.OutdatedPromoted);
+        else Require(MayCopyAll, $"{target.Name} is needlessly built anew");
+    }
+
+    public void NoteForcedOutdated() => _hasForcedOutdated = true;
+
+    public void NoteWhole() => _hasForcedOutdated = HasOwnerFailedWhileJoining = false;
 
     /// <summary>From now on, the writes that the copy has are all that count.</summary>
     public void NoteForce(MirrorHost host)

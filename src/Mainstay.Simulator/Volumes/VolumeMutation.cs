@@ -73,5 +73,6 @@ internal sealed class DeceivedSights(VolumeMutation mutation)
     private static VolumeRecord Listing(VolumeRecord record, string node, string token) =>
         record with { Listed = [.. record.Listed.Where(copy => copy.Node != node), new(node, token)] };
 
-    private static VolumeSight WithReport(VolumeSight sight, VolumeReport? report) => sight with { Peer = sight.Peer with { Report = report } };
+    private static VolumeSight WithReport(VolumeSight sight, VolumeReport? report) =>
+        sight with { Peer = sight.Peer with { Report = report } };
 }

@@ -52,6 +52,12 @@ public sealed class VolumeSimulation(ulong seed, VolumeMutation mutation = Volum
         for (var tick = 0; tick < count && IsSound; tick++) _world.Tick(longestMs);
     }
 
+    private void TickUntil(Func<bool> isDone)
+    {
+        const int TicksMax = 400;
+        for (var tick = 0; tick < TicksMax && !isDone(); tick++) Tick(1);
+    }
+
     private void DisturbFirstBuild()
     {
         _world.IsStormy = true;
@@ -107,7 +113,7 @@ public sealed class VolumeSimulation(ulong seed, VolumeMutation mutation = Volum
         }
 
         _world.Administrator.NoteWhole();
-        Checker.HasOwnerFailedWhileJoining = false;
+        Checker.NoteWhole();
     }
 
     /// <summary>Without any other fault, more can be demanded than that the volume heals.</summary>
@@ -118,7 +124,7 @@ public sealed class VolumeSimulation(ulong seed, VolumeMutation mutation = Volum
         {
             case 0:
                 _world.Administrator.SwitchOver();
-                Tick(20);
+                TickUntil(() => _world.Record.Newest.Successor is not null);
                 Heal();
                 Checker.Require(_world.Primary == primary.Peer, $"a switchover does not move the volume");
                 return;
@@ -132,11 +138,10 @@ public sealed class VolumeSimulation(ulong seed, VolumeMutation mutation = Volum
 
     private void TryLoss(MirrorHost secondary)
     {
-        const int TicksMax = 400;
         _world.Faults.Play(_world.Pick(s_ofSecondary), secondary);
         Tick(15);
         var writes = Checker.Writes;
-        for (var tick = 0; tick < TicksMax && Checker.Writes < writes + 3; tick++) Tick(1);
+        TickUntil(() => Checker.Writes > writes + 2);
         Checker.Require(Checker.Writes > writes, $"the writes do not go on without the secondary");
         Heal();
     }
@@ -147,7 +152,7 @@ public sealed class VolumeSimulation(ulong seed, VolumeMutation mutation = Volum
         Tick(10);
         secondary.Drbd.Disk.Flaws = 1 << _world.BlocksInUse;
         _world.Administrator.Verify(repairs: true);
-        for (var tick = 0; tick < 400 && _world.Record.Newest.Verified is not { IsRepaired: true }; tick++) Tick(1);
+        TickUntil(() => _world.Record.Newest.Verified is { IsRepaired: true });
         Heal();
         Checker.Require(_world.Copies.TrueForAll(host => host.Drbd.Disk.Flaws == 0), $"a repair leaves a changed block");
     }

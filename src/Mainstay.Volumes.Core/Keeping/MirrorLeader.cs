@@ -97,7 +97,8 @@ internal sealed class MirrorLeader(RecordEntries entries)
         if (!drbd.AreBothUpToDate || drbd.Activity is not (DrbdActivity.None or DrbdActivity.Verifying))
         {
             // Two copies of a closed record are complete, and DRBD may resync them in either direction.
-            return record is { Mode: VolumeMode.Mirrored, Primary: not null } ? Write(sight, record, VolumeMode.Joining) : Renew(sight, record);
+            var isOpenMirror = record is { Mode: VolumeMode.Mirrored, Primary: not null };
+            return isOpenMirror ? Write(sight, record, VolumeMode.Joining) : Renew(sight, record);
         }
 
         // Rule 2: the token was read before DRBD has shown both disks as up to date.

@@ -1,6 +1,6 @@
 namespace Mainstay.Volumes.Core.Keeping;
 
-/// <summary>Estimates the end of a resync or a comparison. It changes its mind rarely, because each report wakes the other keeper.</summary>
+/// <summary>Estimates the end of a resync or a comparison. It changes rarely, because each report wakes the other keeper.</summary>
 internal sealed class SyncMeter
 {
     private const long PeriodMs = 2000;

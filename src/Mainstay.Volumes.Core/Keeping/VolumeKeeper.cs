@@ -24,6 +24,7 @@ public sealed class VolumeKeeper(string incarnation)
     private VolumeRecord? _lastKnown;
     private long _nextCount;
     private int _tokens;
+    private bool _isUsurper;
 
     private MirrorLeader Leader => field ??= new MirrorLeader(_entries);
 
@@ -43,14 +44,18 @@ public sealed class VolumeKeeper(string incarnation)
 
         // A score only says that a promotion would succeed. It stays while the record is away, so that a failover need not wait for it.
         var isProven = _lastKnown is not null && CopyProof.Holds(sight, _lastKnown);
-        var leads = Leads(sight, isProven);
+
+        // A role that an administrator has taken by hand proves nothing, also if the manager confirms it later.
+        _isUsurper = drbd.IsPrimary && !isProven && (_isUsurper || !sight.IsPromoted);
+        if (_isUsurper) sight = sight with { IsPromoted = false };
+        var leads = !_isUsurper && Leads(sight, isProven);
         Leader.Watch(sight, leads);
         var step = Restrain(sight, drbd.IsPrimary ? Serve(sight, isProven, leads) : Stand(sight, isProven, leads)) ?? Count(sight);
         var isWaiting = sight is { IsPromoted: true, Record: not null } && !drbd.IsPrimary;
         return new VolumeDecision(ReportOf(sight, isProven), step)
         {
             IsAlone = Leader.IsCutOff && (sight.IsPromoted || drbd.IsPrimary),
-            MayMount = drbd.IsPrimary && _lastKnown is { IsFormatted: true } known && known.Primary == sight.Node,
+            MayMount = drbd.IsPrimary && !_isUsurper && _lastKnown is { IsFormatted: true } known && known.Primary == sight.Node,
             RefusesPromotion = _unproven.HasLasted(isWaiting && !isProven, sight.Now, RefusalPatienceMs),
         };
     }
