@@ -12,6 +12,7 @@ internal sealed partial class ModelDrbd(MirrorHost host, VolumeWorld world)
     private (GenerationIds Ids, DataGeneration Generation)? _shown;
     private long _diskChanges;
     private long _linkChanges;
+    private bool _hasStaleCrashFlag;
 
     public MirrorHost Host => host;
 
@@ -80,6 +81,15 @@ internal sealed partial class ModelDrbd(MirrorHost host, VolumeWorld world)
     {
         if (link != Link) _linkChanges++;
         Link = link;
+        _hasStaleCrashFlag = false;
+    }
+
+    /// <summary>The flag of a crashed primary stays on the disk until the next change of state.</summary>
+    public void EndResync()
+    {
+        Activity = DrbdActivity.None;
+        _hasStaleCrashFlag = Disk.IsCrashedPrimary;
+        Disk.IsCrashedPrimary = false;
     }
 
     public bool Attach()
@@ -131,6 +141,7 @@ internal sealed partial class ModelDrbd(MirrorHost host, VolumeWorld world)
         if (lacksData && !isForced) return false;
         if (!lacksData && !IsConnected && !Disk.IsPeerOutdated && !isAllowed && !isForced) return false;
         var losesIdentity = !IsConnected && !Disk.Ids.IsBlank && (lacksData || (State == DiskState.Consistent && !isAllowed));
+        Peer.KeepUnflushed();
         IsPrimary = true;
         Disk.IsInUse = true;
         if (lacksData || !IsConnected) SetState(DiskState.UpToDate);
@@ -197,7 +208,8 @@ internal sealed partial class ModelDrbd(MirrorHost host, VolumeWorld world)
     {
         if (IsAttached && Peer._unflushed is var (block, earlier) && world.Chance(50)) Disk.Blocks[block] = earlier;
         if (IsConnected) world.Replication.Break();
-        if (Peer._unflushed is not null) Peer.KeepUnflushed();
+        Peer.KeepUnflushed();
+        Disk.IsCrashedPrimary |= _hasStaleCrashFlag;
         Forget();
     }
 

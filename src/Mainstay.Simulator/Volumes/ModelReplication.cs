@@ -189,8 +189,7 @@ internal sealed class ModelReplication(ModelDrbd first, ModelDrbd second, Volume
             target.Disk.Ids = source.Disk.Ids.EndResync();
             target.Disk.Bitmap = 0;
             target.SetState(DiskState.UpToDate);
-            target.Activity = DrbdActivity.None;
-            Settle(target);
+            target.EndResync();
             world.Faults.MayBreakLink();
         }
         else if (!source.IsWriting && !target.IsWriting)
@@ -212,15 +211,8 @@ internal sealed class ModelReplication(ModelDrbd first, ModelDrbd second, Volume
     {
         source.Disk.Ids = source.Disk.Ids.EndResync();
         source.Disk.HasWritesByHand = false;
-        source.Activity = DrbdActivity.None;
-        Settle(source);
+        source.EndResync();
         _source = null;
-    }
-
-    /// <summary>After a resync, the flag of a crashed primary stays on the disk until the next change of state.</summary>
-    private void Settle(ModelDrbd end)
-    {
-        if (world.Chance(50)) end.Disk.IsCrashedPrimary = false;
     }
 
     private void VerifyNext()

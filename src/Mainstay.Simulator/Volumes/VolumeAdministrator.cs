@@ -113,7 +113,7 @@ internal sealed class VolumeAdministrator(VolumeWorld world)
         var isWaiting = world.Manager.IsSettled && world.Record.Newest.IsFormatted
             && world.Copies.TrueForAll(copy => copy.Report?.Score is null && !copy.Drbd.IsPrimary && !copy.Agent.HoldsRole);
         if (!isWaiting || host.Report is not { Disk: > DiskState.Inconsistent } report) return false;
-        if (host.Drbd.State <= DiskState.Inconsistent || world.Record.Newest.BuildOf(host.Name) is not null) return false;
+        if (host.Drbd.State <= DiskState.Inconsistent || world.Record.Newest.BuildOf(host.Name) is { Token: not null }) return false;
         world.Log($"the administrator forces {host.Name}");
         world.Record.Change(host.Member, earlier =>
         {

@@ -1,4 +1,5 @@
 using Mainstay.Simulator.Databases;
+using Mainstay.Volumes.Core;
 
 namespace Mainstay.Simulator.Volumes;
 
@@ -56,6 +57,16 @@ public sealed class VolumeSimulation(ulong seed, VolumeMutation mutation = Volum
     {
         const int TicksMax = 400;
         for (var tick = 0; tick < TicksMax && !isDone(); tick++) Tick(1);
+    }
+
+    /// <summary>A command repeats its write if a keeper has changed the record first.</summary>
+    private void Insist(Action command, Func<VolumeRecord, bool> isRecorded)
+    {
+        for (var attempt = 0; attempt < 5 && !isRecorded(_world.Record.Newest); attempt++)
+        {
+            command();
+            TickUntil(() => isRecorded(_world.Record.Newest));
+        }
     }
 
     private void DisturbFirstBuild()
@@ -123,8 +134,7 @@ public sealed class VolumeSimulation(ulong seed, VolumeMutation mutation = Volum
         switch (_world.Below(6))
         {
             case 0:
-                _world.Administrator.SwitchOver();
-                TickUntil(() => _world.Record.Newest.Successor is not null);
+                Insist(_world.Administrator.SwitchOver, record => record.Successor is not null);
                 Heal();
                 Checker.Require(_world.Primary == primary.Peer, $"a switchover does not move the volume");
                 return;
@@ -151,7 +161,7 @@ public sealed class VolumeSimulation(ulong seed, VolumeMutation mutation = Volum
         _world.BlocksInUse = ModelDisk.Size - 1;
         Tick(10);
         secondary.Drbd.Disk.Flaws = 1 << _world.BlocksInUse;
-        _world.Administrator.Verify(repairs: true);
+        Insist(() => _world.Administrator.Verify(repairs: true), record => record.Verifying is not null);
         TickUntil(() => _world.Record.Newest.Verified is { IsRepaired: true });
         Heal();
         Checker.Require(_world.Copies.TrueForAll(host => host.Drbd.Disk.Flaws == 0), $"a repair leaves a changed block");

@@ -103,7 +103,8 @@ internal sealed class MirrorLeader(RecordEntries entries)
 
         // Rule 2: the token was read before DRBD has shown both disks as up to date.
         var peer = sight.Peer.Report;
-        var isSameData = peer is { Disk: DiskState.UpToDate, Generation: { } other } && other.Current == drbd.Generation?.Current;
+        var isSameData = peer is { Disk: DiskState.UpToDate, PeerDisk: DiskState.UpToDate, Generation: { } other }
+            && other.Current == drbd.Generation?.Current;
         if (isSameData && peer!.Token is { } token && record.TokenOf(sight.Peer.Node) != token)
         {
             return new VolumeStep.WriteRecord(entries.Own(sight, record, VolumeMode.Mirrored, token));
