@@ -84,6 +84,54 @@ public sealed class TwoNodeDelayTests
         Assert.Equal(0, TwoNodeDelay.For(state, "node1"));
     }
 
+    [Theory]
+    [InlineData("node1", "node1")]
+    [InlineData("node2", "node2")]
+    [InlineData("node2 node2 node1", "node2")]
+    [InlineData("node2 node1", "node1")]
+    public void After_a_split_the_primary_of_more_volumes_survives(string primaries, string survivor)
+    {
+        var cluster = Start(WithVolumes(primaries.Split(' ')), nodes: 2, isTwoNode: true);
+        cluster.Ring.Reconfigure(node => (int)node.Id);
+        cluster.RunFor(20_000);
+
+        Assert.Equal([survivor], cluster.Nodes.Where(node => node.IsPowered).Select(node => node.Name));
+        Assert.Empty(cluster.Violations);
+    }
+
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(2, TwoNodeDelay.DelayMs)]
+    public void Only_the_loss_of_a_volumes_primary_costs_the_delay(int lost, int delayMs)
+    {
+        var cluster = Start(WithVolumes("node2"), nodes: 2, isTwoNode: true);
+
+        Assert.InRange(TimeToFence(cluster, cluster[lost]), delayMs, delayMs + 1000);
+    }
+
+    [Fact]
+    public void A_configured_delay_also_replaces_the_preference_for_a_volumes_primary()
+    {
+        const string Place = "<nvpair id=\"fence-l\"";
+        var configuration = WithVolumes("node2")
+            .Replace(Place, $"<nvpair id='wait' name='pcmk_delay_base' value='0'/>{Place}", StringComparison.Ordinal);
+        var cluster = Start(configuration, nodes: 2, isTwoNode: true);
+
+        Assert.InRange(TimeToFence(cluster, cluster[2]), 0, 1000);
+    }
+
+    private static string WithVolumes(params string[] primaries)
+    {
+        var clones = primaries.Select((_, index) => $"""
+            <clone id="v{index}-clone"><meta_attributes id="v{index}-m"><nvpair id="v{index}-p" name="promotable" value="true"/>
+            </meta_attributes><primitive id="v{index}" class="ocf" provider="mainstay" type="Volume"/></clone>
+            """);
+        var places = primaries.Select(
+            (node, index) => $"<rsc_location id='v{index}-on' rsc='v{index}-clone' role='Promoted' node='{node}' score='100'/>");
+        var sections = $"{string.Concat(clones)}</resources><constraints>{string.Concat(places)}</constraints>";
+        return Configurations.Standard(2).Replace("</resources><constraints/>", sections, StringComparison.Ordinal);
+    }
+
     private static SimCluster Start(string configuration, int nodes, bool isTwoNode)
     {
         var cluster = new SimCluster(nodes, configuration) { IsTwoNode = isTwoNode };

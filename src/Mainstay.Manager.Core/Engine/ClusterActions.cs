@@ -1,3 +1,4 @@
+using System.Globalization;
 using Mainstay.Cib;
 using Mainstay.Scheduler;
 
@@ -91,6 +92,8 @@ internal static class ClusterActions
     private static int DelayMs(GraphAction action, string operation, ReplicatedState state, int twoNodeDelayMs)
     {
         var byPriority = (int)Interval.Parse(action.Attribute("CRM_meta_priority_fencing_delay"));
-        return byPriority > 0 || operation == "on" ? byPriority : TwoNodeDelay.For(state, action.NodeName ?? "", twoNodeDelayMs);
+        if (byPriority > 0 || operation == "on") return byPriority;
+        var lead = int.Parse(action.Attribute(VolumeLead.Attribute) ?? "0", CultureInfo.InvariantCulture);
+        return TwoNodeDelay.For(state, action.NodeName ?? "", twoNodeDelayMs, lead);
     }
 }

@@ -4,7 +4,8 @@ namespace Mainstay.Manager.Core;
 
 /// <summary>
 /// Keeps two nodes that have lost sight of each other from fencing each other at the same time. The node with the
-/// higher id waits first. Ids decide because they are the one fact on which both sides are certain to agree.
+/// higher id waits first. Ids decide because they are the one fact on which both sides are certain to agree. Only volumes
+/// come before them: the primary of a volume wins, because its services then keep running.
 /// </summary>
 public static class TwoNodeDelay
 {
@@ -27,13 +28,18 @@ public static class TwoNodeDelay
     }
 
     /// <summary>How long the coordinator waits before it fences the target; 0 if there is no fence race.</summary>
-    internal static int For(ReplicatedState state, string target, int delayMs = DelayMs)
+    /// <param name="state">The cluster.</param>
+    /// <param name="target">The node to fence.</param>
+    /// <param name="delayMs">The length of the delay.</param>
+    /// <param name="volumeLead">See <see cref="Scheduler.VolumeLead"/>.</param>
+    internal static int For(ReplicatedState state, string target, int delayMs = DelayMs, int volumeLead = 0)
     {
         if (state.Directory.Count != 2) return 0;
         var peer = state.Directory.Values
             .FirstOrDefault(node => node.Name.Equals(target, StringComparison.OrdinalIgnoreCase));
-        if (peer is null || peer.NodeId >= state.Coordinator) return 0;
-        return CanFenceBack(state, peer) && !IsReplaced(state.Configuration) ? delayMs : 0;
+        if (peer is null || peer.NodeId == state.Coordinator) return 0;
+        var shouldPeerWin = volumeLead == 0 ? peer.NodeId < state.Coordinator : volumeLead > 0;
+        return shouldPeerWin && CanFenceBack(state, peer) && !IsReplaced(state.Configuration) ? delayMs : 0;
     }
 
     /// <summary>

@@ -96,6 +96,7 @@ internal static class Fencing
             action.Meta["priority-fencing-delay"] = Delay(state, node).ToString(CultureInfo.InvariantCulture);
         }
 
+        VolumeLead.Record(state, node, action);
         if (!optional && CanFence(state, node)) action.Clear(ActionFlags.Optional);
         if (reason is not null) action.SetReason(reason, false);
         return action;
