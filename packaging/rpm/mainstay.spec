@@ -31,6 +31,7 @@ Recommends:     logrotate
 Recommends:     iputils
 Recommends:     (iproute or iproute2)
 Suggests:       fence-agents-all
+Suggests:       (drbd-utils or drbd9x-utils)
 
 # Agents and the Ansible role ask for these names. SAPHanaSR-angi needs this version of crmsh.
 Provides:       corosync = 3.1.7

@@ -60,6 +60,9 @@ public readonly partial struct FileStatus
     /// <summary>The number of a block device in the same form, or null.</summary>
     public string? BlockDevice { get; private init; }
 
+    /// <summary>The number of the device that its file system lies on, in the same form.</summary>
+    public string HostDevice => $"{(uint)Identity.Device}:{Identity.Device >> 32}";
+
     /// <summary>The bytes of the blocks that it has on the disk. A file with holes has fewer than its size.</summary>
     public ulong AllocatedBytes { get; private init; }
 

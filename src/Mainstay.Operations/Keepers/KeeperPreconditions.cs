@@ -13,7 +13,8 @@ internal static class KeeperPreconditions
         where state.Nodes.FirstOrDefault(node => node.Name == name)
             is not { Kind: NodeKind.Cluster, Online: true, Unclean: false, Standby: false, Maintenance: false }
         select Report.Error(
-            "database-node-unavailable", $"'{name:node}' is no online cluster node, or is in standby or maintenance: see 'mainstay status'");
+            "database-node-unavailable",
+            $"'{name:node}' is no online cluster node, or is in standby or maintenance: see 'mainstay status'");
 
     public static bool HasFencing(OperationContext context, XDocument cib)
     {

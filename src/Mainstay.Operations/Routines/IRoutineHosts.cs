@@ -14,6 +14,9 @@ public interface IRoutineHosts
     /// <summary>Makes sure that other nodes can work on a host, also after a reboot if there will be one.</summary>
     void CheckReady(string node, bool willReboot);
 
+    /// <summary>What the node could no longer run under the kernel that it would boot now.</summary>
+    IReadOnlyList<Surprise> AgainstReboot(string node);
+
     /// <summary>Fails while a command that changes hosts has claimed this one.</summary>
     void CheckUnclaimed(string node);
 

@@ -46,6 +46,8 @@ internal sealed class LiveRoutineHosts(OperationContext context, HostSession ses
         Shell(node, $"{Launcher("/")} -p Type=oneshot true").OrFail("a trial job of systemd-run");
     }
 
+    public IReadOnlyList<Surprise> AgainstReboot(string node) => RebootCheck.Run(session.Context, node);
+
     // A routine has no claim to give up, so this call changes nothing. Agents of all releases refuse it under another's claim.
     public void CheckUnclaimed(string node) => session.Peers.Ask(node, OwnCalls.Release.With(NoData.Value));
 

@@ -79,6 +79,9 @@ internal sealed class RollingSteps(RoutineSession session)
             Message.Of("routine-no-boot", $"{Node:node} has not booted again"));
         session.Save((record, _) => record with { Boot = record.Boot ?? boot });
         if (session.Record.Boot != boot) return;
+
+        // The command of this turn may just have installed a kernel.
+        session.Refuse(session.Hosts.AgainstReboot(Node));
         StopIfBack();
         session.Hosts.Reboot(Node);
         session.AwaitBoot();

@@ -207,8 +207,8 @@ public sealed class RoutineControl(OperationContext context, HostSession session
             Service = request.Service,
             Probe = request.Probe,
             Driver = _hosts.Self,
-            Accepted = Accept(request, nodes),
         };
+        record = record with { Accepted = Accept(request, nodes, RoutinePlan.Steps(record).Contains(RoutineStep.Reboot)) };
         Peers.All(nodes, node =>
         {
             _hosts.CheckReady(node, RoutinePlan.Reboots(record));
@@ -217,9 +217,12 @@ public sealed class RoutineControl(OperationContext context, HostSession session
         return record;
     }
 
-    private List<string> Accept(RoutineRequest request, List<string> nodes)
+    private List<string> Accept(RoutineRequest request, List<string> nodes, bool reboots)
     {
         List<Surprise> found = [.. nodes.SelectMany(Guards.BeforeTurn), .. _cluster.Health()];
+
+        // A host that does not answer is refused later, with its own reason.
+        if (reboots) found.AddRange(Peers.Each(nodes, _hosts.AgainstReboot).SelectMany(answer => answer.Value ?? []));
         var errors = new List<Report>();
         foreach (var surprise in found)
         {

@@ -103,8 +103,8 @@ public sealed class VolumeCreation(HostSession session, VolumeRequest request)
             "volume-usable",
             $"{request.Name:resource} is usable now, on {usable.Primary:node} at {usable.Mount:path}. It is protected when the first "
             + $"sync has ended. That goes on if you interrupt this command."));
-        return wait.Until((_, view) =>
-            view.CanFailOver || (view is { Condition: DatabaseCondition.Blocked, Primary: not null } && view.Copies.All(VolumeWait.IsReady)));
+        return wait.Until((_, view) => view.CanFailOver
+            || (view is { Condition: DatabaseCondition.Blocked, Primary: not null } && view.Copies.All(VolumeWait.IsReady)));
     }
 
     private static List<ConfiguredVolume> VolumesIn(XDocument cib) => ConfiguredVolume.AllIn(CibTree.FindSection(cib, "resources"));
@@ -152,7 +152,12 @@ public sealed class VolumeCreation(HostSession session, VolumeRequest request)
             (pair.Second.Device?.StablePath ?? pair.Second.Folder?.Path) == present.Settings.CopyOn(pair.First)!.Backing.Place);
     }
 
-    private bool HasSize() => !(VolumeFacts.Read(_context, request.Name).View().Bytes < request.Bytes);
+    /// <summary>A device is used in full, and a logical volume is rounded up to its extents.</summary>
+    private bool HasSize()
+    {
+        if (request.Bytes is not { } wanted || VolumeFacts.Read(_context, request.Name).View().Bytes is not { } present) return true;
+        return present >= wanted && (request.Storage?.Kind == BackingKind.Device || present - wanted <= Math.Max(32 << 20, wanted / 50));
+    }
 
     private List<string> CheckCluster(XDocument cib)
     {

@@ -13,7 +13,7 @@ public sealed record InspectStorage(string Volume, string FileSystem, string Mou
 /// <summary>Listens on the port of replication, and connects to that of the peer, which gets the same request at the same time.</summary>
 public sealed record TryVolumePort(string Volume, string Address, string Peer, string PeerAddress, int Port) : VolumeHostRequest(Volume);
 
-/// <summary>Makes the logical volume or the file of a copy, unless an earlier request has done so. A device is only checked again.</summary>
+/// <summary>Makes the logical volume or the file of a copy, unless it exists. A device is only checked again.</summary>
 /// <param name="Volume">The volume's name.</param>
 /// <param name="Id">The volume's identity, with which the storage is marked.</param>
 /// <param name="Node">The name of the host in the cluster.</param>
@@ -21,7 +21,7 @@ public sealed record TryVolumePort(string Volume, string Address, string Peer, s
 /// <param name="Bytes">Its size, with the meta-data.</param>
 public sealed record AllocateStorage(string Volume, string Id, string Node, VolumeBacking Backing, long Bytes) : VolumeHostRequest(Volume)
 {
-    /// <summary>Whether storage with this identity is blanked if it exists. Only a volume that was never handed out may ask for it.</summary>
+    /// <summary>Whether existing storage with this identity is blanked. The volume must never have been handed out.</summary>
     public bool Blanks { get; init; }
 }
 

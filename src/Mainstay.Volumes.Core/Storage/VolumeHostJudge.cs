@@ -22,7 +22,8 @@ public static class VolumeHostJudge
     /// <summary>Why no volume may be mounted on a path, or null.</summary>
     public static Message? MountProblem(string path)
     {
-        if (!path.StartsWith('/') || path.Any(char.IsControl) || (path != "/" && path[1..].Split('/').Any(part => part is "" or "." or "..")))
+        var hasOddPart = path != "/" && path.Split('/').Skip(1).Any(part => part is "" or "." or "..");
+        if (!path.StartsWith('/') || path.Any(char.IsControl) || hasOddPart)
         {
             return Message.Of("volume-mount-invalid", $"the mount point '{path:path}' must be an absolute path without . and ..");
         }
@@ -38,13 +39,7 @@ public static class VolumeHostJudge
     public static IEnumerable<Message> Obstacles(VolumeHostFacts host, string volume, string mount)
     {
         if (host.DrbdVersion is null) yield return NoModule(host);
-        if (host.MissingPrograms is [_, ..] programs)
-        {
-            var command = DrbdAdvice.InstallCommand(host.System, programs);
-            yield return Message.Of(
-                "volume-programs-missing", $"it lacks {Message.Join(ListStyle.And, programs):programs}: run '{command:command}'");
-        }
-
+        if (host.MissingPrograms is [_, ..] programs) yield return Lacks(host.System, programs);
         if (host.Taken.Resources.Contains(VolumeNames.OnHost(volume), StringComparer.Ordinal))
         {
             yield return Message.Of(
@@ -68,6 +63,11 @@ public static class VolumeHostJudge
                 $"{mount:path} is no empty folder: choose another --mount, or move its files in with 'mainstay protect UNIT --data'");
         }
     }
+
+    /// <summary>The obstacle of a host without some programs.</summary>
+    public static Message Lacks(DrbdPlatform system, IReadOnlyList<string> programs) => Message.Of(
+        "volume-programs-missing",
+        $"it lacks {Message.Join(ListStyle.And, programs):programs}: run '{DrbdAdvice.InstallCommand(system, programs):command}'");
 
     /// <summary>Why the modules of two nodes cannot work together, or null.</summary>
     public static Message? VersionProblem(string node, string version, string peer, string peerVersion) =>

@@ -28,7 +28,7 @@ internal static class BackingFiles
         };
     }
 
-    /// <summary>The file gets its name only with its mark, and its blocks only after that. So a repetition knows all that it finds.</summary>
+    /// <summary>The file gets its name only with its mark, and its blocks only after that. So a repetition recognises it.</summary>
     public static void Allocate(AllocateStorage request)
     {
         var path = request.Backing.PathOf(request.Volume);

@@ -53,7 +53,8 @@ internal static class DeviceInspection
         var start = buffer.AsSpan(0, RandomAccess.Read(device, buffer, 0));
         if (start.Length == EndBytes && start[MarkOffset..].StartsWith(MarkPrefix)) start.Slice(MarkOffset, MarkBytes).Clear();
         if (start.ContainsAnyExcept((byte)0) || IsWritten(Math.Max(0, bytes - EndBytes), EndBytes)) return true;
-        return Enumerable.Range(1, Samples - 1).Any(index => IsWritten(bytes / Samples * index / 4096 * 4096, SampleBytes));
+        var offsets = Enumerable.Range(1, Samples - 1).Select(index => bytes / Samples * index / 4096 * 4096);
+        return offsets.Any(offset => offset >= EndBytes && IsWritten(offset, SampleBytes));
 
         bool IsWritten(long offset, int length) =>
             buffer.AsSpan(0, RandomAccess.Read(device, buffer.AsSpan(0, length), offset)).ContainsAnyExcept((byte)0);
@@ -72,7 +73,8 @@ internal static class DeviceInspection
         if (request.Step == DiskMarkStep.Refuse && isMarked)
         {
             throw new KeeperException(Message.Of(
-                "volume-disk-marked", $"{request.Device:device} is the very disk that the other node has: give each node one of its own"));
+                "volume-disk-marked",
+                $"both nodes see the same disk as {request.Device:device}, so both copies would lie on it: give each node its own"));
         }
 
         if (request.Step == DiskMarkStep.Write || isMarked)

@@ -20,7 +20,7 @@ public sealed partial class Offers
         "revisions-damaged", "sbd-disk-unreadable", "sbd-needs-disks", "sbd-not-watching", "sbd-timeout-too-short", "secret-differs",
         "secret-missing", "secret-not-copied", "service-not-ready", "service-outside-cluster", "service-starts-at-boot", "socket-missing",
         "standby-differs", "storage-fails", "ticket-expired", "would-not-rejoin",
-        "service-certificate-expires",
+        "service-certificate-expires", "next-kernel-lacks-drbd", "volume-copy-at-risk",
     ];
 
     private static readonly string[] s_needDecision =

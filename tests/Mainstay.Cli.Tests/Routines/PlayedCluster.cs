@@ -22,6 +22,8 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
 
     public HashSet<string> Unreachable { get; } = [];
 
+    public HashSet<string> WithBadKernel { get; } = [];
+
     public HashSet<int> Processes { get; } = [];
 
     public List<string> WebCanRunOn { get; } = [.. s_nodes];

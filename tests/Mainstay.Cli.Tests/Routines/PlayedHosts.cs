@@ -17,6 +17,10 @@ internal sealed class PlayedHosts(PlayedCluster cluster, RoutineDriver self) : I
 
     public void CheckReady(string node, bool willReboot) => cluster.Reach(node);
 
+    public IReadOnlyList<Surprise> AgainstReboot(string node) => cluster.WithBadKernel.Contains(node)
+        ? [new Surprise($"next-kernel/{node}", Reports.Message.Verbatim($"the next kernel of {node} lacks DRBD"))]
+        : [];
+
     public void CheckUnclaimed(string node)
     {
         cluster.Reach(node);

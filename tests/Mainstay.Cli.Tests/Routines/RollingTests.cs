@@ -223,6 +223,31 @@ public sealed class RollingTests
     }
 
     [Fact]
+    public void A_reboot_into_a_kernel_without_DRBD_needs_force()
+    {
+        _cluster.WithBadKernel.Add("n3");
+
+        _cluster.Expect(1, "cluster rolling reboot", "the next kernel of n3 lacks DRBD");
+        Assert.Empty(_cluster.Deeds);
+        _cluster.Expect(0, "cluster rolling reboot --force");
+
+        Assert.Equal([1, 1, 1], _cluster.Boots.Values);
+    }
+
+    [Fact]
+    public void A_kernel_without_DRBD_that_an_upgrade_brings_is_not_booted()
+    {
+        _cluster.After["upgrade n2"] = () => _cluster.WithBadKernel.Add("n2");
+
+        _cluster.Expect(1, "cluster rolling run upgrade --reboot", "the next kernel of n2 lacks DRBD");
+        Assert.Equal(["stop n2", "upgrade n2"], _cluster.Deeds);
+        _cluster.WithBadKernel.Clear();
+        _cluster.Expect(0, Resume, on: "n3");
+
+        Assert.Equal([1, 1, 1], _cluster.Boots.Values);
+    }
+
+    [Fact]
     public void A_host_that_does_not_come_back_stops_the_work()
     {
         _cluster.After["reboot n2"] = () => _cluster.Unreachable.Add("n2");

@@ -40,6 +40,12 @@ public enum ReadinessIssueKind
 
     /// <summary>The certificate of the running service has expired, or expires soon.</summary>
     Certificate,
+
+    /// <summary>After a reboot, the node could not load the DRBD that the resource needs.</summary>
+    NextKernel,
+
+    /// <summary>The node's copy of a volume may soon fail, or lose its connection.</summary>
+    VolumeRisk,
 }
 
 /// <summary>Something that stands between a node and a service. Without a resource, it concerns the whole node.</summary>

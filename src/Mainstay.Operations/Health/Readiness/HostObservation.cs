@@ -56,6 +56,12 @@ public enum ObservationKind
 
     /// <summary>The certificate that a running server shows.</summary>
     Certificate,
+
+    /// <summary>DRBD's module in the kernel that the next boot would start.</summary>
+    NextKernel,
+
+    /// <summary>Something that lets a volume start, but may soon make a copy fail.</summary>
+    VolumeRisk,
 }
 
 /// <summary>How sure it is that a service needs a thing. A node on which the service works settles the doubt.</summary>

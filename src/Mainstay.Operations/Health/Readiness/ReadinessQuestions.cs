@@ -151,6 +151,8 @@ internal sealed class ReadinessQuestions
         var active = ActiveInstances(primitive, node);
         return new ServiceQuestion(id, ResourceStatus.Agent(primitive), parameters)
         {
+            Node = node,
+
             // A new resource has not been probed, and may take over a service that runs already.
             MayBeActive = active.Count > 0 || IsClusterBusy || !primitive.IsManaged || !_instances.Contains(id),
             Works = active.Exists(instance => instance is { IsFailed: false, PendingTask: null or "monitor" }),

@@ -17,6 +17,9 @@ public sealed record ReadinessRequest(
 /// <param name="Parameters">Its parameters, without the secret ones.</param>
 public sealed record ServiceQuestion(string Resource, string Agent, IReadOnlyDictionary<string, string> Parameters)
 {
+    /// <summary>The name of the node in the cluster. An earlier release does not send it.</summary>
+    public string? Node { get; init; }
+
     /// <summary>Whether it runs there, or may be starting or stopping.</summary>
     public bool MayBeActive { get; init; }
 

@@ -49,6 +49,8 @@ internal sealed class ServiceComparison(ServiceOnNode own, ServiceOnNode? model)
             ObservationKind.Stray => ReadinessIssueKind.Stray,
             ObservationKind.AddressConflict => ReadinessIssueKind.AddressConflict,
             ObservationKind.Certificate => ReadinessIssueKind.Certificate,
+            ObservationKind.NextKernel => ReadinessIssueKind.NextKernel,
+            ObservationKind.VolumeRisk => ReadinessIssueKind.VolumeRisk,
             ObservationKind.Replication => ReadinessIssueKind.Unfit,
             ObservationKind.Unchecked => ReadinessIssueKind.Unknown,
             _ => Weigh(found, other),

@@ -124,6 +124,10 @@ internal sealed class ReadinessRules(ClusterFacts cluster, HealthSurvey? survey)
             "health-address-conflict", $"Clients of {resource:resource} may not reach {issue.Node:node}: {issue.Reason:reason}")),
         ReadinessIssueKind.Certificate => ("service-certificate-expires", Warning, Message.Of(
             "health-service-certificate", $"Renew the certificate that {resource:resource} sees: {issue.Reason:reason}")),
+        ReadinessIssueKind.NextKernel => ("next-kernel-lacks-drbd", Warning, Message.Of(
+            "health-next-kernel", $"After a reboot, {issue.Node:node} could not run {resource:resource}: {issue.Reason:reason}")),
+        ReadinessIssueKind.VolumeRisk => ("volume-copy-at-risk", Warning, Message.Of(
+            "health-volume-copy-at-risk", $"The copy of {resource:resource} on {issue.Node:node} is at risk: {issue.Reason:reason}")),
         ReadinessIssueKind.Unordered => ("service-unordered", Warning, Message.Of(
             "health-unordered", $"{resource:resource} could start too early: {issue.Reason:reason}")),
         _ => ("readiness-unknown", Unknown, Message.Of(

@@ -99,7 +99,8 @@ internal static class VolumeOptions
         {
             if (pair.Split('=', 2) is [[_, ..] node, [_, ..] value] && pairs.TryAdd(node, value)) continue;
             throw CommandFailure.Of(
-                "volume-pairs-malformed", $"--{option:option} cannot take '{text:value}': write NODE=VALUE,NODE=VALUE, with each node once");
+                "volume-pairs-malformed",
+                $"--{option:option} cannot take '{text:value}': write NODE=VALUE,NODE=VALUE, with each node once");
         }
 
         return pairs;

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using Mainstay.Agents;
 using Mainstay.Databases.Core.Hosting;
 using Mainstay.Operations.Health.Rules;
+using Mainstay.Volumes.Core;
 
 namespace Mainstay.Operations.Health.Readiness.Probes;
 
@@ -78,6 +79,13 @@ internal static partial class AgentProbe
                 // The configuration also names the disks of other hosts and of other resources.
                 probe.Created.Add("/dev");
                 parameters.CheckRemaining();
+                DrbdModuleProbe.Check(probe);
+                break;
+            case { Provider: "mainstay", Type: VolumeNames.Agent }:
+                new VolumeProbe(probe).CheckVolume();
+                break;
+            case { Provider: "mainstay", Type: VolumeNames.FolderAgent }:
+                new VolumeProbe(probe).CheckFolder();
                 break;
             case var _ when DatabaseParameters.EngineOf(agent.Provider, agent.Type) is { } engine:
                 DatabaseProbe.Check(probe, parameters, engine);
