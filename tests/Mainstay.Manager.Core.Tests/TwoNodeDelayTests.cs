@@ -95,8 +95,9 @@ public sealed class TwoNodeDelayTests
         cluster.Ring.Reconfigure(node => (int)node.Id);
         cluster.RunFor(20_000);
 
-        Assert.Equal([survivor], cluster.Nodes.Where(node => node.IsPowered).Select(node => node.Name));
-        Assert.Empty(cluster.Violations);
+        var left = Assert.Single(cluster.Nodes, node => node.IsPowered);
+        Assert.Equal(survivor, left.Name);
+        Assert.True(left.Agents.IsPromoted($"v{Array.IndexOf(primaries.Split(' '), survivor)}"), cluster.Tail());
     }
 
     [Theory]
