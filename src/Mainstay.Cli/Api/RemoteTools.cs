@@ -41,7 +41,7 @@ internal static class RemoteTools
         foreach (var pair in options.Typed.Select(option => option.TrimStart('-').Split('=', 2)))
         {
             var value = pair.ElementAtOrDefault(1) ?? "";
-            var earlierPaths = PcsOptions.IsForPaths(pair[0]) ? given.GetValueOrDefault(pair[0]) : null;
+            var earlierPaths = PcsOptions.IsForPaths(pair[0]) || pair[0] == "data" ? given.GetValueOrDefault(pair[0]) : null;
             given[pair[0]] = earlierPaths is null ? value : $"{earlierPaths},{value}";
         }
 

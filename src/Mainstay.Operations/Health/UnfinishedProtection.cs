@@ -11,6 +11,7 @@ namespace Mainstay.Operations.Health;
 internal static class UnfinishedProtection
 {
     public const string PinSuffix = "being-adopted";
+    public const string DataPinSuffix = "awaits-data";
     public const string CommandStart = "mainstay protect ";
 
     private const string Description = "description";
@@ -30,8 +31,9 @@ internal static class UnfinishedProtection
     {
         var name = ShellScript.Words([group.Id()]);
         if (constraintIds.Contains($"{group.Id()}-{ProtectedUnits.ReleaseSuffix}")) return $"mainstay unprotect {name}";
-        if (!constraintIds.Contains($"{group.Id()}-{PinSuffix}")) return null;
-        return NotedCommand(group) ?? $"{CommandStart}UNIT... --name {name}";
+        var awaitsData = constraintIds.Contains($"{group.Id()}-{DataPinSuffix}");
+        if (!awaitsData && !constraintIds.Contains($"{group.Id()}-{PinSuffix}")) return null;
+        return NotedCommand(group) ?? $"{CommandStart}UNIT... --name {name}{(awaitsData ? " --data FOLDER..." : "")}";
     }
 
     private static string? NotedCommand(XElement group) => group.Text(Description) is { } text && IsPlainCommand(text) ? text : null;
@@ -44,8 +46,9 @@ internal static class UnfinishedProtection
             pair.First.StartsWith("--c", StringComparison.Ordinal) && pair.Second != "URL" && UrlCheck.Parse(pair.Second) is null);
     }
 
-    // Whoever may edit the group must not be able to offer root another command.
+    // Whoever may edit the group must not be able to offer root another command, or one with --overwrite.
     private static bool IsPlainCommand(string text) => text.StartsWith(CommandStart, StringComparison.Ordinal)
         && !HasCommandCheck(text)
+        && !text.Replace("'", "", StringComparison.Ordinal).Contains(" --o", StringComparison.Ordinal)
         && text.All(letter => char.IsAsciiLetterOrDigit(letter) || " _-./:,@=+%'".Contains(letter, StringComparison.Ordinal));
 }

@@ -22,6 +22,18 @@ internal sealed class ProtectionFiles(HostSession session, ClusterFacts cluster,
 
     private List<string> Nodes => [.. plan.Hosts.Select(host => host.Name)];
 
+    /// <summary>The command that also moves the folders among some places into a volume; null if there are none.</summary>
+    public static string? MoveCommand(ProtectionWish wish, FileSnapshot snapshot, IEnumerable<string> places)
+    {
+        var known = snapshot.Entries.Where(entry => entry.Kind == EntryKind.Folder).Select(entry => entry.Path);
+        var folders = places.Intersect(known, StringComparer.Ordinal).Where(FolderChecks.IsMovable).ToList();
+        if (folders.Count == 0) return null;
+        var data = wish.Data ?? new([]);
+        var isNamed = wish.Name != ServiceGroup.IdOf(Path.GetFileNameWithoutExtension(wish.Units[0]));
+        var offer = new DataWish([.. data.Folders, .. folders]) { Volume = data.Volume == $"{wish.Name}-data" ? null : data.Volume };
+        return (wish with { Data = offer, Name = isNamed ? wish.Name : null }).Command;
+    }
+
     /// <summary>The lines for the plan.</summary>
     public List<Message> Describe()
     {
@@ -29,7 +41,8 @@ internal sealed class ProtectionFiles(HostSession session, ClusterFacts cluster,
         try
         {
             var files = Look(plan.Home?.Name);
-            var lines = FileListText.Brief(files.Reports[files.Model].Snapshot, Choices).ToList();
+            var snapshot = files.Reports[files.Model].Snapshot;
+            var lines = FileListText.Brief(snapshot, Choices, places => MoveCommand(plan.Wish, snapshot, places)).ToList();
             var others = files.Reports.Keys.Where(node => files.Compare(files.Model, node).RealChanges.Count > 0).ToList();
             if (others.Count == 0) return lines;
             var nodes = Message.Join(ListStyle.And, others);

@@ -23,8 +23,11 @@ internal sealed class ProtectionForecast(HostSession session, ClusterFacts prese
 
     private IEnumerable<string> AllowedNodes => plan.Wish.Nodes.Count > 0 ? plan.Wish.Nodes : plan.Hosts.Select(host => host.Name);
 
+    /// <summary>Whether the move of the service's data stops it.</summary>
+    public bool StopsForData { get; init; }
+
     /// <summary>The verdict for a preview, after <see cref="Check"/>.</summary>
-    public Message Verdict => (_stopsOthers, _hasWarnings) switch
+    public Message Verdict => (_stopsOthers || StopsForData, _hasWarnings) switch
     {
         (true, _) => Message.Of("protect-verdict-stops", "caution. The plan stops something that runs now."),
         (_, true) => Message.Of("protect-verdict-warnings", "caution. Nothing would stop or move. Read the warnings."),

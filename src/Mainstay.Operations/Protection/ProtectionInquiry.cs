@@ -75,14 +75,20 @@ internal sealed class ProtectionInquiry(HostSession session, ClusterFacts cluste
     }
 
     // A package starts an idle copy on each node, and its files must not replace the real ones.
-    private string FindOnlyCopy(ProtectionWish wish, List<string> nodes)
-    {
-        var running = Peers.All(nodes, node => Describe(node, wish.Units).Any(unit => unit.IsActive) ? node : null);
-        return running.OfType<string>().ToList() is [var only] ? only : throw CommandFailure.Of(
+    private string FindOnlyCopy(ProtectionWish wish, List<string> nodes) =>
+        FindCopies(wish, present: null, nodes) is [var only] ? only : throw CommandFailure.Of(
             "protect-sync-source", "it is unclear whose files --sync should copy: name the node with the right ones in --from");
+
+    /// <summary>The nodes on which the cluster runs a service, or else those of some nodes that run one of the named units.</summary>
+    public List<string> FindCopies(ProtectionWish wish, PresentService? present, List<string> nodes)
+    {
+        if (present is not null) return FindPlace(present) is { } place ? [place] : [];
+        var running = Peers.All(nodes, node => Describe(node, wish.Question.Units).Any(unit => unit.IsActive) ? node : null);
+        return [.. running.OfType<string>()];
     }
 
-    private (ProtectionWish Wish, PresentService? Present) Complete(ProtectionWish given)
+    /// <summary>The wish with its name and with all that it leaves out, and the service if it is protected already.</summary>
+    public (ProtectionWish Wish, PresentService? Present) Complete(ProtectionWish given)
     {
         var isForAll = given.Nodes is [ProtectionWish.AllNodes] && !_members.Contains(ProtectionWish.AllNodes);
         var wish = WithOwnNames(isForAll ? given with { Nodes = [] } : given);
@@ -115,7 +121,8 @@ internal sealed class ProtectionInquiry(HostSession session, ClusterFacts cluste
         return places.Select(place => place.Node).Distinct(StringComparer.Ordinal).ToList() is [var only] && IsOnline(only) ? only : null;
     }
 
-    private List<string> ChooseNodes(ProtectionWish wish)
+    /// <exception cref="CommandFailure">A node is unknown or offline, or has the address.</exception>
+    public List<string> ChooseNodes(ProtectionWish wish)
     {
         var nodes = wish.Nodes.Count > 0 ? [.. wish.Nodes] : _members;
         foreach (var node in nodes)
@@ -131,7 +138,8 @@ internal sealed class ProtectionInquiry(HostSession session, ClusterFacts cluste
         throw CommandFailure.Of("protect-address-of-ring", $"{ip:address} is the address of a node: choose a free address");
     }
 
-    private ServiceUnits Select(ProtectionWish wish, PresentService? present, List<string> nodes, string? model)
+    /// <summary>The units that make up a service on some nodes.</summary>
+    public ServiceUnits Select(ProtectionWish wish, PresentService? present, List<string> nodes, string? model)
     {
         var own = present?.Units ?? [];
         var others = EffectiveResource.Primitives(CibTree.FindSection(cib, "resources"))

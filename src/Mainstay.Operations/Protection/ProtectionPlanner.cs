@@ -251,7 +251,9 @@ internal sealed class ProtectionPlanner(IReportReceiver receiver, ProtectionWish
     private ServiceHost? ChooseHome(string? preferred)
     {
         var running = hosts.FindAll(host => host.RunsUnit);
-        if (wish.From is { } named)
+
+        // The data of a stopped service still lies on one node.
+        if (wish.From is { } named && (running.Count > 0 || wish.Data is null))
         {
             return running.Find(host => host.Name == named) ?? throw CommandFailure.Of(
                 "protect-not-running-there", $"the service does not run on {named:node}: correct --from, or leave it out");

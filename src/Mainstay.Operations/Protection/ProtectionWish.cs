@@ -32,6 +32,9 @@ public sealed record ProtectionWish(IReadOnlyList<string> Units)
     /// <summary>The service's file system.</summary>
     public ServiceDisk? Disk { get; init; }
 
+    /// <summary>The service's volume, and the folders that move into it.</summary>
+    public DataWish? Data { get; init; }
+
     /// <summary>The URL at which the service has to answer, or a command that has to succeed.</summary>
     public string? Url { get; init; }
 
@@ -69,15 +72,15 @@ public sealed record ProtectionWish(IReadOnlyList<string> Units)
                 ("--from", From), ("--nodes", Nodes.Count > 0 ? string.Join(',', Nodes) : null),
             ];
             var given = options.Where(option => option.Value is not null).SelectMany(option => new[] { option.Name, option.Value! });
-            return UnfinishedProtection.CommandStart + ShellScript.Words([.. Units, .. given, .. Files.Options]);
+            return UnfinishedProtection.CommandStart + ShellScript.Words([.. Units, .. given, .. Data?.Options ?? [], .. Files.Options]);
         }
     }
 
     internal ServiceSurveyRequest Question => new([.. Units.Select(UnitDefinition.NameOf)], Ip, Disk?.Device, Disk?.Directory);
 
-    /// <summary>The folders that lie on shared disks once the wish is met.</summary>
+    /// <summary>The folders that lie on shared disks or volumes once the wish is met.</summary>
     internal List<string> MountsIn(ClusterFacts cluster) =>
-        [.. FileService.MountsOf(cluster), .. Disk is null ? [] : new[] { Disk.Directory }];
+        [.. FileService.MountsOf(cluster), .. Disk is null ? [] : new[] { Disk.Directory }, .. Data?.Folders ?? []];
 
     internal bool Removes(string word) => Without.Contains(word, StringComparer.Ordinal);
 
@@ -92,6 +95,7 @@ public sealed record ProtectionWish(IReadOnlyList<string> Units)
     internal void CheckWords()
     {
         Files.Check();
+        if (FolderChecks.OfPaths(Data?.Folders ?? []).ToList() is [_, ..] mistakes) throw new CommandFailure(mistakes);
         if (Units.FirstOrDefault(unit => ValueRule.Address.Accepts(unit.Split('/')[0])) is { } address)
         {
             throw CommandFailure.Of("protect-address-as-unit", $"{address:address} is no unit: write --address {address:_}");

@@ -103,7 +103,11 @@ internal sealed partial class ServiceGroup
         foreach (var member in plan.Members) Provide(member);
         RemoveMembers(difference.Removed.Select(member => member.Id));
         var order = PresentService.Merge(plan.Members.Select(member => member.Id), difference.Present.Members.Select(member => member.Id));
-        EndChange(order);
+
+        // A new address goes before the folders, which wait for their volume.
+        var first = plan.Members[0].Id;
+        var hasFolders = Element!.Elements("primitive").Any(IsFolder);
+        EndChange(hasFolders && plan.HasLeadingMember ? order.OrderBy(id => id != first) : order);
         WatchProcesses(plan.WatchedProcesses);
         Exclude(plan.Wish.ExcludedUnits);
         if (!difference.ChangesNodes) return this;
@@ -140,7 +144,7 @@ internal sealed partial class ServiceGroup
     private void Unpin()
     {
         CibTree.FindById(Cib, $"{name}-{PinSuffix}")?.Remove();
-        if (Element is { } group) UnfinishedProtection.RemoveNote(group);
+        if (Element is { } group && CibTree.FindById(Cib, DataPinId) is null) UnfinishedProtection.RemoveNote(group);
     }
 
     private void RemoveMembers(IEnumerable<string> ids) =>

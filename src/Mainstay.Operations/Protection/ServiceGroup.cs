@@ -88,7 +88,7 @@ internal sealed partial class ServiceGroup(OperationContext context, XDocument o
     public ServiceGroup Extend(IEnumerable<NewPrimitive> members, ProtectionWish wish)
     {
         var isNew = Element is null;
-        var present = Element?.Elements("primitive").Count() ?? 0;
+        var present = Element?.Elements("primitive").Count(member => !IsFolder(member)) ?? 0;
         List<string> added = [.. members.Skip(present).Select(member => Add(member).Id())];
         if (added.Count > 0) GroupEdits.AddMembers(this, name, added, position: null);
         Unpin();

@@ -30,24 +30,31 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
     public void Run()
     {
         wish.CheckWords();
+        var cib = ReadAfterMoves();
         var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
-        var cib = Store.Read();
         var inquiry = new ProtectionInquiry(session, cluster, cib);
+        var data = new DataInquiry(session, cluster, cib, wish);
+        wish = data.Complete();
+
+        // What speaks against the data must end the command before a sync changes a file.
+        var plan = wish.Syncs ? null : inquiry.Plan(wish);
+        PlanData(data, plan);
         var sync = wish.Syncs ? inquiry.PlanSync(wish, dialogue) : null;
         if (sync?.Run() == false) return;
-        var plan = inquiry.Plan(wish);
+        plan ??= inquiry.Plan(wish);
         var files = new ProtectionFiles(session, cluster, cib, plan) { Synced = sync?.Revision };
         if (Group(cib, plan).IsBeingReleased)
         {
             throw CommandFailure.Of("protect-being-released", $"finish 'mainstay unprotect {plan.Name:group}' first");
         }
 
-        if (plan.IsDone && files.ChangesChoices)
+        var isDone = plan.IsDone && _data is null && !_givesUpMove;
+        if (isDone && files.ChangesChoices)
         {
             if (!dialogue.Approve(files.Describe(), Message.Of("sync-verdict-harmless", "the service keeps running"))) return;
             files.Store();
         }
-        else if (plan.IsDone)
+        else if (isDone)
         {
             files.Store();
             session.Emit(Report.Info("protect-nothing-to-do", $"The cluster has {plan.Name:group} already. Nothing was changed."));
@@ -55,8 +62,8 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
         else
         {
             if (!Approve(cluster, cib, plan, files)) return;
-            Apply(plan);
-            files.Store();
+            var hasData = ApplyWithData(plan, files);
+            if (!hasData) return;
 
             // Only a running service shows which of its units have processes.
             if (plan is { Difference: null, Home: not { RunsUnit: true } }) WatchFoundProcesses(plan);
@@ -72,6 +79,7 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
         files.Note(node);
         session.Emit(Report.Info("protect-done", $"{plan.Name:group} runs on {node:node}, under the cluster's control."));
         if (plan.Wish.Ip is { } ip) WarnUnlessListening(plan, node, ip);
+        if (WarnOfAwaitedData(plan)) return;
         session.Emit(Report.Info("guided-next-step", $"Next step: {$"mainstay drill failover {plan.Name}":command}"));
     }
 
@@ -95,11 +103,12 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
         var draft = plan.Difference is null
             ? Group(cib, plan).Extend(plan.Members, plan.Wish)
             : Group(cib, plan).Change(plan, plan.Difference);
+        PreviewData(draft);
         var warnings = draft.Check();
-        var forecast = new ProtectionForecast(session, cluster, plan);
+        var forecast = new ProtectionForecast(session, cluster, plan) { StopsForData = _data?.StopsService == true };
         var effects = plan.Difference?.ChangesParts ?? plan.AddsUnits ? forecast.Check(draft.Cib) : [];
         warnings.ForEach(session.Emit);
-        return dialogue.Approve([.. plan.Describe(cib), .. files.Describe(), .. effects], forecast.Verdict);
+        return dialogue.Approve([.. WithData(plan.Describe(cib)), .. files.Describe(), .. effects], forecast.Verdict);
     }
 
     // The cluster never probes the nodes that --nodes leaves out.
@@ -123,7 +132,7 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
         session.Peers.Claim(nodes);
         if (!Survey(nodes, plan).SelectMany(RunningParts).SequenceEqual(plan.Hosts.SelectMany(RunningParts)))
         {
-            throw CommandFailure.Of("protect-overtaken", "the service has started or stopped since the plan: run the command again");
+            throw DataMove.Overtaken();
         }
 
         if (plan.Difference is { } difference)
@@ -189,7 +198,11 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
         Change(plan, UnitChange.Stop, isAtHome: false);
         Change(plan, UnitChange.Disable, isAtHome: false);
         var withoutCheck = plan.Members.Where(member => !ServiceGroup.IsCheck(member));
-        Edit(plan, group => group.Extend(withoutCheck, plan.Wish).WatchProcesses(plan.WatchedProcesses));
+        Edit(plan, group =>
+        {
+            group.Extend(withoutCheck, plan.Wish).WatchProcesses(plan.WatchedProcesses);
+            return _move?.Join(group) ?? group;
+        });
 
         // Until the cluster has the service, only systemd would start it after a boot.
         Change(plan, UnitChange.Disable, isAtHome: true);

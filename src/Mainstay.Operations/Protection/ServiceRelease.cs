@@ -32,7 +32,15 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
         }
 
         var members = group.Elements("primitive").Select(CibTree.Effective).ToList();
+        var data = new ServiceVolume(cib, group.Id());
         CheckGroup(cib, group, members);
+        if (data is { AwaitedOn: not null, Folders.Count: > 0 })
+        {
+            throw CommandFailure.Of(
+                "unprotect-data-moving",
+                $"the data of {group.Id():group} is still moving: repeat 'protect' with its --data, or give the move up with --local-data");
+        }
+
         if (CibTree.FindResource(cib, ServiceGroup.StageOf(group.Id())) is not null)
         {
             throw CommandFailure.Of("unprotect-being-changed", $"a change of {group.Id():group} is not complete: repeat 'protect' first");
@@ -46,12 +54,13 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
             disk?.Parameter("directory"));
         var id = group.Id();
         var verdict = Message.Of("unprotect-verdict", "caution. Nothing would stop, but nobody would recover the service.");
-        if (!dialogue.Approve([.. Describe(id, question, FindHome(id, question))], verdict)) return;
+        var home = FindHome(id, question);
+        if (!dialogue.Approve([.. Describe(id, question, home, data), .. DescribeVolume(id, home, data)], verdict)) return;
         var nodes = ClusterFacts.ReadLive(_context, isBrief: true).Members.ConvertAll(node => node.Name);
         session.Peers.Claim(nodes);
         var steps = new RepeatableSteps(session, Message.Of(
             "unprotect-unfinished", $"nothing was stopped, but the cluster may no longer watch {id:group}: run the command again"));
-        steps.Take(Message.Of("unprotect-step", "Giving the service back"), () => Release(id, question));
+        steps.Take(Message.Of("unprotect-step", "Giving the service back"), () => Release(id, question, data));
 
         // Only root can read what stays on a node that does not answer.
         Peers.Each(nodes, node => new ServiceFileCalls(session).Tell(node, new FileRequest.Forget(id)));
@@ -87,7 +96,7 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
     private static void CheckGroup(XDocument cib, XElement group, List<EffectiveResource> members)
     {
         var others = members.Where(member => member.Class != "systemd" && !ServiceGroup.IsAnchor(member.Element, group.Id()))
-            .Where(member => !AddressChecks.IsCheck(member.Element))
+            .Where(member => !AddressChecks.IsCheck(member.Element) && !ServiceGroup.IsFolder(member.Element))
             .Select(member => member.Type)
             .ToList();
         string[] known = [ServiceGroup.AddressAgent.Type, ServiceGroup.DiskAgent.Type];
@@ -100,7 +109,9 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
         var ids = members.Select(member => member.Id).Append(group.Id()).ToHashSet(StringComparer.Ordinal);
         var tags = CibTree.FindSection(cib, "tags")?.Elements().Where(tag => tag.Elements().Any(entry => ids.Contains(entry.Id()))) ?? [];
         ids.UnionWith([.. tags.Select(CibTree.Id)]);
-        var relation = CibTree.FindSection(cib, "constraints")?.Elements().Where(constraint => constraint.Name != "rsc_location")
+        var ofVolume = ids.Select(id => $"{id}-{ServiceVolume.OrderSuffix}").Append($"{group.Id()}-{ServiceVolume.TieSuffix}").ToList();
+        var relation = CibTree.FindSection(cib, "constraints")?.Elements()
+            .Where(constraint => constraint.Name != "rsc_location" && !ofVolume.Contains(constraint.Id()))
             .FirstOrDefault(constraint => CibTree.ResourceReferences(constraint).Any(reference => ids.Contains(reference.Value)));
         if (relation is null) return;
         throw CommandFailure.Of(
@@ -108,7 +119,25 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
             $"the constraint {relation.Id():id} ties the service to others, which could stop: delete the constraint first");
     }
 
-    private static IEnumerable<Message> Describe(string id, ServiceSurveyRequest question, ServiceHost? home)
+    private static IEnumerable<Message> DescribeVolume(string id, ServiceHost? home, ServiceVolume data)
+    {
+        if (data.Volume is not { } volume) yield break;
+        if (data.Folders.Count > 0)
+        {
+            var paths = Message.Join(ListStyle.And, data.Folders.Select(folder => folder.Directory));
+            yield return Message.Of(
+                "unprotect-plan-folders",
+                $"Go on mounting {paths:paths} from {volume.Name:volume}, in the group {ServiceVolume.LeftFoldersOf(id):group}.");
+        }
+
+        if (home is null) yield break;
+        yield return Message.Of(
+            "unprotect-plan-volume",
+            $"Keep {volume.Name:volume} on {home.Name:node}, with the constraint {$"{id}-{ServiceVolume.KeepSuffix}":constraint}. "
+            + $"Stop the service before that node leaves the cluster or goes into standby.");
+    }
+
+    private static IEnumerable<Message> Describe(string id, ServiceSurveyRequest question, ServiceHost? home, ServiceVolume data)
     {
         yield return Message.Of("unprotect-plan-remove", $"Remove {id:group} from the cluster. The service will no longer fail over.");
         if (home is null)
@@ -117,7 +146,13 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
             yield break;
         }
 
-        if (home.RunsUnit)
+        if (home.RunsUnit && data.Volume is not null)
+        {
+            yield return Message.Of(
+                "unprotect-plan-after-volume",
+                $"Leave the service running on {home.Name:node}. It stays disabled at boot, because its volume is mounted only later.");
+        }
+        else if (home.RunsUnit)
         {
             yield return question.Device is null
                 ? Message.Of("unprotect-plan-enable", $"Leave the service running on {home.Name:node}, and enable it at boot there.")
@@ -152,11 +187,17 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
 
     private void LetGo(string id)
     {
-        Store.Rewrite(cib => new ServiceGroup(_context, cib, id).LetGo().Cib);
+        Store.Rewrite(cib => new ServiceGroup(_context, cib, id).LeaveVolume(PlaceOf(cib, id)).LetGo().Cib);
         ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout);
     }
 
-    private void Release(string id, ServiceSurveyRequest question)
+    private string? PlaceOf(XDocument cib, string id)
+    {
+        var state = ClusterSnapshot.Read(cib, _context.Now.ToUnixTimeSeconds()).State;
+        return ResourceStatus.Locations(ResourceStatus.Find(state, id)).Select(place => place.Node).FirstOrDefault();
+    }
+
+    private void Release(string id, ServiceSurveyRequest question, ServiceVolume data)
     {
         // An interrupted protection can leave a group that has only its anchor.
         if (question is { Units.Count: 0, Address: null, Device: null })
@@ -166,6 +207,8 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
             return;
         }
 
+        // The volume has to stay where the service ends up.
+        if (data.IsTied) ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout);
         LetGo(id);
 
         // The service may have moved since the plan, but it cannot move any more.
@@ -173,7 +216,8 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
         foreach (var unit in home is { RunsUnit: true } ? question.Units : [])
         {
             // Without its file system, the service would start on an empty folder.
-            UnitChange[] changes = question.Device is null ? [UnitChange.Enable, UnitChange.RemoveDropIn] : [UnitChange.RemoveDropIn];
+            var isAlone = question.Device is null && data.Volume is null;
+            UnitChange[] changes = isAlone ? [UnitChange.Enable, UnitChange.RemoveDropIn] : [UnitChange.RemoveDropIn];
             foreach (var change in changes) session.Peers.Tell([home!.Name], OwnCalls.ChangeUnit.With(new(unit, change)).Call);
         }
 

@@ -58,6 +58,9 @@ internal static class ServicePaths
     public static bool IsOfHost(string path) =>
         SelfAndParents(path).Any(part => s_ofHost.Contains(part) || part.EndsWith("/.ssh", StringComparison.Ordinal));
 
+    /// <summary>Whether a path that belongs to the host lies in a folder.</summary>
+    public static bool HoldsFilesOfHost(string folder) => s_ofHost.Any(path => IsWithin(path, folder));
+
     public static bool IsSharedFolder(string path) => s_sharedFolders.Contains(path) || Path.GetDirectoryName(path) == "/home";
 
     /// <summary>Whether only packages should put files there.</summary>

@@ -31,7 +31,10 @@ internal static class FileListText
     }
 
     /// <summary>The lines for the plan of <c>protect</c>.</summary>
-    public static IEnumerable<Message> Brief(FileSnapshot snapshot, FileChoices choices)
+    /// <param name="snapshot">What the service's node has.</param>
+    /// <param name="choices">What the administrator has said.</param>
+    /// <param name="moveCommand">The command that moves some places into a volume; null if none of them can move.</param>
+    public static IEnumerable<Message> Brief(FileSnapshot snapshot, FileChoices choices, Func<IEnumerable<string>, string?> moveCommand)
     {
         var roots = Existing(snapshot).ConvertAll(root => DifferenceText.Printable(root.Path));
         yield return roots.Count == 0
@@ -45,6 +48,8 @@ internal static class FileListText
             : Message.Of(
                 "protect-plan-data-left",
                 $"A failover leaves the data in {paths:paths} behind. Use a shared disk (--filesystem), or accept that with --local-data.");
+        if (choices.AcceptsLocalData || moveCommand(snapshot.List.LocalData().Select(place => place.Path)) is not { } command) yield break;
+        yield return Message.Of("protect-plan-data-offer", $"To mirror the data instead, run: {command:command}");
     }
 
     private static Message NoneKnown => Message.Of("sync-list-empty", "No file of the service is known. Name its files with --file.");

@@ -10,6 +10,7 @@ namespace Mainstay.Volumes.Core.Hosting;
 [JsonDerivedType(typeof(AllocateStorage), "allocate-storage")]
 [JsonDerivedType(typeof(MarkDisk), "mark-disk")]
 [JsonDerivedType(typeof(SurveyFolder), "survey-folder")]
+[JsonDerivedType(typeof(FindOutsiders), "find-outsiders")]
 [JsonDerivedType(typeof(LookUpOwners), "look-up-owners")]
 [JsonDerivedType(typeof(StartCopy), "start-copy")]
 [JsonDerivedType(typeof(CopyState), "copy-state")]
@@ -43,6 +44,9 @@ public sealed record VolumeHostAnswer(IReadOnlyList<Message> Obstacles, IReadOnl
 
     /// <summary>The answer to <see cref="SurveyFolder"/>.</summary>
     public FolderSurvey? Survey { get; init; }
+
+    /// <summary>The answer to <see cref="FindOutsiders"/>; null if there are none.</summary>
+    public Message? Outsiders { get; init; }
 
     /// <summary>The answer to <see cref="LookUpOwners"/>.</summary>
     public IReadOnlyList<OwnerLookup>? Accounts { get; init; }

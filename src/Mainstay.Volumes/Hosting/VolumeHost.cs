@@ -30,6 +30,7 @@ internal static class VolumeHost
     private static VolumeHostAnswer CarryOut(VolumeHostRequest? request) => request switch
     {
         DescribeDrbd => Done with { DrbdVersion = DrbdModule.Load() },
+        FindOutsiders search => Done with { Outsiders = FolderOutsiders.Find(search) },
         InspectStorage inspection => Done with { Host = StorageInspection.Describe(inspection) },
         TryVolumePort trial => PortTrial.Run(trial),
         AllocateStorage allocation => StorageInspection.Allocate(allocation),

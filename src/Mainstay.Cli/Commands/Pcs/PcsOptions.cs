@@ -51,7 +51,7 @@ internal sealed class PcsOptions
     private static readonly Option[] s_knownForVolumes =
     [
         .. s_known.Where(option => option.Name != "overwrite"),
-        .. new[] { "file-in", "link", "mount", "overwrite", "size", "vg" }.Select(name => Option.Valued(name)),
+        .. new[] { "file-in", "link", "mount", "overwrite", "size", "vg", "volume" }.Select(name => Option.Valued(name)),
         Option.Valued("confirm"), Option.Flag("end"), Option.Flag("repair"),
     ];
 
@@ -133,7 +133,8 @@ internal sealed class PcsOptions
         foreach (var (name, value) in given.Given)
         {
             // Only the options for files, and the old ones for sbd and clones, are given once for each value.
-            var isRepeatable = IsForPaths(name) || name is "device" or "watchdog" or "cloneopt" || (isForVolumes && name == "overwrite");
+            var isRepeatable = IsForPaths(name) || name is "device" or "watchdog" or "cloneopt"
+                || (isForVolumes && name is "overwrite" or "data");
             if (!isRepeatable && options.Exists(option => option.Key == name))
             {
                 throw CommandFailure.Of("pcs-option-twice", $"{Dashed(name):option} can only be used once");

@@ -1,4 +1,5 @@
 using Mainstay.Api;
+using Mainstay.Operations.Protection;
 using Mainstay.Operations.ServiceFiles;
 using static Mainstay.Api.FactState;
 using static Mainstay.Api.HealthSeverity;
@@ -116,7 +117,17 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
         },
     };
 
-    private static HealthFinding OfLocalData(SurveyedFiles files) => new(LocalData, Warning, HealthArea.Service, Message.Of(
+    // A place can also be a single file, whose name then has an extension.
+    private IEnumerable<Message> OfferVolume(SurveyedFiles files)
+    {
+        var folders = files.LocalData.Select(place => place.Path).Where(path => !Path.HasExtension(path) && FolderChecks.IsMovable(path));
+        var data = new DataWish([.. folders]);
+        if (data.Folders.Count == 0 || Services[files.Service].Units is not [var unit, ..]) yield break;
+        var command = new ProtectionWish([unit]) { Data = data }.Command;
+        yield return Message.Of("health-local-data-offer", $"To mirror the data between two nodes, run: {command:command}");
+    }
+
+    private HealthFinding OfLocalData(SurveyedFiles files) => new(LocalData, Warning, HealthArea.Service, Message.Of(
         "health-local-data",
         $"{files.Service:resource} keeps data in {Paths(files.LocalData.Select(place => place.Path)):paths} on its node's own disk. "
         + $"A failover would leave the data behind."))
@@ -125,6 +136,7 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
         Subject = string.Join(',', files.LocalData.Select(place => place.Path)),
         Evidence =
         [
+            .. OfferVolume(files),
             Message.Of(
                 "health-local-data-advice",
                 "Put the data on a shared disk, with the option --filesystem of 'mainstay protect'. Run the command below only if the "

@@ -1,4 +1,5 @@
 using Mainstay.Cli.Commands.Pcs.Guided;
+using Mainstay.Cli.Commands.Pcs.Volumes;
 using Mainstay.Cli.Tools.Declarations;
 using static Mainstay.Cli.Tools.Declarations.CommandOption;
 
@@ -95,7 +96,8 @@ internal static class GuidedDeclarations
         ],
     };
 
-    public static PcsCommand Protect => new("protect", "UNIT... [--address ADDRESS] [--check CHECK]", GuidedCommands.Protect)
+    public static PcsCommand Protect => new(
+        "protect", "UNIT... [--address ADDRESS] [--data FOLDER...] [--check CHECK]", GuidedCommands.Protect)
     {
         Summary = "Keep a systemd service running on one of the nodes",
         Permission = CommandPermission.Hosts,
@@ -110,14 +112,22 @@ internal static class GuidedDeclarations
             leaves out stays as it is; `--remove` takes a part away.
 
             Install the service's packages on all nodes first. The plan lists its files, which --sync copies to the other
-            nodes, and the folders with its data, which are never copied. If the command is interrupted, run it again.
+            nodes, and the folders with its data. If the command is interrupted, run it again.
+
+            `--data` moves folders into a volume that two nodes mirror. The command copies them while the service runs, and
+            then stops it once for the last changes. Until then, the service cannot fail over. The originals get the ending
+            .before-mainstay, and are never deleted. A new volume takes the options of `volume create`; without `--size`, it
+            gets room for twice the data. If both nodes have other data in a folder, `--from` chooses.
             """,
         Options =
         [
             Valued("address", "ADDRESS", "A free IP address that moves with the service. It may end with a prefix length such as /24."),
+            Valued("data", "FOLDER", "Move this folder into a replicated volume. Give it once for each folder."),
+            Valued("volume", "NAME", "The volume for the data. The default is that of the service, or else a new one named SERVICE-data."),
+            .. VolumeOptions.All.Where(option => option.Name is not ("nodes" or "fstype")),
             Valued("filesystem", "DEVICE", "A shared disk or an NFS export that moves with the service."),
             Valued("directory", "FOLDER", "The mount point of the file system."),
-            Valued("fstype", "TYPE", "The type of the file system. A disk needs none."),
+            Valued("fstype", "TYPE", "The type of the file system. A disk needs none. A new volume takes ext4, the default, or xfs."),
             Valued(
                 "check",
                 "CHECK",
@@ -125,15 +135,20 @@ internal static class GuidedDeclarations
                 + "or command:COMMAND, which runs as root."),
             Valued("remove", "PART,...", "Do without these parts: address, check, or the names of units."),
             Valued("name", "NAME", "The name of the group. The default is that of the first unit."),
-            Valued("from", "NODE", "The node that keeps the service if it runs on several. The default is this node."),
+            Valued("from", "NODE", "The node whose copy of the service and of its data counts. The default is this node."),
             Valued("nodes", "NODE,...", "The nodes that may run the service, or all. The default is all cluster nodes."),
             Flag("sync", "First copy the service's files from the node that keeps it to the other nodes."),
             .. SyncDeclarations.FileOptions,
             Flag("local-data", "Accept that each node has its own data, which a failover leaves behind."),
             Flag("force", "Go on although a node is not ready."),
+            CommonOptions.DryRun with { Description = "The same as --preview." },
             .. Approval,
         ],
-        Examples = [new("protect nginx --address 192.0.2.10 --check http://192.0.2.10/")],
+        Examples =
+        [
+            new("protect nginx --address 192.0.2.10 --check http://192.0.2.10/"),
+            new("protect smbd --data /srv/share --size 100G --address 192.0.2.10"),
+        ],
     };
 
     public static PcsCommand Unprotect => new("unprotect", "SERVICE", GuidedCommands.Unprotect)
@@ -144,7 +159,8 @@ internal static class GuidedDeclarations
         Description = """
             SERVICE is the group, or one of its units. The service keeps running on its node, and is enabled at boot there
             unless it has a file system. Its address and file system stay only until that node boots. The command prints how to
-            remove the address earlier.
+            remove the address earlier. A volume stays on that node, and its folders stay mounted; such a service is not enabled
+            either. `protect` takes them back.
             """,
         Options = Approval,
         Examples = [new("unprotect nginx")],

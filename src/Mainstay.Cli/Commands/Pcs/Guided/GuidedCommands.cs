@@ -1,4 +1,5 @@
 using Mainstay.Cli.Commands.Pcs.Cluster;
+using Mainstay.Cli.Commands.Pcs.Volumes;
 using Mainstay.Operations.Cluster;
 using Mainstay.Operations.Guided;
 using Mainstay.Operations.Hosts;
@@ -62,11 +63,18 @@ internal static class GuidedCommands
         if (args.Count == 0) throw new UsageFailure();
         RequireRealCluster(session);
         var options = session.Options;
-        var wish = new ProtectionWish([.. args.Distinct(StringComparer.Ordinal)])
+        if (options.Has("dry-run")) options.Set("preview", "");
+
+        // No unit begins with a slash, so --data may be followed by several folders.
+        var words = args.ToLookup(word => options.Has("data") && word.StartsWith('/'));
+        if (!words[false].Any()) throw new UsageFailure();
+        var data = ReadData(options, words[true]);
+        var wish = new ProtectionWish([.. words[false].Distinct(StringComparer.Ordinal)])
         {
             Name = options["name"],
             Address = options["address"],
-            Disk = ReadDisk(options),
+            Disk = data is null ? ReadDisk(options) : null,
+            Data = data,
             Url = options["check"],
             From = options["from"],
             Nodes = ListOf(options["nodes"]),
@@ -74,7 +82,8 @@ internal static class GuidedCommands
             Files = SyncCommands.ReadChoices(options),
             Syncs = options.Has("sync"),
         };
-        new ServiceProtection(session.Hosts, wish, Dialogues.Of(session)).Run();
+        using var progress = new DataProgress(session.Context);
+        new ServiceProtection(session.Hosts, wish, Dialogues.Of(session)) { Progress = progress }.Run();
         return 0;
     }
 
@@ -125,6 +134,22 @@ internal static class GuidedCommands
 
     private static string[] ListOf(string? text) =>
         text?.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) ?? [];
+
+    private static DataWish? ReadData(PcsOptions options, IEnumerable<string> furtherFolders)
+    {
+        string[] ofNewVolume = ["size", "vg", "file-in", "device", "overwrite", "link", "mount"];
+        if (ofNewVolume.Prepend("volume").Prepend("data").FirstOrDefault(options.Has) is not { } given) return null;
+        options.CheckExclusive(given, "filesystem", "directory");
+        var folders = options.Given.Where(option => option.Key == "data").SelectMany(option => option.Value.Split(','))
+            .Concat(furtherFolders)
+            .Select(Path.TrimEndingDirectorySeparator)
+            .Distinct(StringComparer.Ordinal);
+        return new DataWish([.. folders])
+        {
+            Volume = options["volume"],
+            RequestFor = ofNewVolume.Append("fstype").Any(options.Has) ? name => VolumeOptions.Read(options, name) : null,
+        };
+    }
 
     private static ServiceDisk? ReadDisk(PcsOptions options) => (options["filesystem"], options["directory"], options["fstype"]) switch
     {
