@@ -8,8 +8,11 @@ internal sealed partial class ModelDrbd
 {
     private Write? _write;
 
-    /// <summary>The last write that the peer has confirmed but not flushed, with the block's earlier content.</summary>
-    private (int Block, int Earlier)? _unflushed;
+    /// <summary>The block of the last write, until the peer has confirmed its flush.</summary>
+    private int? _unflushed;
+
+    /// <summary>A secondary's last write, while a power cut can undo it. Each write of meta-data flushes it.</summary>
+    private (int Block, int Earlier)? _cached;
 
     /// <summary>The blocks that a frozen primary sends again if its peer returns.</summary>
     private int _toResend;
@@ -25,7 +28,7 @@ internal sealed partial class ModelDrbd
         if (IsConnected && !world.Replication.IsAlive && world.Chance(25)) LoseConnection();
         if (AreHandlersKilled) IsHandlerRunning = false;
         if (IsHandlerRunning && host.IsMarkedAlone && world.Chance(70)) EndHandler();
-        if (_unflushed is not null && world.Replication.IsAlive && !Peer.IsHanging && world.Chance(40)) _unflushed = null;
+        if (_unflushed is not null && world.Replication.IsAlive && !Peer.IsHanging && world.Chance(40)) FlushPeer();
         if (_write is { } write && !IsFrozen) Continue(write);
         var isQuiet = _write is null && _unflushed is null && _toResend == 0 && !Peer.IsWriting;
         if (isQuiet && IsAttached && Disk.IsInUse && world.Chance(20)) Disk.ActivityLog &= world.Below(ModelDisk.AllBlocks);
@@ -58,9 +61,15 @@ internal sealed partial class ModelDrbd
         if (IsAttached) Disk.IsPeerOutdated = true;
     }
 
+    private void FlushPeer()
+    {
+        _unflushed = null;
+        Peer._cached = null;
+    }
+
     private void KeepUnflushed()
     {
-        if (_unflushed is var (block, _) && IsAttached)
+        if (_unflushed is { } block && IsAttached)
         {
             Disk.Bitmap |= 1 << block;
             _toResend |= 1 << block;
@@ -100,7 +109,8 @@ internal sealed partial class ModelDrbd
 
     private void WriteOnPeer(Write write)
     {
-        _unflushed = IsAttached ? (write.Block, Peer.Disk.Blocks[write.Block]) : null;
+        _unflushed = IsAttached ? write.Block : null;
+        Peer._cached = IsAttached ? (write.Block, Peer.Disk.Blocks[write.Block]) : null;
         Peer.Disk.Write(write.Block, write.Number);
         if (!IsAttached) Peer.Disk.Bitmap |= 1 << write.Block;
     }

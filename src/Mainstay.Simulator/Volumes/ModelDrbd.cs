@@ -141,7 +141,6 @@ internal sealed partial class ModelDrbd(MirrorHost host, VolumeWorld world)
         if (lacksData && !isForced) return false;
         if (!lacksData && !IsConnected && !Disk.IsPeerOutdated && !isAllowed && !isForced) return false;
         var losesIdentity = !IsConnected && !Disk.Ids.IsBlank && (lacksData || (State == DiskState.Consistent && !isAllowed));
-        Peer.KeepUnflushed();
         IsPrimary = true;
         Disk.IsInUse = true;
         if (lacksData || !IsConnected) SetState(DiskState.UpToDate);
@@ -161,7 +160,7 @@ internal sealed partial class ModelDrbd(MirrorHost host, VolumeWorld world)
         if (host.IsOpen || _write is not null || (IsHanging && IsAttached)) return false;
         AwaitPeer();
         if (IsConnected && Peer.IsHanging && _unflushed is not null) return false;
-        if (IsConnected) _unflushed = null;
+        if (IsConnected) FlushPeer();
         IsPrimary = false;
         if (IsAttached) Disk.IsInUse = false;
         world.Replication.Exchange();
@@ -206,9 +205,8 @@ internal sealed partial class ModelDrbd(MirrorHost host, VolumeWorld world)
 
     public void CutPower()
     {
-        if (IsAttached && Peer._unflushed is var (block, earlier) && world.Chance(50)) Disk.Blocks[block] = earlier;
+        if (IsAttached && _cached is var (block, earlier) && world.Chance(50)) Disk.Blocks[block] = earlier;
         if (IsConnected) world.Replication.Break();
-        Peer.KeepUnflushed();
         Disk.IsCrashedPrimary |= _hasStaleCrashFlag;
         Forget();
     }
@@ -223,7 +221,7 @@ internal sealed partial class ModelDrbd(MirrorHost host, VolumeWorld world)
         _diskChanges++;
 
         // The peer flushes its disk with its new generation.
-        if (world.Replication.IsAlive) _unflushed = null;
+        if (world.Replication.IsAlive && IsPrimary) FlushPeer();
         world.Checker.NoteDiskFailure(host);
         world.Replication.EndActivity();
     }
@@ -231,6 +229,7 @@ internal sealed partial class ModelDrbd(MirrorHost host, VolumeWorld world)
     /// <summary>Takes in the peer's state.</summary>
     public void Hear(DiskState peerDisk, bool isPeerPrimary)
     {
+        if (peerDisk == DiskState.Diskless) KeepUnflushed();
         PeerDisk = peerDisk;
         IsPeerPrimary = isPeerPrimary;
         if (!IsAttached) return;
@@ -245,6 +244,7 @@ internal sealed partial class ModelDrbd(MirrorHost host, VolumeWorld world)
         world.Replication.Break();
         SetLink(DrbdLink.Connecting);
         KeepUnflushed();
+        _cached = null;
         if (IsPrimary && IsAttached && !Disk.IsPeerOutdated) IsFrozen = IsHandlerRunning = true;
         if (_write is { } write) _write = write with { IsOnPeer = false };
         PeerDisk = DiskState.Unknown;
@@ -276,6 +276,7 @@ internal sealed partial class ModelDrbd(MirrorHost host, VolumeWorld world)
         Activity = DrbdActivity.None;
         _write = null;
         _unflushed = null;
+        _cached = null;
         _toResend = 0;
     }
 }

@@ -113,8 +113,7 @@ internal sealed class ModelReplication(ModelDrbd first, ModelDrbd second, Volume
         if (first.IsPrimary && second.IsPrimary) return false;
         if (!first.IsAttached || !second.IsAttached)
         {
-            // A primary without a disk takes only the data that it has last served. The model lets it take none.
-            if (first is { IsPrimary: true, IsAttached: false } || second is { IsPrimary: true, IsAttached: false }) return false;
+            if (RefusesOtherData(first) || RefusesOtherData(second)) return false;
         }
         else
         {
@@ -128,6 +127,10 @@ internal sealed class ModelReplication(ModelDrbd first, ModelDrbd second, Volume
         Exchange();
         return true;
     }
+
+    /// <summary>A primary without a disk takes only the generation that it has last served.</summary>
+    private static bool RefusesOtherData(ModelDrbd end) => end is { IsPrimary: true, IsAttached: false }
+        && (end.Peer.State <= DiskState.Inconsistent || end.Peer.Disk.Ids.Current != end.Disk.Ids.Current);
 
     /// <summary>The source of the resync, if there is any. The result is null for a split brain and for unrelated data.</summary>
     private (ModelDrbd? Source, bool IsFull)? Compare()

@@ -84,9 +84,12 @@ internal sealed class VolumeAdministrator(VolumeWorld world)
             return true;
         }
 
-        var isJoining = world.Checker.HasOwnerFailedWhileJoining && world.Record.Newest.Mode == VolumeMode.Joining;
+        var isJoining = world.Checker.HasPrimaryLostDisk && world.Record.Newest.Mode == VolumeMode.Joining;
         if (!isOverdue || !(isJoining || _hasRestored || HasPromotedByHand)) return false;
-        var best = world.Copies.Find(host => host.Drbd.State > DiskState.Inconsistent && world.Checker.IsComplete(host));
+
+        // If the primary was turned back and the secondary has lost its last flush, no copy is complete.
+        var best = world.Copies.Find(host => host.Drbd.State > DiskState.Inconsistent && world.Checker.IsComplete(host))
+            ?? world.Copies.Find(host => host.Peer.Drbd.Disk.IsRestored);
         if (best is null || !Force(best)) return false;
         world.Checker.LetPass(isJoining ? Excuses.UnprovenWhileJoining : Excuses.UnprovenAfterMeddling);
         return true;

@@ -21,10 +21,12 @@ internal sealed class VolumeChecker(VolumeWorld world)
 
     public ExcuseCounts Excused { get; } = new();
 
-    /// <summary>Whether the disk of a primary has failed before its peer was listed, since the volume was last whole.</summary>
-    public bool HasOwnerFailedWhileJoining { get; private set; }
+    /// <summary>Whether the disk of a primary has failed since the volume was last whole.</summary>
+    public bool HasPrimaryLostDisk { get; private set; }
 
     private VolumeRecord Record => world.Record.Newest;
+
+    private bool MayCopyAll => !Record.IsFormatted || world.Administrator.HasMeddled;
 
     public void Require(bool holds, [InterpolatedStringHandlerArgument(nameof(holds))] ref TraceLine violation)
     {
@@ -89,7 +91,7 @@ internal sealed class VolumeChecker(VolumeWorld world)
 
     public void NoteFormat(MirrorHost host) => Require(Mounts == 0, $"{host.Name} formats a volume that was handed out");
 
-    public void NoteDiskFailure(MirrorHost host) => HasOwnerFailedWhileJoining |= host.Drbd.IsPrimary && Record.Mode != VolumeMode.Mirrored;
+    public void NoteDiskFailure(MirrorHost host) => HasPrimaryLostDisk |= host.Drbd.IsPrimary;
 
     /// <summary>A copy is about to be built, or to become the target of a resync.</summary>
     public void NoteOverwriting(MirrorHost host)
@@ -114,7 +116,7 @@ internal sealed class VolumeChecker(VolumeWorld world)
 
     public void NoteForcedOutdated() => _hasForcedOutdated = true;
 
-    public void NoteWhole() => _hasForcedOutdated = HasOwnerFailedWhileJoining = false;
+    public void NoteWhole() => _hasForcedOutdated = HasPrimaryLostDisk = false;
 
     /// <summary>From now on, the writes that the copy has are all that count.</summary>
     public void NoteForce(MirrorHost host)
@@ -124,8 +126,6 @@ internal sealed class VolumeChecker(VolumeWorld world)
         for (var block = 0; block < blocks.Length; block++) _acknowledged[block] = Math.Min(_acknowledged[block], blocks[block]);
         host.Drbd.Disk.IsRestored = false;
     }
-
-    private bool MayCopyAll => !Record.IsFormatted || world.Administrator.HasMeddled;
 
     /// <summary>The cases in which rule 3 takes the record's word.</summary>
     private void CheckListed(MirrorHost host)

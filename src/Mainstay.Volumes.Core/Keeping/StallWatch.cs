@@ -14,7 +14,7 @@ internal sealed class StallWatch
     public bool HasStalled(VolumeSight sight)
     {
         var drbd = sight.Drbd;
-        var isBehind = drbd is { IsConnected: true, Disk: DiskState.UpToDate }
+        var isBehind = drbd is { IsConnected: true, Disk: DiskState.UpToDate, PeerDisk: > DiskState.Diskless }
             && (drbd.PeerDisk != DiskState.UpToDate || drbd.Activity is DrbdActivity.Negotiating or DrbdActivity.Sending);
         if (drbd.AreBothUpToDate || (isBehind && drbd.OutOfSyncBytes < _left)) Count = 0;
         var stands = isBehind && drbd.OutOfSyncBytes == _left;

@@ -53,9 +53,12 @@ internal sealed class VolumePrimary(RecordEntries entries, MirrorLeader leader)
         if (record.Owner != sight.Node || record.Mode == VolumeMode.Alone) return null;
         if (sight.FreshPeer is not { Disk: >= DiskState.Consistent, Token: { } token, Generation: { } generation } peer) return null;
 
-        // DRBD notices a dead connection late, so the peer must confirm it. A peer that has restarted can lack the last flush.
-        var hasMirroredThroughout = sight.Drbd is { IsConnected: true, PeerDisk: DiskState.UpToDate }
-            && _soundLink == sight.Drbd.LinkChanges && peer.PeerDisk == DiskState.Diskless;
+        // DRBD notices a dead connection late, and the peer flushes its last write only when it sees the failure or that loss.
+        if (peer.PeerDisk > DiskState.Diskless) return null;
+
+        // A peer that has left a mirror returns only in another mode.
+        var hasMirroredThroughout = sight.Drbd is { IsConnected: true, PeerDisk: DiskState.UpToDate } && peer.PeerDisk == DiskState.Diskless
+            && (record.Mode == VolumeMode.Mirrored || _soundLink == sight.Drbd.LinkChanges);
         if (record.TokenOf(sight.Peer.Node) != token && !hasMirroredThroughout) return null;
         if (!CopyProof.Fits(record, sight.Peer.Node, generation, peer.Count)) return null;
         return new VolumeStep.WriteRecord(record with
