@@ -100,7 +100,10 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
             .Select(member => member.Type)
             .ToList();
         string[] known = [ServiceGroup.AddressAgent.Type, ServiceGroup.DiskAgent.Type];
-        if (group.Name != "group" || others.Intersect(known, StringComparer.Ordinal).Count() < others.Count)
+
+        // The folders that an earlier 'unprotect' has left are still in use.
+        var hasOnlyFolders = members.Count > 0 && members.TrueForAll(member => ServiceGroup.IsFolder(member.Element));
+        if (group.Name != "group" || hasOnlyFolders || others.Intersect(known, StringComparer.Ordinal).Count() < others.Count)
         {
             throw CommandFailure.Of(
                 "unprotect-foreign", $"{group.Id():id} is no group of 'mainstay protect': 'mainstay resource delete' stops and removes it");
