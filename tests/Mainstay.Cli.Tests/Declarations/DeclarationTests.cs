@@ -51,10 +51,15 @@ public sealed class DeclarationTests
     [Fact]
     public void The_parser_reads_every_declared_option_with_its_value()
     {
-        var options = Declared.Pcs.SelectMany(command => command.Options).Concat(CommonOptions.Everywhere);
-        foreach (var (option, spelling) in options.SelectMany(option => option.Spellings, (one, name) => (one, name)))
+        // The commands for volumes have options of their own.
+        var uses =
+            from command in Declared.Pcs
+            from option in command.Options.Concat(CommonOptions.Everywhere)
+            from spelling in option.Spellings
+            select (command.Name.Split(' ')[0], option, spelling);
+        foreach (var (word, option, spelling) in uses.Distinct())
         {
-            var line = PcsOptions.Parse([spelling, "word"]);
+            var line = PcsOptions.Parse([word, spelling, "word"]);
             var takesNextWord = option is { Argument: not null, IsValueOptional: false };
             Assert.True(line[option.Name] == (takesNextWord ? "word" : ""), option.Synopsis);
         }
