@@ -4,6 +4,7 @@ using Mainstay.Keeping.Core;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Keepers;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Protection;
 using Mainstay.Scheduler;
 using Mainstay.Volumes.Core;
 using Mainstay.Volumes.Core.Hosting;
@@ -176,13 +177,7 @@ internal sealed class RebuildPlanner(HostSession session, VolumeFacts facts, Vol
         var survey = _hosts.Ask(source, new SurveyFolder(_name, $"{_settings.Mount}/folders")).Survey!;
         var lookups = _hosts.Ask(node, new LookUpOwners(_name, survey.Owners)).Accounts!;
         var findings = new Findings(session);
-        foreach (var (owner, _, _) in lookups.Where(found => found.Asked.Name is not null && found.IdOfName != found.Asked.Id))
-        {
-            findings.Add(Report.Error(
-                "volume-owner-differs",
-                $"{owner.Name:name} has the number {owner.Id:number} on {source:source}, but not on {node:node}: align the numbers first"));
-        }
-
+        foreach (var error in FolderChecks.OfOwners(lookups, source, node)) findings.Add(error);
         findings.StopIfAny();
     }
 }
