@@ -306,6 +306,11 @@ public sealed class FormTests : IDisposable
                 "pcs protect php nginx --address=192.0.2.10 --from=n2 --nodes=n1,n2\n"),
             (guided.Protect(), "units=bind|file=/srv/my zones\n/etc/keys|node-file=/etc/own|sync=true|local-data=true",
                 "pcs protect bind '--file=/srv/my zones' --file=/etc/keys --node-file=/etc/own --sync --local-data\n"),
+            (guided.Protect(), "units=smbd|mirror=true|data=/srv/my share\n/var/lib/samba|storage=vg|vg=vg0|size=10G|fstype=xfs",
+                "pcs protect smbd '--data=/srv/my share,/var/lib/samba' --vg=vg0 --size=10G --fstype=xfs\n"),
+            (guided.Protect(), "units=smbd|mirror=true|data=/srv|size=10G|vg=vg0|storage=device|device=/dev/b|overwrite=n1:/dev/b",
+                "pcs protect smbd --data=/srv --device=/dev/b --overwrite=n1:/dev/b\n"),
+            (guided.Protect(), "units=smbd|mirror=false|data=/srv|size=10G", "pcs protect smbd\n"),
             (files.Sync("g"), "", "pcs sync g\n"),
             (files.Sync("g"), "from=n2|forget=/a\n/b|reload=restart|test=false",
                 "pcs sync g --from=n2 --forget=/a --forget=/b --restart --force\n"),
@@ -360,7 +365,7 @@ public sealed class FormTests : IDisposable
     }
 
     /// <summary>Answers are separated by bars. <c>list.2.field</c> is a field in the third row of a list.</summary>
-    private static FormValues Filled(ChangeForm form, string answers)
+    internal static FormValues Filled(ChangeForm form, string answers)
     {
         var values = form.Initial.Copy();
         foreach (var pair in answers.Split('|', StringSplitOptions.RemoveEmptyEntries).Select(answer => answer.Split('=', 2)))

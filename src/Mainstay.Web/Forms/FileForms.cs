@@ -68,7 +68,8 @@ public sealed class FileForms(Words words, ClusterView state) : FormKit(words, s
     public ChangeForm AllowLocalData(string service) =>
         ChangeForm.Of($"{T("Allow local data")}: {service}", ChangeStep.Of("resource meta", service, "mainstay-local-data=true")) with
         {
-            Warning = T("After a failover, {0} will lack the data of its earlier node. If it needs that data, use a shared disk.", service),
+            Warning = T(
+                "After a failover, {0} will lack the data of its earlier node. The wizard Protect a service can mirror it.", service),
         };
 
     private FormField SourceField => new("from", T("Node whose files all nodes get"))

@@ -77,7 +77,7 @@ public sealed class GuidedForms(Words words, ClusterView state) : FormKit(words,
     /// <summary><c>protect</c>.</summary>
     public ChangeForm Protect()
     {
-        FormField[] fields =
+        FormField[] Fields(FormValues values) =>
         [
             new("units", T("Units of systemd"), IsRequired: true, T("Such as nginx, or a timer. A protected unit changes its service.")),
             new("address", T("Address of the service"), Help: T("A free IP address that moves with the service, such as 192.0.2.10.")),
@@ -85,6 +85,12 @@ public sealed class GuidedForms(Words words, ClusterView state) : FormKit(words,
             {
                 Help = T("A URL, tcp://HOST:PORT, tls://HOST:PORT, or command:COMMAND, which runs as root."),
             },
+            Flag("mirror", T("Mirror its data on two nodes")) with
+            {
+                Help = T("The data moves to a replicated volume, and the service stops once. The originals are never deleted."),
+            },
+            .. DataFolders(values),
+            .. VolumeFields(values),
             Flag("sync", T("Copy its files to the other nodes first")),
             Flag("local-data", T("Let each node keep its own data")) with
             {
@@ -94,15 +100,17 @@ public sealed class GuidedForms(Words words, ClusterView state) : FormKit(words,
             .. Advanced(
                 new("filesystem", T("Shared disk or NFS export")) { Placeholder = "/dev/disk/by-id/…" },
                 new("directory", T("Mount point")),
-                new("fstype", T("File system type"), Help: T("Leave it empty for a disk.")),
+                new("fstype", T("File system type"), Help: T("Leave it empty for a disk. A new volume takes ext4 or xfs.")),
                 new("name", T("Name"), Help: T("The default is the name of the first unit.")),
                 new("from", T("Node that keeps the service (--from)")) { Choices = Members.Select(node => node.Name) },
                 new("remove", T("Parts to remove"), Help: T("The words address and check, or the names of units.")),
                 new("nodes", T("Nodes"), Help: T("Leave it empty for all nodes, or for no change. The word all ends a limit."))),
         ];
-        static ChangeStep Step(FormValues values)
+        ChangeStep Step(FormValues values)
         {
             var step = ChangeStep.Of("protect", values.Words("units"));
+            if (Mirrors(values)) step = FileForms.WithPaths(step, values, "data");
+            step = StorageFields.AddTo(step, values, VolumeFields(values));
             step = WithOptions(step, values, "address", "check", "filesystem", "directory", "fstype", "name", "from");
             step = FileForms.WithPaths(step, values, "file", "node-file");
             step = WithFlags(step, values, "sync", "local-data");
@@ -110,10 +118,10 @@ public sealed class GuidedForms(Words words, ClusterView state) : FormKit(words,
             return WithList(step, "nodes", values.Words("nodes"));
         }
 
-        return Wizard(T("Protect a service"), _ => fields, Step) with
+        return Wizard(T("Protect a service"), Fields, Step) with
         {
             Introduction = T("Keeps a service of systemd, such as a web server, running on one node. Install it on all nodes first."),
-            Initial = new FormValues().With(("sync", "false"), ("local-data", "false")),
+            Initial = new FormValues().With(("mirror", "false"), ("sync", "false"), ("local-data", "false")),
             Act = T("Protect the service"),
             Next = (_, now) => NotifyBefore(now, later => new RoutineForms(Words, later).FailoverDrill()),
         };
@@ -174,6 +182,25 @@ public sealed class GuidedForms(Words words, ClusterView state) : FormKit(words,
 
     private static ChangeForm Wizard(string title, Func<FormValues, IEnumerable<FormField>> fields, Func<FormValues, ChangeStep> step) =>
         new(title, fields, values => ChangeForm.Steps(step(values))) { IsGuided = true, Scope = ApiScopes.Hosts };
+
+    private static bool Mirrors(FormValues values) => values.Flag("mirror") == true;
+
+    private FormField[] DataFolders(FormValues values) => Mirrors(values)
+        ? [new("data", T("Folders with its data"), IsRequired: true, T("One absolute path on each line."), FieldKind.Lines)]
+        : [];
+
+    private IEnumerable<FormField> VolumeFields(FormValues values)
+    {
+        if (!Mirrors(values)) return [];
+        var present = (State.Health?.Volumes ?? []).Select(volume => volume.Name).ToList();
+        var name = new FormField("volume", T("Volume"), Help: T("Leave it empty for the volume of the service, or else a new one."))
+        {
+            Suggestions = present,
+            IsAdvanced = present.Count == 0,
+        };
+        var exists = present.Contains(values.Word("volume"), StringComparer.Ordinal);
+        return exists ? [name] : [name, .. new StorageFields(Words, State).OfVolume(values, needsSize: false)];
+    }
 
     private ChangeForm NewNode(string title, string command, params string[] leading)
     {

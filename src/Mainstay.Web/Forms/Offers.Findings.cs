@@ -34,7 +34,7 @@ public sealed partial class Offers
     [
         "all-resources-stopped", "database-crashed", "database-electing", "database-waits", "maintenance-mode", "move-constraint",
         "node-held-out", "node-maintenance", "node-pending", "not-inspected", "not-joined", "operation-failed", "possible-copy",
-        "restart-unfinished", "routine-stopped", "service-down", "service-unpromoted",
+        "restart-unfinished", "routine-stopped", "service-down", "service-unpromoted", "volume-electing", "volume-waits",
     ];
 
     /// <summary>The stated reason why a finding has no button; null if it should have one.</summary>
@@ -48,6 +48,7 @@ public sealed partial class Offers
     public Offer? For(WayOut way) => way switch
     {
         { Step.Command: "database promote", Node: { } node } => FindDatabase(way.Resource) is { } database ? Promote(database, node) : null,
+        { Step.Command: "volume promote", Node: { } node } => FindVolume(way.Resource) is { } volume ? Promote(volume, node) : null,
         { Step: { Command: "resource refresh" } step, Node: { } node } => ConfirmStopped(step, node),
         { Step: { } step } => For(step, way.Node ?? way.Resource),
         { Kind: WayOutKind.StartNode, Node: { } node } => Command(T("Start"), "cluster start", node),
@@ -69,7 +70,8 @@ public sealed partial class Offers
     {
         var offer = finding.Step is { } step
             ? For(step, finding.Resource)
-            : ForService(finding) ?? ForDatabase(finding) ?? ForNode(finding) ?? ForFencing(finding) ?? ForCluster(finding);
+            : ForService(finding) ?? ForDatabase(finding) ?? ForVolume(finding)
+                ?? ForNode(finding) ?? ForFencing(finding) ?? ForCluster(finding);
 
         // The dialog still warns. A red button beside a mere notice would only alarm.
         return offer is not null && finding.Severity == HealthSeverity.Notice ? offer with { IsDangerous = false } : offer;
@@ -95,7 +97,7 @@ public sealed partial class Offers
     {
         var (text, scope) = step switch
         {
-            { Command: "database status" } => (T("Show the copies"), ApiScopes.Read),
+            { Command: "database status" or "volume status" } => (T("Show the copies"), ApiScopes.Read),
             { Command: "cluster verify" } => (T("Check the configuration"), ApiScopes.Configure),
             { Command: "cluster start" } => (T("Start"), ApiScopes.Operate),
             { Command: "node unstandby" } => (T("End standby"), ApiScopes.Operate),
@@ -109,7 +111,7 @@ public sealed partial class Offers
             { Arguments: ["migration-threshold=3", ..] } => (T("Set a failure threshold"), ApiScopes.Configure),
             _ => (T("Correct the setting"), ApiScopes.Configure),
         };
-        if (step.Command is "database status" or "cluster verify") return Query(text, subject, scope, step);
+        if (step.Command is "database status" or "volume status" or "cluster verify") return Query(text, subject, scope, step);
         if (step.Command == "cluster start") subject = step.Arguments?[0];
         return Form(text, subject, scope, ChangeForm.Of(subject is null ? text : $"{text}: {subject}", step));
     }
@@ -132,25 +134,11 @@ public sealed partial class Offers
             finding.Resource,
             ApiScopes.Hosts,
             new GuidedForms(visitor.Words, State).Protect().With(("units", unit.Trim('\'')))),
-        { Code: "service-unmonitored" or "service-unwatched" or "timeout-too-short" or "claimed-twice" or "database-parameter" } =>
+        { Code: "service-unmonitored" or "service-unwatched" or "timeout-too-short" or "claimed-twice" }
+            or { Code: "database-parameter" or "volume-parameter" } =>
             Editor(T("Edit"), finding.Resource, editors => editors.EditAsync(DefinitionKind.Resource, finding.Resource)),
         _ => null,
     };
-
-    private Offer? ForDatabase(HealthFinding finding)
-    {
-        if (!finding.Code.StartsWith("database-", StringComparison.Ordinal)) return null;
-        var name = finding.Subject ?? finding.Resource!;
-        return (finding, FindDatabase(name)) switch
-        {
-            ({ Code: "database-copy-held", Node: { } node }, { } database) =>
-                Form(T("Rebuild"), node, ApiScopes.Hosts, new DatabaseForms(visitor.Words, State).Rebuild(database, node)),
-            ({ Code: "database-restart-pending" }, { } database) =>
-                Form(T("Restart the servers"), name, ApiScopes.Operate, new DatabaseForms(visitor.Words, State).Restart(database)),
-            ({ Code: "database-crashed" }, _) => ShowLogs(),
-            _ => For(ChangeStep.Of("database status", name), name),
-        };
-    }
 
     private Offer? ForNode(HealthFinding finding) => finding switch
     {
@@ -198,14 +186,9 @@ public sealed partial class Offers
         "tells-nobody" => Form(T("Add a notification"), null, ApiScopes.Hosts, NotificationForms.Add(visitor.Words)),
         "notification-fails" =>
             Form(T("Send a test"), finding.Subject, ApiScopes.Operate, NotificationForms.Test(visitor.Words, finding.Subject)),
-        "alert-fails" or "rollback-overdue" => ShowLogs(),
+        "alert-fails" or "rollback-overdue" or "mirror-degraded" => ShowLogs(),
         _ => null,
     };
-
-    private DatabaseView? FindDatabase(string? name) => State.Health?.Databases?.FirstOrDefault(database => database.Name == name);
-
-    private Offer Promote(DatabaseView database, string node) =>
-        Form(T("Promote and accept the loss"), node, ApiScopes.Hosts, new DatabaseForms(visitor.Words, State).Promote(database, node));
 
     private Offer ConfirmStopped(ChangeStep step, string node)
     {

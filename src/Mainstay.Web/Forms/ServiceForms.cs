@@ -114,7 +114,8 @@ public sealed class ServiceForms(Words words, ClusterView state) : FormKit(words
         _ => [Name(), DrbdResource, .. MirrorNodes, .. In(1, Disk)],
         values => OnMirror(values, Group(values, Files(values))))
     {
-        Introduction = T("A file system on a disk that DRBD mirrors between two nodes. Create the mirror and its file system first."),
+        Introduction = T(
+            "A file system on a DRBD mirror that you have made by hand. For a new one, use Protect a service or Replicated volume."),
         Sections = [new("DRBD") { Needs = DrbdNeeds }, DiskStep with { Needs = MountPointNeeds }],
         IsWizard = true,
         FileName = "drbd.crm",

@@ -36,6 +36,15 @@ public sealed class Words(string language)
     /// <summary>A duration in the unit that suits it.</summary>
     public string Duration(long milliseconds) => Of(IncidentStory.Duration(milliseconds));
 
+    /// <summary>A size such as <c>1.5 GiB</c>. It is rounded down, as in the commands.</summary>
+    public static string Size(long bytes)
+    {
+        string[] units = ["KiB", "MiB", "GiB", "TiB", "PiB"];
+        var power = Math.Clamp((int)long.Log2(bytes) / 10, 1, units.Length);
+        var count = Math.Floor((decimal)bytes * 100 / (1L << (10 * power))) / 100;
+        return string.Create(CultureInfo.InvariantCulture, $"{count:0.##} {units[power - 1]}");
+    }
+
     /// <summary>A message in this language.</summary>
     public string Of(Message message) =>
         language == Chinese ? MessageTranslator.Chinese.Translate(message) : InEnglish(message);

@@ -8,12 +8,18 @@ namespace Mainstay.Web.Summaries;
 public sealed record ServiceCell(string Condition, string Text, string Icon, string Tone);
 
 /// <summary>One row of the overview: a service with its addresses, or another outermost resource that is in trouble.</summary>
-/// <param name="Resource">The outermost resource. For a database, this is its clone.</param>
+/// <param name="Resource">The outermost resource. For a database or a volume, this is its clone.</param>
 /// <param name="Verdict">Its answers. They are null for a fence device or a connection, and while the cluster is down.</param>
 /// <param name="Database">The replicated database, or null.</param>
 public sealed record ServiceRow(ResourceView Resource, ServiceVerdict? Verdict, DatabaseView? Database)
 {
     public string Name => Verdict?.Name ?? Resource.Id;
+
+    /// <summary>The replicated volume, or null.</summary>
+    public VolumeView? Volume { get; init; }
+
+    /// <summary>What the copies of a database or a volume can do; null for any other row.</summary>
+    public Message? CopiesVerdict => Database?.Verdict ?? Volume?.Verdict;
 
     /// <summary>The rows. Those in trouble come first, then those with a primary.</summary>
     public static List<ServiceRow> AllOf(ClusterView state)
@@ -25,7 +31,10 @@ public sealed record ServiceRow(ResourceView Resource, ServiceVerdict? Verdict, 
             from verdict in health.Services
             let resource = tree.Find(verdict.Resources[0])
             where resource is not null
-            select new ServiceRow(resource, verdict, health.Databases?.FirstOrDefault(database => database.Name == verdict.Name));
+            select new ServiceRow(resource, verdict, health.Databases?.FirstOrDefault(database => database.Name == verdict.Name))
+            {
+                Volume = health.Volumes?.FirstOrDefault(volume => volume.Name == verdict.Name),
+            };
         var others = tree.Services.Where(resource => !judged.Contains(resource.Id) && resource.State is not ("started" or "disabled"))
             .Select(resource => new ServiceRow(resource, null, null));
         return [.. services.Concat(others).OrderBy(row => row.Urgency)];
@@ -38,14 +47,15 @@ public sealed record ServiceRow(ResourceView Resource, ServiceVerdict? Verdict, 
         if (!IsIn(Resource.Nodes)) return null;
         if (IsIn(Resource.UnknownOn)) return new("unknown", "unknown", "help", "error");
         if (IsIn(Resource.FailedOn)) return new("failed", "failed", "error", "error");
-        var copy = Database?.Copies.FirstOrDefault(copy => copy.Node == node);
+        var isCandidate = Database?.Copies.FirstOrDefault(copy => copy.Node == node)?.IsCandidate
+            ?? Volume?.Copies.FirstOrDefault(copy => copy.Node == node)?.IsCandidate;
         return Resource switch
         {
             { State: "pending", Nodes.Count: 1 } => new("pending", "pending", "schedule", "info"),
             { State: "partial", Kind: "group" } => new("partial", "partial", "warning", "warning"),
             _ when Verdict?.Runs.Facts.Any(ClusterVerdicts.IsGap) == true => new("unwatched", "not watched", "visibility_off", "info"),
-            _ when IsIn(Resource.Promoted) => new("promoted", "primary", "star", ToneOfServer),
-            _ when copy is { IsCandidate: false } => new("lagging", "not in sync", "warning", "warning"),
+            _ when IsIn(Resource.Promoted) => new("promoted", Volume is null ? "primary" : "mounted", "star", ToneOfServer),
+            _ when isCandidate == false => new("lagging", "not in sync", "warning", "warning"),
             { Kind: "promotable" } => new("running", "standby copy", "check", ToneOfStandby),
             _ when Verdict is { Runs.Answer: VerdictAnswer.Yes } && Resource.Kind == "clone" && !IsIn(Verdict.Nodes) =>
                 new("unwatched", "not watched", "visibility_off", "info"),
@@ -55,8 +65,8 @@ public sealed record ServiceRow(ResourceView Resource, ServiceVerdict? Verdict, 
 
     private string ToneOfServer => Verdict?.Runs.Answer == VerdictAnswer.Yes ? "good" : "info";
 
-    // No fact of the service's answer is about its standbys, unless a database reports on them.
-    private string ToneOfStandby => Database is { LosesNoCommit: true } ? "good" : "info";
+    // No fact of the service's answer is about its standbys, unless a database or a volume reports on them.
+    private string ToneOfStandby => Database is { LosesNoCommit: true } || Volume is { CanFailOver: true } ? "good" : "info";
 
     private int Urgency => Verdict switch
     {
