@@ -281,6 +281,13 @@ internal static class Excuses
             "Both disks keep one generation. If the hand-over fails too, nothing shows that the peer has one more write,"
             + " and the owner's copy wins."));
 
+    public static Excuse DisklessAfterResync { get; } = Define(
+        "diskless-after-resync", "volume", "no write is lost",
+        "The link breaks just as a resync ends, the primary writes and loses its disk,"
+        + " and DRBD reconnects before the keeper has cut it off.",
+        new StatedReason(
+            "Both disks have one generation, so DRBD may serve the copy without those writes. The model refuses that connection."));
+
     public static Excuse HeldCopy { get; } = Define(
         "held-copy", "volume", "heals by itself",
         "A copy waits for an order to rebuild after a forced promotion, a promotion by hand, or the restore of a forgotten generation.",

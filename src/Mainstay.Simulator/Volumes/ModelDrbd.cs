@@ -33,6 +33,9 @@ internal sealed partial class ModelDrbd(MirrorHost host, VolumeWorld world)
 
     public bool IsConnected => Link == DrbdLink.Connected;
 
+    /// <summary>Whether it tries to connect because it has lost a connection, and not because its keeper has said so.</summary>
+    public bool IsReconnecting { get; private set; }
+
     public bool IsPrimary { get; private set; }
 
     public bool IsFrozen { get; private set; }
@@ -80,6 +83,7 @@ internal sealed partial class ModelDrbd(MirrorHost host, VolumeWorld world)
     public void SetLink(DrbdLink link)
     {
         if (link != Link) _linkChanges++;
+        IsReconnecting = IsConnected && link == DrbdLink.Connecting;
         Link = link;
         _hasStaleCrashFlag = false;
     }

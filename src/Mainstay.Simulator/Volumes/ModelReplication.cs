@@ -1,4 +1,5 @@
 using System.Numerics;
+using Mainstay.Simulator.Excusing;
 using Mainstay.Volumes.Core;
 using Mainstay.Volumes.Core.Keeping;
 
@@ -129,8 +130,16 @@ internal sealed class ModelReplication(ModelDrbd first, ModelDrbd second, Volume
     }
 
     /// <summary>A primary without a disk takes only the generation that it has last served.</summary>
-    private static bool RefusesOtherData(ModelDrbd end) => end is { IsPrimary: true, IsAttached: false }
-        && (end.Peer.State <= DiskState.Inconsistent || end.Peer.Disk.Ids.Current != end.Disk.Ids.Current);
+    private bool RefusesOtherData(ModelDrbd end)
+    {
+        if (!end.IsPrimary || end.IsAttached) return false;
+        if (end.Peer.State <= DiskState.Inconsistent || end.Peer.Disk.Ids.Current != end.Disk.Ids.Current) return true;
+        if (!end.IsReconnecting || end.Disk.Ids.Base == 0 || world.Checker.IsComplete(end.Peer.Host)) return false;
+
+        // No keeper can prevent this connection. The model refuses it, so that the rest of the run can be judged.
+        world.Checker.LetPass(Excuses.DisklessAfterResync);
+        return true;
+    }
 
     /// <summary>The source of the resync, if there is any. The result is null for a split brain and for unrelated data.</summary>
     private (ModelDrbd? Source, bool IsFull)? Compare()

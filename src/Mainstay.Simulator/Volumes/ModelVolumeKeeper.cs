@@ -134,7 +134,9 @@ internal sealed class ModelVolumeKeeper(MirrorHost host, VolumeWorld world)
         var isAnswered = host.Member.Replies.Remove(_writing.Request, out var outcome);
         if (!isAnswered && world.Now - _writing.Since < WriteLimitMs) return false;
         _next = Act.Read;
-        _core.NoteStep(_decision!.Step!, isAnswered && outcome == RecordOutcome.Stored ? null : s_failure);
+        var isStored = isAnswered && outcome == RecordOutcome.Stored;
+        if (isStored) world.Checker.NoteReplaced(_read.Version);
+        _core.NoteStep(_decision!.Step!, isStored ? null : s_failure);
         return true;
     }
 

@@ -86,6 +86,7 @@ internal sealed class VolumeAdministrator(VolumeWorld world)
 
         var isJoining = world.Checker.HasPrimaryLostDisk && world.Record.Newest.Mode == VolumeMode.Joining;
         if (!isOverdue || !(isJoining || _hasRestored || HasPromotedByHand)) return false;
+        if (isJoining && world.Primary is { Drbd.IsAttached: false, Agent.IsBusy: false } diskless) diskless.Agent.Demote();
 
         // If the primary was turned back and the secondary has lost its last flush, no copy is complete.
         var best = world.Copies.Find(host => host.Drbd.State > DiskState.Inconsistent && world.Checker.IsComplete(host))

@@ -10,6 +10,7 @@ internal sealed class VolumeChecker(VolumeWorld world)
     private readonly int[] _acknowledged = new int[ModelDisk.Size];
     private MirrorHost? _lastMounted;
     private bool _hasForcedOutdated;
+    private long _replacedVersion;
 
     public string? Violation { get; private set; }
 
@@ -58,7 +59,7 @@ internal sealed class VolumeChecker(VolumeWorld world)
         var (first, second) = (world.Copies[0].Drbd, world.Copies[1].Drbd);
         var areBothPrimary = first.IsPrimary && second.IsPrimary && !world.Administrator.HasPromotedByHand;
         Require(!areBothPrimary && !(first.Host.Agent.IsMounted && second.Host.Agent.IsMounted), $"two nodes can write");
-        if (!Record.IsFormatted) return;
+        if (!Record.IsFormatted || world.Record.NewestVersion <= _replacedVersion) return;
         CheckListed(first.Host);
         CheckListed(second.Host);
         var isInStep = world.Replication.IsIdle && first is { State: DiskState.UpToDate, IsWriting: false }
@@ -75,6 +76,8 @@ internal sealed class VolumeChecker(VolumeWorld world)
             return;
         }
 
+        var isServedByPeer = !host.Drbd.IsAttached && world.Replication.IsAlive && Record.IsFormatted;
+        Require(!isServedByPeer || IsComplete(host.Peer), $"{host.Name} serves its peer's copy, which lacks an acknowledged write");
         Writes++;
         _acknowledged[block] = number;
     }
@@ -88,6 +91,9 @@ internal sealed class VolumeChecker(VolumeWorld world)
         Mounts++;
         _lastMounted = host;
     }
+
+    /// <summary>A writer can learn of its success before any node reads the new record.</summary>
+    public void NoteReplaced(long version) => _replacedVersion = Math.Max(_replacedVersion, version);
 
     public void NoteFormat(MirrorHost host) => Require(Mounts == 0, $"{host.Name} formats a volume that was handed out");
 

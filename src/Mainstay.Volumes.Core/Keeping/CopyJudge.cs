@@ -9,7 +9,7 @@ internal enum CopyFate
     /// <summary>DRBD would copy away from the owner.</summary>
     Connects,
 
-    /// <summary>The identifiers are equal, so DRBD might copy towards the owner.</summary>
+    /// <summary>The identifiers are equal, so DRBD might copy towards the owner, or let a primary without a disk read from it.</summary>
     IsEqual,
 
     /// <summary>It has nothing of value, but DRBD would refuse it or copy too little.</summary>
@@ -25,7 +25,9 @@ internal static class CopyJudge
     public static CopyFate Of(VolumeRecord record, DataGeneration owner, string node, VolumeReport? copy)
     {
         if (copy is not { IsPrimary: false, IsHanging: false, Generation: { } other }) return CopyFate.Absent;
-        if (record.BuildOf(node) is not null) return CopyFate.Absent;
+
+        // A copy that has not noticed the end of its last connection may still finish a resync.
+        if (copy.PeerDisk != DiskState.Unknown || record.BuildOf(node) is not null) return CopyFate.Absent;
         if (record.Held == node) return CopyFate.IsHeld;
         var isUsable = copy.Disk > DiskState.Inconsistent;
         if (isUsable && !CopyProof.IsKnown(record, owner, other.Current))
@@ -36,6 +38,6 @@ internal static class CopyJudge
 
         var isUnrelated = other.Current is not null && !owner.Includes(other.Current);
         if (copy.Count < record.CountOf(node) || isUnrelated) return CopyFate.IsOverwritten;
-        return isUsable && other.Current == owner.Current && owner.Base is null ? CopyFate.IsEqual : CopyFate.Connects;
+        return isUsable && other.Current == owner.Current ? CopyFate.IsEqual : CopyFate.Connects;
     }
 }

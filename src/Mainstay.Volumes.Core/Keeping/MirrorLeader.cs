@@ -148,12 +148,12 @@ internal sealed class MirrorLeader(RecordEntries entries)
         if (sight.Drbd.IsFrozen || sight.Now < _nextInvitation) return null;
         switch (FateOfPeer(sight, record))
         {
-            case CopyFate.IsEqual when !sight.Drbd.IsPrimary:
+            case CopyFate.IsEqual:
                 return new VolumeStep.NewGeneration();
             case CopyFate.IsOverwritten:
                 var order = new BuildOrder(sight.Peer.Node, sight.Settings.OtherThan(sight.Node).Backing);
                 return new VolumeStep.WriteRecord(record with { Builds = [order with { Token = sight.Peer.Report!.Token }] });
-            case CopyFate.Connects or CopyFate.IsEqual:
+            case CopyFate.Connects:
                 IsCutOff = false;
                 _invitation = (sight.Peer.Report!.Token!, sight.Now, IsSent: false);
                 return Write(sight, record, VolumeMode.Joining);

@@ -64,7 +64,11 @@ public sealed class VolumeKeeper(string incarnation)
     public void NoteStep(VolumeStep step, Message? failure)
     {
         var sight = _sight!;
+        var wasCutOff = Leader.IsCutOff;
         Leader.NoteStep(sight, step, failure is null);
+
+        // An interrupted resync may have changed the peer's identifiers, so only a later report of it counts as fresh.
+        if (Leader.IsCutOff && !wasCutOff && sight.Drbd.Generation?.Base is not null) _tokens++;
         Primary.NoteStep(sight, step, failure is null);
         _disk.NoteStep(sight, step, failure);
         if (step is VolumeStep.Attach or VolumeStep.Build) _tokens++;

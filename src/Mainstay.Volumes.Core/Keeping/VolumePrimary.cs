@@ -51,6 +51,7 @@ internal sealed class VolumePrimary(RecordEntries entries, MirrorLeader leader)
     public VolumeStep? HandOver(VolumeSight sight, VolumeRecord record)
     {
         if (record.Owner != sight.Node || record.Mode == VolumeMode.Alone) return null;
+        if (record.Mode == VolumeMode.Joining && sight.Drbd.Link == DrbdLink.Connecting) return new VolumeStep.Disconnect();
         if (sight.FreshPeer is not { Disk: >= DiskState.Consistent, Token: { } token, Generation: { } generation } peer) return null;
 
         // DRBD notices a dead connection late, and the peer flushes its last write only when it sees the failure or that loss.
