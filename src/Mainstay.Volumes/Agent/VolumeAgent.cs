@@ -4,7 +4,6 @@ using Mainstay.Agents;
 using Mainstay.Volumes.Drbd;
 using Mainstay.Volumes.Keeping;
 using Mainstay.Volumes.Mounts;
-using Mainstay.Volumes.Upkeep;
 using static Mainstay.Keeping.AgentVariables;
 
 namespace Mainstay.Volumes.Agent;

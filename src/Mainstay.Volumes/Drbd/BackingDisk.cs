@@ -1,5 +1,3 @@
-using Mainstay.Volumes.Upkeep;
-
 namespace Mainstay.Volumes.Drbd;
 
 /// <summary>The storage below DRBD. Names of devices can change at a boot, so it is checked before each use.</summary>

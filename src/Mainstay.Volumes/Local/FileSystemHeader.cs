@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 
-namespace Mainstay.Volumes.Upkeep;
+namespace Mainstay.Volumes.Local;
 
 /// <summary>Reads the UUID of a file system itself, because <c>blkid</c> reports only DRBD's signature if there is one.</summary>
 internal static class FileSystemHeader
