@@ -296,7 +296,8 @@ internal static class Excuses
     public static Excuse UnprovenAfterMeddling { get; } = Define(
         "unproven-after-meddling", "volume", "heals by itself",
         "No copy is promoted after a restore or a promotion by hand, and a further fault.",
-        new StatedReason("The changed copy can no longer show that the other one is complete."));
+        new StatedReason(
+            "The changed copy can no longer show that the other one is complete. Too wide: it lasts until the volume has healed."));
 
     public static Excuse UnprovenWhileJoining { get; } = Define(
         "unproven-while-joining", "volume", "heals by itself",

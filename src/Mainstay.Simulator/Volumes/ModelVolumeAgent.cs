@@ -31,7 +31,7 @@ internal sealed class ModelVolumeAgent(MirrorHost host, VolumeWorld world)
     public bool HoldsRole => IsPromoted || _work == Work.Demoting;
 
     /// <summary>Whether a monitor or a waiting action would replace a dead keeper.</summary>
-    public bool WantsKeeper => IsStarted && _work != Work.Stopping;
+    public bool WantsKeeper => IsStarted && _work is not (Work.Stopping or Work.Demoting);
 
     /// <summary><c>start</c> and <c>monitor</c>, which replaces a dead keeper.</summary>
     public void Start()
@@ -71,10 +71,15 @@ internal sealed class ModelVolumeAgent(MirrorHost host, VolumeWorld world)
         Continue();
         if (_work == Work.None || world.Now - _since < ActionLimitMs) return;
         world.Log($"{_work} on {host.Name} takes too long");
-        if (_work == Work.Promoting) HasFailed = true;
-        else host.IsUnclean = true;
-        _work = _work == Work.Promoting ? Work.None : _work;
         _since = world.Now;
+        if (_work != Work.Promoting)
+        {
+            host.IsUnclean = true;
+            return;
+        }
+
+        HasFailed = true;
+        _work = Work.None;
     }
 
     private void Continue()
@@ -96,6 +101,7 @@ internal sealed class ModelVolumeAgent(MirrorHost host, VolumeWorld world)
                 _work = Work.Demoting;
                 break;
             case Work.Demoting when host.Keeper?.Answer is { Report.IsPrimary: false }:
+            case Work.Demoting when host.Keeper is null && host.Drbd.Demote():
                 _work = Work.None;
                 break;
             case Work.Stopping:

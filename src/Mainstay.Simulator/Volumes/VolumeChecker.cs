@@ -9,6 +9,7 @@ internal sealed class VolumeChecker(VolumeWorld world)
 {
     private readonly int[] _acknowledged = new int[ModelDisk.Size];
     private MirrorHost? _lastMounted;
+    private ModelDisk? _held;
     private bool _hasForcedOutdated;
     private long _replacedVersion;
 
@@ -106,8 +107,8 @@ internal sealed class VolumeChecker(VolumeWorld world)
         var other = host.Peer.Drbd.Disk;
         var isLast = IsComplete(host) && !(IsComplete(host.Peer) && other.State > DiskState.Inconsistent);
         Require(!isLast, $"the last complete copy, on {host.Name}, is overwritten");
-        Require(Record.Held != host.Name, $"the held copy on {host.Name} is overwritten");
         var isOrdered = Record.BuildOf(host.Name) is { Token: null };
+        Require(host.Drbd.Disk != _held || isOrdered, $"the held copy on {host.Name} is overwritten");
         Require(!host.Drbd.Disk.HasWritesByHand || isOrdered, $"the copy on {host.Name} is overwritten, and only it has some writes");
     }
 
@@ -131,6 +132,7 @@ internal sealed class VolumeChecker(VolumeWorld world)
         var blocks = host.Drbd.Disk.Blocks;
         for (var block = 0; block < blocks.Length; block++) _acknowledged[block] = Math.Min(_acknowledged[block], blocks[block]);
         host.Drbd.Disk.IsRestored = false;
+        _held = host.Peer.Drbd.Disk;
     }
 
     /// <summary>The cases in which rule 3 takes the record's word.</summary>

@@ -27,7 +27,13 @@ internal sealed class VolumeFaults(VolumeWorld world)
 
     public void MayCrash(MirrorHost host, string moment, string step)
     {
-        if (!world.IsStormy || !world.Chance(step == nameof(VolumeStep.SetCount) ? 1 : CrashPercent)) return;
+        var percent = step switch
+        {
+            nameof(VolumeStep.SetCount) => 1,
+            "OrderBuild" or nameof(VolumeStep.Resume) or nameof(VolumeStep.RequestFencing) => 30,
+            _ => CrashPercent,
+        };
+        if (!world.IsStormy || !world.Chance(percent)) return;
         var fault = world.Pick(s_sudden);
         var victim = world.Chance(70) ? host : host.Peer;
         if (victim == host && s_crashes.Contains(fault)) CrashPoints.Add($"{fault} {moment} {step}");
