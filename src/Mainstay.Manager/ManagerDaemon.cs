@@ -406,6 +406,8 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         TaskContinuationOptions.OnlyOnFaulted,
         TaskScheduler.Default);
 
+    private static bool IsVolumeReport(string? attribute) => attribute?.StartsWith("mainstay-volume-", StringComparison.Ordinal) == true;
+
     private void Report(Trace trace)
     {
         switch (trace.Level)
@@ -413,6 +415,9 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
             case TraceLevel.Error: _logger.Broken(trace.KindName, trace.Text); break;
             case TraceLevel.Warning: _logger.Degraded(trace.KindName, trace.Text); break;
             case TraceLevel.Information when trace.IsRoutine && trace.Node != Identity.NodeName: break;
+
+            // The report of a volume's keeper changes every few seconds, and the keeper logs what matters in it.
+            case TraceLevel.Information when trace.Kind == TraceTopic.Attribute && IsVolumeReport(trace.Subject): break;
             default: _logger.Happened(trace.KindName, trace.Text); break;
         }
 

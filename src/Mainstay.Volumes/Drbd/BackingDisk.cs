@@ -27,7 +27,7 @@ internal sealed class BackingDisk(LocalVolume volume, VolumeBacking backing, str
             throw new KeeperException(Message.Of("volume-storage-missing", $"its storage {_path:path} does not exist"));
         }
 
-        if (FileSystemHeader.IdOf(_path) is { } found && found != id) throw Foreign();
+        if (ReadId() is { } found && found != id) throw Foreign();
         if (backing.Kind == BackingKind.File) Link(volume.FileLink, _path);
         Link(volume.DiskLink, backing.Kind == BackingKind.File ? LoopDevice.Provide(_path) : _path);
     }
@@ -35,7 +35,7 @@ internal sealed class BackingDisk(LocalVolume volume, VolumeBacking backing, str
     /// <summary>Rule 8: only blank storage, or an earlier copy of this volume, gets new meta-data.</summary>
     public void RequireUnused()
     {
-        if (FileSystemHeader.IdOf(_path) == id) return;
+        if (ReadId() == id) return;
         var types = KeeperTool.Run(KeeperTool.Prepare("wipefs", "--no-act", "--noheadings", "--output", "TYPE", "--", _path));
         if (types.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries).Any(type => type != "drbd"))
         {
@@ -47,6 +47,18 @@ internal sealed class BackingDisk(LocalVolume volume, VolumeBacking backing, str
     {
         File.Delete(link);
         File.CreateSymbolicLink(link, target);
+    }
+
+    private string? ReadId()
+    {
+        try
+        {
+            return FileSystemHeader.IdOf(_path);
+        }
+        catch (IOException)
+        {
+            throw new KeeperException(Message.Of("volume-storage-unreadable", $"its disk {_path:path} cannot be read"));
+        }
     }
 
     private KeeperException Foreign() =>

@@ -43,6 +43,7 @@ internal sealed record DrbdConfiguration(LocalVolume Volume, VolumeQuestion Ques
                     protocol C;
                     ping-int 2;
                     connect-int 2;
+                    socket-check-timeout 5;
                     ping-timeout {{tenths}};
                     timeout {{tenths}};
                     ko-count {{Math.Max(2, PeerDiskSeconds / settings.PeerSeconds)}};

@@ -5,11 +5,10 @@ namespace Mainstay.Volumes.Keeping;
 /// <summary>The journal's line for a step that has succeeded.</summary>
 internal static class StepText
 {
-    /// <summary>Returns null for the counting, which goes on all the time.</summary>
+    /// <summary>Returns null for the numbers and the tokens, which change all the time.</summary>
     public static string? Of(VolumeStep step, VolumeRecord? earlier) => step switch
     {
-        VolumeStep.WriteRecord { Record: var record } when earlier is not null && IsSameButCounts(record, earlier) => null,
-        VolumeStep.WriteRecord { Record: var record } => $"Recorded {VolumeJson.Write(record)}",
+        VolumeStep.WriteRecord { Record: var record } => earlier is not null && Of(earlier) == Of(record) ? null : Of(record),
         VolumeStep.Build => "Wrote new meta-data, so the copy is blank.",
         VolumeStep.Attach => "Attached the disk.",
         VolumeStep.Connect => "Began to connect.",
@@ -24,6 +23,9 @@ internal static class StepText
         _ => null,
     };
 
-    private static bool IsSameButCounts(VolumeRecord record, VolumeRecord earlier) =>
-        VolumeJson.Write(record with { Counts = [] }) == VolumeJson.Write(earlier with { Counts = [] });
+    private static string Of(VolumeRecord record)
+    {
+        var builds = string.Concat(record.Builds.Select(order => $", new copy on {order.Node}"));
+        return $"Recorded the mode {record.Mode}: owner {record.Owner}, primary {record.Primary ?? "none"}{builds}.";
+    }
 }
