@@ -120,16 +120,19 @@ public sealed class VolumeKeeper(string incarnation)
         {
             // An administrator has promoted by hand. The record must not stay closed while the volume is written.
             if (isProven && record.Primary is null) return Primary.Promote(sight, record);
-            var reason = VolumeProblems.OtherPrimary(record.Primary ?? record.Owner);
-            return drbd.IsFrozen && sight.IsPromoted ? new VolumeStep.RequestFencing(reason) : null;
+            return LeaveUnrightful(sight, VolumeProblems.OtherPrimary(record.Primary ?? record.Owner));
         }
 
         if (drbd.Disk == DiskState.Diskless) return Primary.HandOver(sight, record) ?? Primary.LeaveFrozen(sight, record);
-        if (!leads) return null;
+        if (!leads) return _isUsurper ? LeaveUnrightful(sight, VolumeProblems.NotProven) : null;
         var mustYield = _disk.IsHanging && IsPeerFit(sight, record) && !sight.IsUnmanaged;
         if (mustYield) return new VolumeStep.RequestFencing(VolumeProblems.DiskHangs);
         return EndSwitchover(sight, record) ?? Leader.Decide(sight, record) ?? Primary.Format(sight, record);
     }
+
+    /// <summary>Rule 4: a primary without a right to its role is never thawed, and its waiting writes prevent a demotion.</summary>
+    private static VolumeStep.RequestFencing? LeaveUnrightful(VolumeSight sight, Message reason) =>
+        sight.Drbd.IsFrozen && (sight.IsPromoted || !sight.IsUnmanaged) ? new VolumeStep.RequestFencing(reason) : null;
 
     private VolumeStep? Stand(VolumeSight sight, bool isProven, bool leads)
     {
