@@ -16,6 +16,12 @@ public sealed class VolumeSimulationTests
     }
 
     [Fact]
+    public void A_frozen_primary_that_was_promoted_by_hand_is_reset() => Assert.Null(new VolumeSimulation(9012364).Run().Violation);
+
+    [Fact]
+    public void A_restored_copy_is_not_stale_after_its_forced_promotion() => Assert.Null(new VolumeSimulation(30002140).Run().Violation);
+
+    [Fact]
     [Suite(Suite.Long)]
     public void Host_keeper_and_manager_crash_before_and_after_each_kind_of_step()
     {

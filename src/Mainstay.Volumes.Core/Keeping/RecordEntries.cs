@@ -13,7 +13,11 @@ internal sealed class RecordEntries
     /// <summary>Remembers the highest number of the peer, whose report vanishes with its node.</summary>
     public void Watch(VolumeSight sight)
     {
-        if (sight.Peer.Report is { Token: not null } report) _peer = new(sight.Peer.Node, Math.Max(report.Count, SeenOf(sight.Peer.Node)));
+        if (sight.Peer.Report is not { Token: not null } report) return;
+
+        // A copy that went back in time counts on from there after a forced promotion.
+        var isServing = sight.Record?.Owner == sight.Peer.Node && report is { IsPrimary: true, Score: not null };
+        _peer = new(sight.Peer.Node, isServing ? report.Count : Math.Max(report.Count, SeenOf(sight.Peer.Node)));
     }
 
     public bool HasPeerGoneBack(VolumeSight sight, VolumeRecord record) =>
