@@ -132,7 +132,7 @@ internal sealed class VolumeChecker(VolumeWorld world)
         var blocks = host.Drbd.Disk.Blocks;
         for (var block = 0; block < blocks.Length; block++) _acknowledged[block] = Math.Min(_acknowledged[block], blocks[block]);
         host.Drbd.Disk.IsRestored = false;
-        _held = host.Peer.Drbd.Disk;
+        _held = Record.Held is null ? null : host.Peer.Drbd.Disk;
     }
 
     /// <summary>The cases in which rule 3 takes the record's word.</summary>
