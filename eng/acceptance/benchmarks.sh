@@ -100,6 +100,9 @@ run_benchmarks() {
     bench-databases)
         need_databases debian mysql patroni && benchmark databases/compare.py --package "$MAINSTAY_PACKAGE" --repeat 3 &&
             publish_versions patroni postgresql mariadb-server ;;
+    bench-volumes)
+        need_package && PACKAGE=$MAINSTAY_PACKAGE "$root/bench/volumes/compare.sh" | tee "$results/$1.txt" &&
+            publish_table_of "$results/$1.txt" ;;
     bench-scale)
         bench_scale "$MAINSTAY_PACKAGE" ;;
     bench-scale-earlier)
