@@ -10,8 +10,15 @@ from pathlib import Path
 SBD = """#!/bin/sh
 [ "$2" = /dev/a ] && printf '%s\\n' 'Header version     : 2.1' 'Timeout (watchdog) : 5' 'Timeout (msgwait)  : 10'
 """
-DRBD = """#!/bin/sh
-[ "$1" = events2 ] || exit 20
+VOLUME = {"volume": 0, "disk-state": "UpToDate", "quorum": True, "read": 11, "written": 12, "al-writes": 13, "bm-writes": 14,
+          "upper-pending": 15, "lower-pending": 16}
+PEER = {"volume": 0, "peer-disk-state": "Inconsistent", "received": 21, "sent": 22, "pending": 23, "unacked": 24, "percent-in-sync": 99.5}
+STATUS = [{"name": "r0", "role": "Primary", "devices": [VOLUME],
+           "connections": [{"peer-node-id": 2, "peer-role": "Secondary", "peer_devices": [PEER]}]}]
+
+# The exporter asks for the status, and Mainstay for the events. Both answers describe one state.
+DRBD = f"""#!/bin/sh
+[ "$1" = events2 ] || exec echo '{json.dumps(STATUS)}'
 echo exists resource name:r0 role:Primary
 echo exists connection name:r0 peer-node-id:2 connection:Connected role:Secondary
 echo exists device name:r0 volume:0 disk:UpToDate size:1000 read:11 written:12 al-writes:13 bm-writes:14 \\
