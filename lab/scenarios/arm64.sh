@@ -150,6 +150,7 @@ start_programs() {
         case $name in
         mainstay-web) serve_page ;;
         mainstay-database) expect_same_answer "$name" agent PostgreSQL meta-data ;;
+        mainstay-volume) expect_same_answer "$name" agent Volume meta-data ;;
         mainstay-qdevice | mainstay-qnetd) expect_same_answer "$name" -h ;;
         mainstay-sim) "$lab" exec n1 timeout 180 "$work/bin/$name" quorum --seed=random --count=1 ;;
         *) expect_same_answer "$name" --version ;;
