@@ -6,7 +6,11 @@ namespace Mainstay.Keeping;
 /// <summary>Runs programs without this process's environment, which has the password.</summary>
 internal static class KeeperTool
 {
+    private const string SearchPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
     private static readonly TimeSpan s_usualLimit = TimeSpan.FromSeconds(30);
+
+    public static bool Exists(string program) => SearchPath.Split(':').Any(folder => File.Exists(Path.Join(folder, program)));
 
     public static ProcessStartInfo Prepare(params IReadOnlyList<string> command)
     {
@@ -19,7 +23,7 @@ internal static class KeeperTool
             RedirectStandardError = true,
         };
         start.Environment.Clear();
-        start.Environment["PATH"] = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+        start.Environment["PATH"] = SearchPath;
         return start;
     }
 

@@ -43,6 +43,9 @@ public sealed record VolumeReport(KeeperPhase Phase)
     /// <summary>The number on the node's system disk. It grows every 10 s while the copy is in use.</summary>
     public long Count { get; init; }
 
+    /// <summary>The storage that is attached. It differs from the parameter after an undo of a rebuild.</summary>
+    public VolumeBacking? Backing { get; init; }
+
     /// <summary>The size of the volume; null if it is not attached.</summary>
     public long? Bytes { get; init; }
 

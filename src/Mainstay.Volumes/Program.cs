@@ -17,6 +17,8 @@ switch (args)
         return VolumeLoop.Run(new LocalVolume(name));
     case ["fence-peer", var name] when KeeperNames.IsValid(name):
         return FenceHandler.Run(new LocalVolume(name));
+    case ["leave"]:
+        return HostShutdown.Leave();
     case ["host"]:
         Console.WriteLine(VolumeHost.Serve(Console.In.ReadToEnd()));
         return 0;

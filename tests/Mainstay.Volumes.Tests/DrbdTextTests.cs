@@ -63,7 +63,8 @@ public sealed class DrbdTextTests
     }
 
     [Fact]
-    public void A_busy_disk_shows_its_progress() => Assert.Equal(12, Read("lower-pending:0", "lower-pending:3").BusyDiskProgress);
+    public void A_disk_that_only_reads_makes_progress_too() =>
+        Assert.Equal(4564 + 12, Read("lower-pending:0", "lower-pending:3").BusyDiskProgress);
 
     [Fact]
     public void Identifiers_lose_the_bit_of_the_role()

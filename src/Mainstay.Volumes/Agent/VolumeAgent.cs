@@ -40,10 +40,7 @@ internal sealed class VolumeAgent(LocalVolume volume, VolumeQuestion question)
             return OcfExitCode.Success;
         }
 
-        var layout = new VolumeParameters(Parameter);
-        layout.ReadLayout();
-        var parameters = new VolumeParameters(Parameter);
-        var question = VolumeQuestion.OfAgent(parameters);
+        var question = VolumeQuestion.OfAgent();
         var name = Resource ?? VolumeNames.Agent;
         if (!KeeperNames.IsValid(name)) return action == "stop" ? OcfExitCode.Success : RefuseName(action);
         var agent = new VolumeAgent(new LocalVolume(name), question);
@@ -51,16 +48,18 @@ internal sealed class VolumeAgent(LocalVolume volume, VolumeQuestion question)
         {
             return action switch
             {
-                "validate-all" when parameters.Problems is [var first, ..] => Fail(first.Text, OcfExitCode.NotConfigured),
-                "start" when layout.Problems is [var first, ..] => Fail(first.Text, OcfExitCode.NotConfigured),
-                "start" when !question.HasValidSecret => Fail("the secret needs 1 to 63 letters and digits", OcfExitCode.InvalidParameter),
+                "validate-all" => Validate(),
+
+                // Both codes keep only this node out, so a mistake does not stop the service on the other one.
+                "start" when question.Mistake is { } mistake => Fail(mistake.Text, OcfExitCode.InvalidParameter),
+                "start" when !DrbdTool.IsInstalled => Fail("DRBD's tools are missing: install drbd-utils", OcfExitCode.NotInstalled),
                 "start" => agent.Start(),
                 "stop" => agent.Stop(),
                 "monitor" => agent.Monitor(),
                 "promote" => agent.Promote(),
                 "demote" => agent.Demote(),
                 "reload-agent" => agent.Reload(),
-                "validate-all" or "notify" => OcfExitCode.Success,
+                "notify" => OcfExitCode.Success,
                 _ => OcfExitCode.Unimplemented,
             };
         }
@@ -68,6 +67,13 @@ internal sealed class VolumeAgent(LocalVolume volume, VolumeQuestion question)
         {
             return Fail(KeeperException.ReasonOf(error, question.Secret).Text);
         }
+    }
+
+    private static int Validate()
+    {
+        var parameters = new VolumeParameters(Parameter);
+        parameters.Read();
+        return parameters.Problems is [var first, ..] ? Fail(first.Text, OcfExitCode.NotConfigured) : OcfExitCode.Success;
     }
 
     private static int RefuseName(string action) => action == "monitor"
@@ -118,8 +124,10 @@ internal sealed class VolumeAgent(LocalVolume volume, VolumeQuestion question)
 
         if (!File.Exists(_files.Promoted)) return answer is null ? Fail(Silence) : OcfExitCode.Success;
         if (answer is null) return Fail(Silence, OcfExitCode.FailedPromoted);
-        if (IsMounted) return OcfExitCode.RunningPromoted;
-        return Fail($"the volume is not mounted on {Started.Mount}", OcfExitCode.FailedPromoted);
+        if (!IsMounted) return Fail($"the volume is not mounted on {Started.Mount}", OcfExitCode.FailedPromoted);
+        return MountPoint.MountedAt(Started.Mount) is { IsReadOnly: true }
+            ? Fail("the file system has become read-only; the kernel's log has the reason", OcfExitCode.FailedPromoted)
+            : OcfExitCode.RunningPromoted;
     }
 
     /// <summary>Each question carries the parameters, so the next monitor makes up for a lost one.</summary>

@@ -20,6 +20,13 @@ internal sealed class DrbdCopy(LocalVolume volume, Func<string> node)
     private string? _written;
     private long _notedBytes;
 
+    /// <summary>The storage that was attached last.</summary>
+    public VolumeBacking? Backing { get; private set; } =
+        File.Exists(volume.BackingFile) ? VolumeBacking.Parse(File.ReadAllText(volume.BackingFile)) : null;
+
+    /// <summary>The parameters that DRBD has; null before the first attempt to attach.</summary>
+    public VolumeQuestion? Applied => _applied;
+
     public DrbdFacts Observe()
     {
         var status = _tool.Status();
@@ -52,6 +59,8 @@ internal sealed class DrbdCopy(LocalVolume volume, Func<string> node)
         BackingDisk.Release(volume);
         DiskOf(question).Provide();
         Apply(question);
+        Backing = question.Settings.CopyOn(node())!.Backing;
+        WriteSecret(volume.BackingFile, $"{Backing}");
         Adm("new-resource");
         Adm("new-minor");
         if (DrbdModule.IsNine) Adm("new-peer");

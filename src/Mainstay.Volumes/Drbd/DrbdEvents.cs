@@ -29,9 +29,9 @@ internal sealed class DrbdEvents(string resource, Action changed)
                 // The keeper's next look meets the same error, and reports it.
             }
 
+            if (_isFollowing) Interlocked.Increment(ref _diskChanges);
+            if (_isFollowing) Interlocked.Increment(ref _linkChanges);
             _isFollowing = false;
-            ReadDiskChanges();
-            ReadLinkChanges();
             Waiter.Uninterrupted.Pause(s_restartPause);
         }
     }
@@ -49,11 +49,11 @@ internal sealed class DrbdEvents(string resource, Action changed)
         changed();
     }
 
-    /// <summary>The tool ends with this thread, because it would otherwise outlive a killed keeper until the next event.</summary>
+    /// <summary>The tool shares the keeper's protection from the OOM killer. If the keeper ends, it ends at the next event.</summary>
     private void Follow()
     {
-        var start = KeeperTool.Prepare("setpriv", "--pdeathsig", "KILL", "drbdsetup", "events2", resource);
-        using var tool = ProcessRunner.StartWithoutLimit(start);
+        var start = KeeperTool.Prepare("drbdsetup", "events2", resource);
+        using var tool = ProcessRunner.StartWithoutLimit(start, isPartOfDaemon: true);
         while (tool.StandardOutput.ReadLine() is { } line) Take(line);
     }
 }

@@ -69,7 +69,7 @@ internal sealed class DrbdStatus
             Activity = isConnected ? ActivityOf(Text("peer-device replication")) : DrbdActivity.None,
             Bytes = Number("device size") * Kibibyte,
             OutOfSyncBytes = Number("peer-device out-of-sync") * Kibibyte,
-            BusyDiskProgress = Number("device lower-pending") > 0 ? Number("device written") : null,
+            BusyDiskProgress = Number("device lower-pending") > 0 ? Number("device read") + Number("device written") : null,
         };
     }
 

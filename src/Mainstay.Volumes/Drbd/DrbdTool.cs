@@ -6,6 +6,11 @@ internal sealed class DrbdTool(LocalVolume volume)
     /// <summary>New meta-data for a large disk, or the reading of its bitmap, takes long.</summary>
     private static readonly TimeSpan s_diskLimit = TimeSpan.FromMinutes(10);
 
+    public static bool IsInstalled => KeeperTool.Exists("drbdadm") && KeeperTool.Exists("drbdsetup");
+
+    /// <summary>Without the module or the tools, no resource was set up. A stop must then succeed, or the node would be fenced.</summary>
+    private static bool MayHaveResources => DrbdModule.Version is not null && IsInstalled;
+
     /// <summary>Runs <c>drbdadm COMMAND</c> on the resource.</summary>
     public string Adm(params string[] command)
     {
@@ -18,11 +23,11 @@ internal sealed class DrbdTool(LocalVolume volume)
 
     /// <summary>The present state. A resource that DRBD does not know has no disk and no connection.</summary>
     public DrbdStatus Status() =>
-        DrbdStatus.Parse(DrbdModule.Version is null ? "" : Setup("events2", "--now", "--statistics", volume.Resource));
+        DrbdStatus.Parse(MayHaveResources ? Setup("events2", "--now", "--statistics", volume.Resource) : "");
 
     /// <summary>Disconnects in order, so that a primary goes on without a pause, and removes the resource.</summary>
     public void Down()
     {
-        if (DrbdModule.Version is not null) Setup("down", volume.Resource);
+        if (MayHaveResources) Setup("down", volume.Resource);
     }
 }

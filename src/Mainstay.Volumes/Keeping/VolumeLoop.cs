@@ -10,12 +10,11 @@ namespace Mainstay.Volumes.Keeping;
 /// </summary>
 internal sealed class VolumeLoop : IDisposable
 {
-    private const int HurriedPauseMs = 200;
+    private const int RetryPauseMs = 200;
     private const int UsualPauseMs = 1000;
     private const int CalmPauseMs = 3000;
-
-    /// <summary>More steps in a row than any change needs. Beyond them, a step that does not help must not take a processor.</summary>
-    private const int HastyStepsMax = 20;
+    private const int CycleMs = 100;
+    private const int BurstCycles = 40;
 
     private readonly LocalVolume _volume;
     private readonly KeeperJournal _journal;
@@ -30,7 +29,9 @@ internal sealed class VolumeLoop : IDisposable
     private VolumeQuestion _question;
     private string? _loggedState;
     private string? _loggedStep;
-    private int _stepsInRow;
+    private Message? _refusal;
+    private long _cycleClock;
+    private long _diskChanges;
 
     private VolumeLoop(LocalVolume volume, VolumeQuestion question, KeeperJournal journal)
     {
@@ -42,6 +43,7 @@ internal sealed class VolumeLoop : IDisposable
         _copy = new DrbdCopy(volume, () => _cluster.Node);
         _events = new DrbdEvents(volume.Resource, _wake.Set);
         _count = new CountFile(volume.CountFile);
+        Adopt(question);
     }
 
     private static long Now => Environment.TickCount64;
@@ -50,7 +52,7 @@ internal sealed class VolumeLoop : IDisposable
     {
         using var single = ManagerLock.TryLock(volume.Keeper.Lock);
         if (single is null) return 1;
-        var question = VolumeQuestion.OfAgent(new VolumeParameters(AgentVariables.Parameter));
+        var question = VolumeQuestion.OfAgent();
         var journal = new KeeperJournal(VolumeNames.LogTag(volume.Name), question.Secret);
         try
         {
@@ -77,41 +79,73 @@ internal sealed class VolumeLoop : IDisposable
 
     private void RunForever()
     {
+        // A secondary's keeper has the only proof for a failover.
+        new HostPrivileges().SpareFromMemoryKiller();
+
         // The attempt to attach the disk reports a missing module.
         _journal.FailureOf(() => DrbdModule.Load());
         _ = OwnThread.Run(_events.FollowForever);
+        _ = OwnThread.Run(() => _journal.FailureOf(HostShutdown.Register));
         _ = _cluster.WatchAsync(_wake.Set);
         _ = _questions.ListenAsync();
         while (true)
         {
+            Throttle();
             _wake.Reset();
-            var sight = Look();
-            var decision = _keeper.Decide(sight);
-            Mark(_volume.AloneMark, decision.IsAlone);
-            Mark(_volume.PrimaryMark, sight.Drbd.IsPrimary);
-            Log(decision.Report);
-            var isPublished = _cluster.Publish(decision.Report);
+            var pause = UsualPauseMs;
 
-            // The answer comes before the step, so that the agent hears from a keeper whose disk is slow.
-            _questions.Answer(new VolumeAnswer(decision.Report, KeeperFiles.ThisProgram)
-            {
-                IsPublished = isPublished,
-                IsCalm = decision.Step is null,
-                MayMount = decision.MayMount,
-                RefusesPromotion = decision.RefusesPromotion,
-            });
-            var hasActed = decision.Step is { } step && Try(step, decision.Report);
-            if (decision.Step is null && sight.Record is not null) Tune(sight.Drbd);
-            _wake.Wait(PauseAfter(decision, hasActed));
+            // A new keeper would have a new token, so this one outlasts a tool that fails or cannot start.
+            if (_journal.FailureOf(() => pause = RunCycle()) is { } failure) LogState($"DRBD's state is unknown: {failure}");
+            _wake.Wait(pause);
         }
     }
 
-    private int PauseAfter(VolumeDecision decision, bool hasActed)
+    /// <summary>Lets a burst of cycles pass at once. Events or steps without an end must not take a processor.</summary>
+    private void Throttle()
     {
-        _stepsInRow = decision.Step is null ? 0 : _stepsInRow + 1;
-        if (decision.Step is not null) return hasActed && _stepsInRow < HastyStepsMax ? 0 : HurriedPauseMs;
-        var isMirrored = decision.Report is { Disk: DiskState.UpToDate, PeerDisk: DiskState.UpToDate, Progress: null, Score: not null };
+        _cycleClock = Math.Max(_cycleClock, Now - (BurstCycles * CycleMs)) + CycleMs;
+        if (_cycleClock - Now is > 0 and var rest) Waiter.Uninterrupted.Pause(TimeSpan.FromMilliseconds(rest));
+    }
+
+    /// <summary>Returns the pause until the next cycle.</summary>
+    private int RunCycle()
+    {
+        var sight = Look();
+        var decision = _keeper.Decide(sight);
+        Mark(_volume.AloneMark, decision.IsAlone);
+        Mark(_volume.PrimaryMark, sight.Drbd.IsPrimary);
+        var report = decision.Report with
+        {
+            Backing = sight.Drbd.Generation is null ? null : _copy.Backing,
+            Problem = decision.Report.Problem ?? _refusal,
+        };
+        var state = $"{report.Phase}, disk {report.Disk}, other disk {report.PeerDisk}";
+        LogState(report.Problem is { } problem ? $"{state}: {problem}" : state);
+
+        // Before the manager's first answer, the report has no score, which would get a healthy primary demoted.
+        var isPublished = sight.Node.Length > 0 && _cluster.Publish(report);
+
+        // The answer comes before the step, so that the agent hears from a keeper whose disk is slow.
+        _questions.Answer(new VolumeAnswer(report, KeeperFiles.ThisProgram)
+        {
+            IsPublished = isPublished,
+            IsCalm = decision.Step is null,
+            MayMount = decision.MayMount,
+            RefusesPromotion = decision.RefusesPromotion,
+        });
+        if (decision.Step is { } step) return Try(step, report) ? 0 : RetryPauseMs;
+        if (sight.Record is not null) Tune(sight.Drbd);
+        var isMirrored = report is { Disk: DiskState.UpToDate, PeerDisk: DiskState.UpToDate, Progress: null, Score: not null };
         return isMirrored ? CalmPauseMs : UsualPauseMs;
+    }
+
+    /// <summary>A mistyped parameter would break DRBD's file at the next connection, so the earlier ones stay.</summary>
+    private void Adopt(VolumeQuestion question)
+    {
+        _question = question.Mistake is null ? question : _copy.Applied ?? _question;
+        _refusal = question.Mistake is { } mistake
+            ? Message.Of("volume-keeper-keeps-parameters", $"it keeps its earlier parameters, because {mistake:reason}")
+            : null;
     }
 
     private VolumeSight Look()
@@ -119,14 +153,16 @@ internal sealed class VolumeLoop : IDisposable
         while (_results.TryDequeue(out var take)) take();
         if (_questions.Take() is { } question)
         {
-            _question = question;
+            Adopt(question);
             _cluster.Invalidate();
         }
 
         var isPromoted = File.Exists(_volume.Keeper.Promoted);
         _cluster.Refresh(Now);
         var peer = _cluster.PeerOf(_question.Settings.OtherThan(_cluster.Node).Node);
-        var drbd = _copy.Observe() with { DiskChanges = _events.ReadDiskChanges(), LinkChanges = _events.ReadLinkChanges() };
+        var drbd = _copy.Observe();
+        _diskChanges = drbd.Generation is null ? _diskChanges : _events.ReadDiskChanges();
+        drbd = drbd with { DiskChanges = _diskChanges, LinkChanges = _events.ReadLinkChanges() };
         return new VolumeSight(Now, _cluster.Node, _question.Settings, _cluster.Record, peer, drbd)
         {
             Time = DateTimeOffset.UtcNow.ToUnixTimeSeconds(),
@@ -136,10 +172,8 @@ internal sealed class VolumeLoop : IDisposable
         };
     }
 
-    private void Log(VolumeReport report)
+    private void LogState(string line)
     {
-        var state = $"{report.Phase}, disk {report.Disk}, other disk {report.PeerDisk}";
-        var line = report.Problem is { } problem ? $"{state}: {problem}" : state;
         if (line != _loggedState) _journal.Write(line);
         _loggedState = line;
     }
@@ -186,7 +220,7 @@ internal sealed class VolumeLoop : IDisposable
             case VolumeStep.Resume: _copy.Adm("resume-io"); break;
             case VolumeStep.NewGeneration: _copy.Adm("new-current-uuid"); break;
             case VolumeStep.Verify: _copy.Verify(_question.Settings); break;
-            case VolumeStep.SetCount set: _count.Write(set.Count); break;
+            case VolumeStep.SetCount set: _count.WriteInBackground(set.Count, _journal); break;
             case VolumeStep.Format: FormatInBackground(_question.Settings); break;
             case VolumeStep.RequestFencing: _cluster.RequestFencing(report); break;
             default: throw new InvalidOperationException($"no way to carry out {step.GetType().Name}");

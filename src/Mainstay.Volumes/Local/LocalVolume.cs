@@ -26,6 +26,9 @@ internal sealed class LocalVolume(string name)
     /// <summary>The link by which DRBD's file names the block device.</summary>
     public string DiskLink => InRun("disk");
 
+    /// <summary>Names the storage that was attached last.</summary>
+    public string BackingFile => InRun("backing");
+
     /// <summary>A link to the backing file whose loop device is set up.</summary>
     public string FileLink => InRun("file");
 

@@ -7,14 +7,24 @@ internal sealed record VolumeQuestion(VolumeSettings Settings, string Secret)
 {
     private const int SecretLengthMax = 63;
 
+    /// <summary>Why these parameters must not reach DRBD, or null.</summary>
+    public Message? Mistake { get; init; }
+
     /// <summary>Whether the secret can stand in DRBD's file as it is.</summary>
     [JsonIgnore]
     public bool HasValidSecret =>
         Secret.Length is > 0 and <= SecretLengthMax && Secret.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '_');
 
     /// <summary>Reads the environment of an agent, which its keeper inherits.</summary>
-    public static VolumeQuestion OfAgent(VolumeParameters parameters) =>
-        new(parameters.Read(), AgentVariables.Parameter(VolumeParameters.Secret) ?? "");
+    public static VolumeQuestion OfAgent()
+    {
+        var parameters = new VolumeParameters(AgentVariables.Parameter);
+        var layout = parameters.ReadLayout();
+        var mistake = parameters.Problems is [var first, ..] ? first : null;
+        var question = new VolumeQuestion(parameters.ReadPolicy(layout), AgentVariables.Parameter(VolumeParameters.Secret) ?? "");
+        var badSecret = Message.Of("volume-secret-invalid", $"the secret needs 1 to {SecretLengthMax:limit} letters and digits");
+        return question with { Mistake = mistake ?? (question.HasValidSecret ? null : badSecret) };
+    }
 
     /// <summary>Leaves out the secret.</summary>
     public override string ToString() => Settings.Id;
