@@ -4,6 +4,7 @@ using Mainstay.Api;
 using Mainstay.Operations.History;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Sessions;
+using Mainstay.Operations.Volumes;
 
 namespace Mainstay.Operations.Changes;
 
@@ -203,6 +204,7 @@ internal sealed class ChangeScript
         Pruning.CheckReferences(before, draft.Cib);
         StrictChecks.CheckSchema(before, draft.Cib);
         Reports.AddRange(StrictChecks.CheckFencing(_session, before, draft.Cib, _request.Force));
+        Reports.AddRange(StrictChecks.Accept(StrandedData.Check(_session.Context, before, draft.Cib, _request.Force)));
         if (pruning.EnablesFencing && !_request.Force) RequireFenceDevice(draft);
     }
 

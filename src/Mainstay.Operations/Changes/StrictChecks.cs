@@ -5,6 +5,7 @@ using Mainstay.CommandLine;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Ring;
 using Mainstay.Operations.Sessions;
+using Mainstay.Operations.Volumes;
 
 namespace Mainstay.Operations.Changes;
 
@@ -36,6 +37,7 @@ internal static class StrictChecks
             .. PastedValues(before, draft),
             .. RiskySettings.FindHarmfulClones(before, draft).Select(risk => new Report(ReportSeverity.Warning, risk)),
             .. PresentSituation.CheckDrbdFences(before, draft, isForced),
+            .. StrandedData.Check(session.Context, before, draft, isForced),
         ];
 
         // The checks above explain most mistakes better than the schema does.

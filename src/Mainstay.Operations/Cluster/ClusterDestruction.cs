@@ -1,5 +1,6 @@
 using Mainstay.Cib;
 using Mainstay.Operations.Hosts;
+using Mainstay.Operations.Volumes;
 
 namespace Mainstay.Operations.Cluster;
 
@@ -35,6 +36,12 @@ public sealed class ClusterDestruction
 
     /// <summary>The hosts that <see cref="Run"/> changes.</summary>
     public IReadOnlyList<string> Hosts => [.. _members, .. _toClear];
+
+    /// <summary>Says where the data of volumes stays. It belongs before the question, because only a cluster can release them.</summary>
+    public void WarnOfVolumes()
+    {
+        foreach (var warning in StrandedData.OfDestruction(_session, _members)) _session.Emit(warning);
+    }
 
     /// <summary>Destroys the members first, because the cluster would fence a connected node whose daemon ends.</summary>
     /// <exception cref="CommandFailure">A member was not destroyed.</exception>

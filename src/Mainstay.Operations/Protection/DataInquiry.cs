@@ -95,6 +95,7 @@ internal sealed class DataInquiry
         var other = _pair.First(node => node != home);
         var moving = _surveys.FindAll(folder => folder.Node == home);
         foreach (var folder in moving) CheckFolder(folder, _surveys.First(copy => copy.Path == folder.Path && copy.Node == other));
+        CheckReturningFolders(home);
         CheckOwners(moving, home, other);
         CheckOtherServices(moving);
         if (moving.Count > 0) CheckUsers(home);
@@ -234,6 +235,17 @@ internal sealed class DataInquiry
         if (FolderChecks.NeedsChoice(copies.First(copy => copy.Node == home.Node), copies.First(copy => copy.Node == other.Node)))
         {
             _findings.Add(FolderChecks.Differs(home, other));
+        }
+    }
+
+    // A folder whose member was deleted may have been filled again, and the service may have written there since.
+    private void CheckReturningFolders(string home)
+    {
+        foreach (var folder in _moved.Except(Present.Folders.Select(member => member.Directory), StringComparer.Ordinal))
+        {
+            var survey = _hosts.Ask(home, new SurveyFolder(_volume, folder, LimitSeconds: 1)).Survey!;
+            var problem = FolderChecks.OfReturn(new FolderOnNode(folder, home, survey), _facts!.Volume);
+            if (problem is not null) _findings.Add(problem);
         }
     }
 

@@ -96,6 +96,12 @@ internal static class FolderChecks
         _ => null,
     };
 
+    /// <summary>Refuses to mount the data that a volume has from earlier over a folder that has files again.</summary>
+    public static Report? OfReturn(FolderOnNode folder, ConfiguredVolume volume) => !folder.HasData ? null : Report.Error(
+        "protect-data-returned",
+        $"{folder.Path:path} has files on {folder.Node:node}, but {volume.Name:volume} has data for it from earlier, which would replace "
+        + $"them. Stop the service, copy what it needs to {volume.Settings.Mount + "/folders" + folder.Path:place}, and empty the folder");
+
     public static Report Missing(FolderOnNode folder) => Report.Error(
         "protect-data-missing", $"{folder.Path:path} does not exist on {folder.Node:node}: correct --data, or create the folder there");
 

@@ -36,6 +36,11 @@ public sealed record VolumeFacts(ConfiguredVolume Volume, IReadOnlyList<VolumeNo
         ? [.. Volume.Folders.Where(folder => !record.Folders.Contains(folder.Directory, StringComparer.Ordinal))]
         : [];
 
+    /// <summary>The folders that have moved in, and that no resource mounts any more.</summary>
+    public IReadOnlyList<string> UnmountedFolders => Record is { } record && Stored!.IsCurrent
+        ? [.. record.Folders.Except(Volume.Folders.Select(folder => folder.Directory), StringComparer.Ordinal)]
+        : [];
+
     /// <summary>Reads all volumes of the running cluster.</summary>
     public static List<VolumeFacts> ReadAll(OperationContext context) =>
         ReadAll(context, CibUpgrade.UpgradeInPlace(new CibLiveSource(context, user: null).ReadBrief()).Document);
@@ -59,6 +64,30 @@ public sealed record VolumeFacts(ConfiguredVolume Volume, IReadOnlyList<VolumeNo
 
     /// <summary>The report of a node's keeper, or null.</summary>
     public VolumeReport? ReportOf(string node) => Nodes.FirstOrDefault(entry => entry.Name == node)?.Report;
+
+    /// <summary>The other node if its usable copy has grown from the copy on a node, and so has all its writes and more.</summary>
+    internal string? NewerThan(string node) => ReportOf(node)?.Generation is { } own
+        ? Nodes.FirstOrDefault(other => other.Report is { Disk: >= DiskState.Outdated, IsHanging: false, Generation: { } theirs }
+            && theirs.Includes(own.Current) && !own.Includes(theirs.Current))?.Name
+        : null;
+
+    /// <summary>Says that DRBD runs on other storage than a parameter names, as after the undo of a rebuild; else null.</summary>
+    internal Message? Misplacement()
+    {
+        foreach (var (copy, number) in new[] { (Volume.Settings.First, 1), (Volume.Settings.Second, 2) })
+        {
+            // During a rebuild, the parameter changes before the keeper lets go of the old storage.
+            if (ReportOf(copy.Node)?.Backing is not { } attached || attached == copy.Backing) continue;
+            if (Record?.BuildOf(copy.Node)?.Backing == copy.Backing) continue;
+            var command = ShellScript.Words(["mainstay", "resource", "update", Volume.Name, $"disk{number}={attached}"]);
+            return Message.Of(
+                "volume-storage-differs",
+                $"the copy on {copy.Node:node} lies in {attached.PathOf(Volume.Name):path}, but its parameter names "
+                + $"{copy.Backing.PathOf(Volume.Name):configured}: run '{command:command}'");
+        }
+
+        return null;
+    }
 
     private static VolumeFacts Read(OperationContext context, ConfiguredVolume volume, CibDocument cib, ClusterState state)
     {

@@ -15,12 +15,6 @@ internal sealed class VolumeVerdict(VolumeFacts facts)
     public static Message Describe(string volume, VolumeCopyView copy) =>
         Message.Of("database-copy-state", $"{volume:resource} on {copy.Node:node}: {copy.Problem ?? StateOf(copy):reason}.");
 
-    /// <summary>The command that ends a wait, or null if no present disk is usable.</summary>
-    public static string? WayOut(string volume, IEnumerable<VolumeCopyView> copies) =>
-        copies.Where(copy => copy.CanBeForced).OrderBy(copy => copy.Activity == CopyActivity.Held).FirstOrDefault() is { } usable
-            ? $"mainstay volume promote {volume} {usable.Node} --accept-data-loss"
-            : null;
-
     public VolumeView View()
     {
         var (condition, verdict) = Judge();
@@ -82,9 +76,19 @@ internal sealed class VolumeVerdict(VolumeFacts facts)
         var waiting = Message.Of(
             "database-waiting",
             $"{_name:resource} has no primary, because no running copy is known to be complete. {Wait(stored.IsCurrent):reason}");
-        if (WayOut(_name, facts.Nodes.Select(CopyOf)) is not { } command) return (DatabaseCondition.Waiting, waiting);
+        if (WayOut() is not { } command) return (DatabaseCondition.Waiting, waiting);
         var wayOut = Message.Of("volume-waiting-way-out", $"Only if no complete copy will return, run '{command:command}'.");
         return (DatabaseCondition.Waiting, Message.Join(ListStyle.Sentences, [waiting, wayOut]));
+    }
+
+    /// <summary>The command that ends a wait with the best copy, or null if no present disk is usable.</summary>
+    private string? WayOut()
+    {
+        var usable = facts.Nodes.Select(CopyOf)
+            .Where(copy => copy.CanBeForced)
+            .OrderBy(copy => copy.Activity == CopyActivity.Held)
+            .ThenByDescending(copy => facts.ReportOf(copy.Node)!.Disk);
+        return usable.FirstOrDefault() is { } best ? $"mainstay volume promote {_name} {best.Node} --accept-data-loss" : null;
     }
 
     private List<string> Awaited()
@@ -163,6 +167,7 @@ internal sealed class VolumeVerdict(VolumeFacts facts)
             return Message.Of("volume-primary-diskless", $"its own disk has failed, and it works through {other.Name:node}");
         }
 
+        if (facts.Misplacement() is { } misplacement) return misplacement;
         if (!IsCandidate(other))
         {
             var copy = CopyOf(other);
@@ -215,7 +220,7 @@ internal sealed class VolumeVerdict(VolumeFacts facts)
             Percent = progress?.Percent,
             SecondsLeft = progress?.SecondsLeft,
             IsVerifying = progress?.IsVerify == true,
-            CanBeForced = report is { Disk: DiskState.Outdated or DiskState.Consistent or DiskState.UpToDate, IsHanging: false },
+            CanBeForced = report is { Disk: >= DiskState.Outdated, IsHanging: false } && facts.NewerThan(node.Name) is null,
             Problem = report?.Problem,
         };
     }

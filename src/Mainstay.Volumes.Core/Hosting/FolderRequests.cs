@@ -27,6 +27,9 @@ public sealed record CopyState(string Volume, string Folder) : VolumeHostRequest
 /// </summary>
 public sealed record RetireFolder(string Volume, string Folder) : VolumeHostRequest(Volume);
 
+/// <summary>Makes ordinary folders of those paths that are mount points of Mainstay on this host.</summary>
+public sealed record ReleaseMountPoints(string Volume, IReadOnlyList<string> Paths) : VolumeHostRequest(Volume);
+
 /// <summary>What a host has found at a path.</summary>
 /// <param name="RealPath">The path without symbolic links, as far as it exists.</param>
 public sealed record FolderSurvey(string RealPath)

@@ -20,7 +20,9 @@ public sealed record GrowFileSystem(string Volume, VolumeSettings Settings, Volu
 /// <summary>Has DRBD note where its meta-data lies after a growth.</summary>
 public sealed record NoteCopySize(string Volume, VolumeSettings Settings, VolumeBacking Backing) : UpkeepRequest(Volume, Settings, Backing);
 
-/// <summary>Keeps the content in a snapshot or a second file at <paramref name="Path"/>, unless that exists.</summary>
+/// <summary>
+/// Keeps the content in a snapshot or a second file at <paramref name="Path"/>, unless that exists. A large file takes several requests.
+/// </summary>
 public sealed record KeepCopy(string Volume, VolumeSettings Settings, VolumeBacking Backing, string Path)
     : UpkeepRequest(Volume, Settings, Backing);
 

@@ -15,6 +15,7 @@ namespace Mainstay.Volumes.Core.Hosting;
 [JsonDerivedType(typeof(StartCopy), "start-copy")]
 [JsonDerivedType(typeof(CopyState), "copy-state")]
 [JsonDerivedType(typeof(RetireFolder), "retire-folder")]
+[JsonDerivedType(typeof(ReleaseMountPoints), "release-mount-points")]
 [JsonDerivedType(typeof(MeasureCopy), "measure-copy")]
 [JsonDerivedType(typeof(GrowCopy), "grow-copy")]
 [JsonDerivedType(typeof(GrowFileSystem), "grow-file-system")]
@@ -41,6 +42,9 @@ public sealed record VolumeHostAnswer(IReadOnlyList<Message> Obstacles, IReadOnl
 
     /// <summary>The answer to <see cref="MeasureCopy"/>.</summary>
     public CopyMeasures? Measures { get; init; }
+
+    /// <summary>Whether <see cref="KeepCopy"/> has to be sent again.</summary>
+    public bool IsUnfinished { get; init; }
 
     /// <summary>The answer to <see cref="SurveyFolder"/>.</summary>
     public FolderSurvey? Survey { get; init; }

@@ -16,13 +16,20 @@ internal sealed class CopyManifest : IDisposable
     /// <param name="isRenewed">Whether this pass leaves a manifest too.</param>
     public CopyManifest(string path, bool isRenewed)
     {
-        // Inode numbers mean something only on one host, and a crash may have lost data whose inode was stored.
-        var boot = Guid.Parse(File.ReadAllText("/proc/sys/kernel/random/boot_id")).ToByteArray();
+        var boot = ReadBoot();
         _path = path;
         _known = Load(path, boot);
         if (!isRenewed) return;
         _next = new FileStream(path + ".next", FileMode.Create, FileAccess.Write, FileShare.ReadWrite);
         _next.Write(boot);
+    }
+
+    /// <summary>Whether a pass has been completed since this host has booted.</summary>
+    public static bool IsValid(string path)
+    {
+        if (!File.Exists(path)) return false;
+        using var file = File.OpenRead(path);
+        return BeginsWith(file, ReadBoot());
     }
 
     public bool Has(in InodeStatus original, in InodeStatus copy) =>
@@ -54,15 +61,23 @@ internal sealed class CopyManifest : IDisposable
         }
     }
 
+    /// <summary>Inode numbers mean something only on one host, and a crash may have lost data whose inode was stored.</summary>
+    private static byte[] ReadBoot() => Guid.Parse(File.ReadAllText("/proc/sys/kernel/random/boot_id")).ToByteArray();
+
+    private static bool BeginsWith(FileStream file, byte[] boot)
+    {
+        var header = new byte[boot.Length];
+        var length = file.ReadAtLeast(header, header.Length, throwOnEndOfStream: false);
+        return header.AsSpan(0, length).SequenceEqual(boot);
+    }
+
     private static Entry[] Load(string path, byte[] boot)
     {
         const int EntrySize = 32;
         if (!File.Exists(path)) return [];
         using var file = File.OpenRead(path);
-        var header = new byte[boot.Length];
-        var length = file.ReadAtLeast(header, header.Length, throwOnEndOfStream: false);
-        if (!header.AsSpan(0, length).SequenceEqual(boot)) return [];
-        var entries = new Entry[(file.Length - header.Length) / EntrySize];
+        if (!BeginsWith(file, boot)) return [];
+        var entries = new Entry[(file.Length - boot.Length) / EntrySize];
         file.ReadExactly(MemoryMarshal.AsBytes(entries.AsSpan()));
         entries.AsSpan().Sort();
         return entries;

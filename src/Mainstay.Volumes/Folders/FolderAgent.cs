@@ -48,6 +48,10 @@ internal sealed class FolderAgent(LocalFolder folder, TimeSpan timeout)
         </resource-agent>
         """;
 
+    // A folder within both limits is copied in a few seconds.
+    private const long SmallBytes = 256 << 20;
+    private const long SmallFiles = 5000;
+
     private static readonly TimeSpan s_recordLimit = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_recordLimitInFailover = TimeSpan.FromMilliseconds(200);
 
@@ -173,6 +177,7 @@ internal sealed class FolderAgent(LocalFolder folder, TimeSpan timeout)
     private void CopyLast(FolderStore store)
     {
         using var source = folder.OpenOriginal();
+        RequireShortPass(store);
 
         // A process of the service may take a moment to end after its unit has.
         Waiter.Uninterrupted.Until(TimeSpan.FromSeconds(1), () => MountUsers.OfFolder(folder.RealPath).Count == 0);
@@ -182,6 +187,22 @@ internal sealed class FolderAgent(LocalFolder folder, TimeSpan timeout)
         new TreeCopier(source, target) { IsLast = true, Stepped = CheckTime }.Run(folder.Name, store.ManifestOf(folder.Name));
         FolderMessages.RefuseUsers(folder.RealPath);
         CheckTime();
+    }
+
+    /// <summary>The service is stopped, and must not wait for a pass over everything. Some file systems never get a manifest.</summary>
+    private void RequireShortPass(FolderStore store)
+    {
+        if (CopyManifest.IsValid(store.ManifestOf(folder.Name)) || folder.ReadState().IsFinished) return;
+        FolderSurveyor? counter = null;
+        counter = new FolderSurveyor(IsSmall) { OnlyCounts = true };
+        counter.Survey(folder.RealPath, withDigest: false);
+        if (IsSmall()) return;
+        throw new KeeperException(Message.Of(
+            "volume-folder-needs-live-pass",
+            $"{folder.Name:path} is large, and has not been copied since this node has booted: repeat 'mainstay protect' with --data, "
+            + $"which copies it while the service runs"));
+
+        bool IsSmall() => counter is { Files: <= SmallFiles, Bytes: <= SmallBytes };
     }
 
     private void CheckTime()

@@ -46,6 +46,12 @@ internal static class FolderHost
         return VolumeHost.Done with { RetiredAs = folder.Retire() };
     }
 
+    public static VolumeHostAnswer Release(ReleaseMountPoints request)
+    {
+        foreach (var path in request.Paths.Where(MountPoint.IsPrepared)) MountPoint.Release(path);
+        return VolumeHost.Done;
+    }
+
     /// <summary>
     /// One pass between two plain folders, for benchmarks. It prints the numbers of the pass. It deletes what the source lacks, so the
     /// work folder must be new or its own. The copy is <c>WORK/copy</c>.

@@ -100,10 +100,11 @@ internal sealed class LocalFolder(LocalVolume volume, string path)
 
     public void RefuseRetired()
     {
-        if (!MountPoint.IsPrepared(RealPath)) return;
+        if (!MountPoint.IsVacant(RealPath)) return;
         throw new KeeperException(Message.Of(
             "volume-folder-retired",
-            $"{path:path} is only a mount point here, and {volume.Name:volume} lacks its data: look for {path:path}.before-mainstay"));
+            $"{path:path} is only a mount point here, and {volume.Name:volume} lacks its data: look for {path:path}.before-mainstay. "
+            + $"To put data back, run 'chattr -i' on the folder first"));
     }
 
     /// <summary>Renames the folder unless it is empty, and leaves a mount point. Returns the new name, or null.</summary>

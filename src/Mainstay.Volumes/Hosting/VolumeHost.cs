@@ -40,6 +40,7 @@ internal static class VolumeHost
         StartCopy start => FolderHost.Start(start),
         CopyState state => FolderHost.Describe(state),
         RetireFolder retirement => FolderHost.Retire(retirement),
+        ReleaseMountPoints release => FolderHost.Release(release),
         UpkeepRequest upkeep => Upkeep.UpkeepHost.Serve(upkeep),
         _ => throw new KeeperException(Message.Of("database-request-unknown", "the host runs another release: upgrade all nodes")),
     };

@@ -23,6 +23,20 @@ internal static class MountPoint
     /// <summary>Whether a path has been prepared on this host, and not released since.</summary>
     public static bool IsPrepared(string path) => File.Exists(NoteOf(MountTable.RealPath(path)));
 
+    /// <summary>Whether a path is prepared and has no data. The note outlasts a cluster, and files may have been put back.</summary>
+    public static bool IsVacant(string path)
+    {
+        var isVacant = IsPrepared(path);
+        if (!isVacant) return false;
+        Change(path, real =>
+        {
+            if (MountedAt(real) is not null || !Directory.Exists(real)) return;
+            using var folder = Inode.OpenFolder(real);
+            isVacant = IsImmutable(folder) || folder.List(most: 1).Count == 0;
+        });
+        return isVacant;
+    }
+
     /// <summary>Creates and notes a mount point, and makes it immutable if it is empty. It leaves one alone that is in use.</summary>
     public static void Prepare(string path) => Change(path, real =>
     {

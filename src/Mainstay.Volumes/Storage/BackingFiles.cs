@@ -1,5 +1,6 @@
 using Mainstay.Volumes.Core.Hosting;
 using Mainstay.Volumes.Core.Storage;
+using Mainstay.Volumes.Mounts;
 
 namespace Mainstay.Volumes.Storage;
 
@@ -13,10 +14,8 @@ internal static class BackingFiles
         var path = StorageCalls.Resolve(given);
         var existing = path;
         while (!Directory.Exists(existing)) existing = Path.GetDirectoryName(existing)!;
-
-        // A later mount hides each earlier one at or below its place.
-        var mount = SystemTables.Mounts().FindLast(candidate => VolumeHostJudge.IsWithin(existing, candidate.MountPoint));
-        var disks = KernelDisk.Describe(KernelDisk.OfNumber(mount?.Number) is { } disk ? [disk] : []);
+        var mount = MountTable.Holding(MountTable.Read(), existing);
+        var disks = KernelDisk.Describe(KernelDisk.OfNumber(mount?.Device) is { } disk ? [disk] : []);
         var room = FileSystemStatus.Find(existing);
         var status = FileStatus.Of(existing);
         return new BackingFolderFacts(path, mount?.Type ?? "?", room?.FreeBytes ?? 0, disks)

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 using Mainstay.Volumes.Core.Hosting;
 using Mainstay.Volumes.Core.Storage;
 using Mainstay.Volumes.Drbd;
+using Mainstay.Volumes.Mounts;
 
 namespace Mainstay.Volumes.Storage;
 
@@ -88,7 +89,7 @@ internal static partial class StorageInspection
         var existing = path;
         while (FileStatus.FindLink(existing) is null) existing = Path.GetDirectoryName(existing)!;
         var isOccupied = !Directory.Exists(existing) || (existing == path && Directory.EnumerateFileSystemEntries(path).Any());
-        var isMountPoint = SystemTables.Mounts().Exists(mount => mount.MountPoint == path)
+        var isMountPoint = MountTable.Read().Exists(mount => mount.Path == path)
             || SystemTables.Rows("/etc/fstab").Exists(row => row.ElementAtOrDefault(1)?.TrimEnd('/') == path);
         return new MountPointFacts(path, isOccupied, isMountPoint);
     }

@@ -2,9 +2,6 @@ using System.Text.RegularExpressions;
 
 namespace Mainstay.Volumes.Storage;
 
-/// <summary>A line of /proc/self/mountinfo.</summary>
-internal sealed record MountedFileSystem(string Number, string MountPoint, string Type, string Source);
-
 /// <summary>Reads tables whose fields are separated by blanks, such as /etc/fstab.</summary>
 internal static partial class SystemTables
 {
@@ -18,13 +15,6 @@ internal static partial class SystemTables
             .Select(line => line.Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries))
             .Where(fields => fields is [not ['#', ..], ..])
             .Select(fields => Array.ConvertAll(fields, Unescape)),
-    ];
-
-    public static List<MountedFileSystem> Mounts() =>
-    [
-        .. from fields in Rows("/proc/self/mountinfo")
-           let separator = Array.IndexOf(fields, "-", 6)
-           select new MountedFileSystem(fields[2], fields[4], fields[separator + 1], fields[separator + 2]),
     ];
 
     /// <summary>The path of a device that a table names, perhaps as <c>PARTUUID=...</c>.</summary>

@@ -21,7 +21,13 @@ internal sealed class CopyRemoval(RemoveCopy request, CopyStorage storage)
         new CopyInspection(request.Volume, _settings, storage).End();
         List<Message> warnings = [];
         if (request.Fate == StorageFate.Plain) MakePlain();
-        if (request.Fate == StorageFate.Deleted && !TryDelete())
+        if (request.Fate == StorageFate.Deleted && FindReadError() is { } reason)
+        {
+            warnings.Add(Message.Of(
+                "volume-storage-unreadable",
+                $"{storage.Path:path} cannot be read, and may still have the data: wipe or delete it yourself ({reason:reason})"));
+        }
+        else if (request.Fate == StorageFate.Deleted && !TryDelete())
         {
             warnings.Add(Message.Of(
                 "volume-storage-left", $"{storage.Path:path} is left as it is, because it is missing or not known to be this volume's"));
@@ -37,6 +43,22 @@ internal sealed class CopyRemoval(RemoveCopy request, CopyStorage storage)
     {
         if (!storage.Exists || storage.ReadFileSystemId() != _settings.Id) throw new KeeperException(UpkeepPaths.Foreign(storage.Path));
         if (Signatures().Contains("drbd", StringComparer.Ordinal)) Wipe("drbd");
+    }
+
+    /// <summary>A failed disk can neither prove whose it is nor be wiped, and must not keep the volume in the cluster.</summary>
+    private Message? FindReadError()
+    {
+        try
+        {
+            if (!storage.Exists) return null;
+            storage.ReadFileSystemId();
+            if (storage.Kind == BackingKind.Device) Signatures();
+            return null;
+        }
+        catch (Exception error) when (error is KeeperException or IOException)
+        {
+            return KeeperException.ReasonOf(error, password: null);
+        }
     }
 
     private bool TryDelete()
@@ -58,7 +80,7 @@ internal sealed class CopyRemoval(RemoveCopy request, CopyStorage storage)
         if (storage.Kind == BackingKind.File)
         {
             RefuseLoops();
-            File.Delete(storage.Partial);
+            storage.DeletePartials();
             DurableFile.Delete(storage.Path);
         }
         else if (storage.Kept() is [_, ..] snapshots)

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Mainstay.Volumes.Core.Hosting;
 using Mainstay.Volumes.Core.Storage;
 using Mainstay.Volumes.Storage;
@@ -12,10 +13,10 @@ internal sealed class CopyStorage(string volume, VolumeBacking backing)
 
     private static readonly TimeSpan s_longLimit = TimeSpan.FromMinutes(30);
 
-    public string Path { get; } = backing.PathOf(volume);
+    /// <summary>The node agent ends a call after ten minutes, and the work of a killed command should end soon.</summary>
+    private static readonly TimeSpan s_keepSlice = TimeSpan.FromSeconds(20);
 
-    /// <summary>The second file while it is being written.</summary>
-    public string Partial => $"{Path}.partial";
+    public string Path { get; } = backing.PathOf(volume);
 
     public BackingKind Kind => backing.Kind;
 
@@ -28,7 +29,10 @@ internal sealed class CopyStorage(string volume, VolumeBacking backing)
     public string? MadeFor => Kind == BackingKind.VolumeGroup ? Group?.Present?.Id : StorageCalls.ReadId(Path);
 
     /// <summary>What a killed command has left counts as free.</summary>
-    private long PartialBytes => (long)(FileStatus.Find(Partial)?.Size ?? 0);
+    private long PartialBytes => Partials.Sum(partial => (long)(FileStatus.Find(partial)?.Size ?? 0));
+
+    /// <summary>The second files that are not complete. Each has the label of its content in its name.</summary>
+    private string[] Partials => Directory.GetFiles(backing.Place, $"{System.IO.Path.GetFileName(Path)}.partial*");
 
     private VolumeGroupFacts? Group => VolumeGroups.Describe(volume).Find(group => group.Name == backing.Place);
 
@@ -76,28 +80,27 @@ internal sealed class CopyStorage(string volume, VolumeBacking backing)
         if (LoopDevice.Find(Path) is { } loop) Run("losetup", "--set-capacity", loop);
     }
 
-    public void Keep(string target)
+    /// <summary>Returns false if another call has to go on.</summary>
+    public bool Keep(string target)
     {
-        if (Kept().Contains(target, StringComparer.Ordinal)) return;
+        if (Kept().Contains(target, StringComparer.Ordinal)) return true;
         if (Kind == BackingKind.VolumeGroup)
         {
             var size = UpkeepPaths.RoomToKeep(backing, Bytes) & ~511L;
             Run("lvm", "lvcreate", "--snapshot", "--size", $"{size}b", "--name", System.IO.Path.GetFileName(target), Path);
-            return;
+            return true;
         }
 
-        // Only a complete copy gets the name. It shares no blocks, so that the rewrite of the original cannot run out of room.
-        try
-        {
-            KeeperTool.Run(KeeperTool.Prepare("cp", "--reflink=never", "-p", "--", Path, Partial), limit: ProcessRunner.NoLimit);
-            using (var file = File.OpenHandle(Partial, FileMode.Open, FileAccess.Write)) DurableFile.Flush(file, Partial);
-            File.Move(Partial, target);
-            DurableFile.FlushDirectory(backing.Place);
-        }
-        finally
-        {
-            File.Delete(Partial);
-        }
+        var partial = $"{Path}.partial-{target[UpkeepPaths.Kept(volume, backing, "").Length..]}";
+        DeletePartials(except: partial);
+        var begun = Stopwatch.GetTimestamp();
+        return new KeptFile(Path, partial, target).Continue(() => Stopwatch.GetElapsedTime(begun) < s_keepSlice);
+    }
+
+    public void DeletePartials(string? except = null)
+    {
+        var name = System.IO.Path.GetFileName(except);
+        foreach (var partial in Partials.Where(partial => System.IO.Path.GetFileName(partial) != name)) File.Delete(partial);
     }
 
     public List<string> Kept() => Kind switch
@@ -135,7 +138,7 @@ internal sealed class CopyStorage(string volume, VolumeBacking backing)
     /// <summary>The size changes in one step, after all room is there. DRBD looks for its meta-data at the end of the file.</summary>
     private void GrowFile(long bytes)
     {
-        File.Delete(Partial);
+        DeletePartials();
         Run("fallocate", "--keep-size", "--length", $"{bytes}", "--", Path);
         using var file = File.OpenHandle(Path, FileMode.Open, FileAccess.Write, FileShare.ReadWrite);
         RandomAccess.SetLength(file, bytes);

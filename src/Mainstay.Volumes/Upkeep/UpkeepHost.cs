@@ -25,8 +25,7 @@ internal static class UpkeepHost
                 inspection.End();
                 break;
             case KeepCopy keeping:
-                storage.Keep(keeping.Path);
-                break;
+                return VolumeHost.Done with { IsUnfinished = !storage.Keep(keeping.Path) };
             case NoteCopySize:
                 NoteSize(request.Volume);
                 break;

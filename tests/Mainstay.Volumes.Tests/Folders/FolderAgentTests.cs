@@ -146,6 +146,34 @@ public sealed class FolderAgentTests
     });
 
     [Fact]
+    public void A_large_folder_moves_only_after_a_live_pass() => ScratchHost.Run(host =>
+    {
+        host.Shell("""cd "$D"; mkdir 0; (cd 0; seq 100 | xargs touch); for n in $(seq 50); do cp -al 0 $n; done""");
+        host.Agent("start");
+        Assert.Equal((false, "volume-folder-needs-live-pass"), (host.State().HasMovedIn, host.State().MoveFailure?.Code));
+        host.Agent("stop");
+        host.Copy();
+        host.Agent("start");
+        Assert.True(host.State().HasMovedIn);
+    });
+
+    [Fact]
+    public void A_former_mount_point_with_files_is_an_original_again() => ScratchHost.Run(host =>
+    {
+        MountPoint.Prepare(host.Data);
+        Assert.Equal("volume-folder-retired", host.Copy().Failure?.Code);
+        host.Shell("""chattr -i "$D" """);
+        Assert.Equal("volume-folder-retired", host.Copy().Failure?.Code);
+        host.Shell("""echo 1 >"$D/file" """);
+        host.Agent("start");
+        Assert.Equal("1", host.Shell("""cat "$V/folders$D/file" """));
+        host.Agent("stop");
+        Assert.Empty(ScratchHost.Ask(new ReleaseMountPoints("data", [host.Data])).Obstacles);
+        Assert.Equal("own", host.Shell(""": >"$D/own"; ls "$D" """));
+        Assert.False(MountPoint.IsPrepared(host.Data));
+    });
+
+    [Fact]
     public void Missing_data_is_never_made_up() => ScratchHost.Run(host =>
     {
         host.Shell("""echo 1 >"$D/file" """);

@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Commands.Pcs.Stonith;
+using Mainstay.Cli.Commands.Pcs.Volumes;
 using Mainstay.Cli.Text.Listings;
 using Mainstay.Hosts;
 using Mainstay.Operations.Changes;
@@ -87,6 +88,9 @@ internal sealed class PcsSession : ICibDraft, IDisposable
 
     /// <summary>Whether the user has been told that the command takes a means of fencing away.</summary>
     public bool HasReportedFencingLoss { get; set; }
+
+    /// <summary>Whether the user has been told that the command leaves data on a volume behind.</summary>
+    public bool HasReportedStrandedData { get; set; }
 
     /// <summary>What the command has parsed its words into, if it has a <see cref="RequestHandler"/>.</summary>
     public StepRequest? Request { get; set; }
@@ -206,6 +210,7 @@ internal sealed class PcsSession : ICibDraft, IDisposable
 
         // A file goes through states that the cluster never sees.
         if (Store.KnowsNodes) FencingGuard.CheckChange(this, _original!, Cib);
+        VolumeGuard.CheckChange(this, _original!, Cib);
         if (Options.Has("dry-run"))
         {
             Out.Write(CibDifference.Describe(_original!, Cib));

@@ -15,7 +15,8 @@ internal static class VolumeRules
     public static IEnumerable<HealthFinding> Find(ClusterFacts cluster, IReadOnlyList<VolumeView> views) =>
         cluster.Volumes.Zip(views).SelectMany(volume => OfVolume(cluster, volume.First, volume.Second)
             .Concat(OfCopies(volume.Second))
-            .Concat(OfFolders(volume.First)));
+            .Concat(OfFolders(volume.First))
+            .Concat(OfUnmountedFolders(volume.First)));
 
     /// <summary>A node whose copy could not take over is not ready, whatever the check of its host has found.</summary>
     public static ReadinessView Correct(ReadinessView entry, IReadOnlyList<VolumeView> volumes)
@@ -92,13 +93,26 @@ internal static class VolumeRules
         }
     }
 
+    // A volume without users only keeps the data of services that have gone.
+    private static IEnumerable<HealthFinding> OfUnmountedFolders(VolumeFacts facts) =>
+        from folder in facts.UnmountedFolders
+        where facts.Volume.Users.Count > 0
+        let name = facts.Volume.Name
+        let summary = Message.Of(
+            "health-volume-folder-unmounted",
+            $"The data of {folder:path} is in {name:resource}, but no resource mounts it, so the folder is empty or old.")
+        let advice = Message.Of(
+            "health-volume-folder-unmounted-advice", $"To mount it again, repeat 'mainstay protect' with --data {folder:path}.")
+        select Finding("volume-folder-unmounted", Warning, name, summary, Status(name)) with { Subject = folder, Evidence = [advice] };
+
     // The last pass of the copy runs whenever the folder's resource starts.
     private static IEnumerable<HealthFinding> OfFolders(VolumeFacts facts) =>
         from folder in facts.UnmovedFolders
         let restart = HealthRules.Command("mainstay resource restart", folder.Id)
         let cause = Message.Of(
             "health-volume-folder-advice",
-            "The command stops the service for the last pass of the copy. If that fails, the journal says why.")
+            $"The command stops the service for the last pass of the copy. If that fails, the journal says why. "
+            + $"If the node has booted since the first pass, repeat 'mainstay protect' with --data instead.")
         select Finding("volume-folder-unmoved", Warning, folder.Service, DescribeUnmoved(folder), restart) with
         {
             Node = folder.From,

@@ -22,6 +22,18 @@ internal static class UpkeepRules
             "volume-misconfigured", $"{facts.Volume.Name:resource} has a wrong parameter: {mistake:reason}. Use 'mainstay resource update'")
         : facts;
 
+    /// <summary>For the commands that change storage by the names in the parameters. A rebuild may mend a difference.</summary>
+    public static VolumeFacts RequireKnownStorage(VolumeFacts facts) => RequireSound(facts).Misplacement() is { } misplacement
+        ? throw new CommandFailure(new Report(ReportSeverity.Error, misplacement))
+        : facts;
+
+    /// <summary>The error for the promotion of a copy that lacks writes of the other, present one; else null.</summary>
+    public static Report? Superseded(VolumeFacts facts, string node) => facts.NewerThan(node) is { } newer
+        ? Report.Error(
+            "volume-promotes-older",
+            $"the copy on {newer:newer} is newer than that on {node:node}, and has all its writes: promote {newer:_} instead")
+        : null;
+
     public static VolumeCopy CopyOn(VolumeFacts facts, string node) => facts.Volume.Settings.CopyOn(node) ?? throw CommandFailure.Of(
         "database-node-unknown",
         $"'{node:id}' has no copy; the nodes are {Message.Join(ListStyle.And, facts.Volume.Nodes):nodes}",

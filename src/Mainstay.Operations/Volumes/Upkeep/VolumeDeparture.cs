@@ -45,7 +45,8 @@ public sealed class VolumeDeparture(HostSession session, string name, Action<Mes
             $"This unmounts {name:resource}, ends its mirroring, and leaves a plain file system in {path:path} on {owner:node}"));
         TakeOut(facts, new DepartureNote(settings, Deletes: false), nodes, owner);
         var folders = record?.Folders ?? [];
-        _hosts.Ask(nodes, node => Removal(settings, node, node == owner ? StorageFate.Plain : StorageFate.Untouched, folders));
+        var unclaimed = Unclaimed(folders);
+        _hosts.Ask(nodes, node => Removal(settings, node, node == owner ? StorageFate.Plain : StorageFate.Untouched, unclaimed));
         session.Emit(new Report(ReportSeverity.Info, MountAdvice(name, settings, copy, folders)));
         Forget();
     }
@@ -59,6 +60,7 @@ public sealed class VolumeDeparture(HostSession session, string name, Action<Mes
             confirm(Message.Of(
                 "volume-confirm-forget",
                 $"The resource {name:resource} is gone, so its storage is unknown and stays. This removes its record and its secret"));
+            FreeFolders(record!);
             Forget();
             return;
         }
@@ -69,7 +71,8 @@ public sealed class VolumeDeparture(HostSession session, string name, Action<Mes
         confirm(Message.Of(
             "volume-confirm-delete", $"This deletes {name:resource} with all its data, in {Message.Join(ListStyle.And, places):places}"));
         TakeOut(facts, new DepartureNote(settings, Deletes: true), nodes, owner: null);
-        _hosts.Ask(nodes, node => Removal(settings, node, StorageFate.Deleted, record?.Folders ?? []));
+        var unclaimed = Unclaimed(record?.Folders ?? []);
+        _hosts.Ask(nodes, node => Removal(settings, node, StorageFate.Deleted, unclaimed));
         Forget();
         session.Emit(Report.Info("volume-deleted", $"{name:resource} is deleted."));
     }
@@ -121,6 +124,33 @@ public sealed class VolumeDeparture(HostSession session, string name, Action<Mes
     private RemoveCopy Removal(VolumeSettings settings, string node, StorageFate fate, IReadOnlyList<string> folders) =>
         new(name, settings, settings.CopyOn(node)!.Backing, fate) { Folders = folders };
 
+    /// <summary>A folder may have moved into another volume since, and must then stay a mount point.</summary>
+    private List<string> Unclaimed(IEnumerable<string> points)
+    {
+        var resources = CibTree.FindSection(CibSource.Of(_context).Read(), "resources");
+        var claimed = ConfiguredFolder.AllIn(resources).Select(folder => folder.Directory)
+            .Concat(ConfiguredVolume.AllIn(resources).Select(volume => volume.Settings.Mount));
+        return [.. points.Except(claimed, StringComparer.Ordinal)];
+    }
+
+    /// <summary>Without the resource, only the record knows nodes and paths. One that does not answer must not keep it for ever.</summary>
+    private void FreeFolders(VolumeRecord record)
+    {
+        string?[] known = [record.Owner, record.Held, .. record.Listed.Select(copy => copy.Node), .. record.Counts.Select(at => at.Node)];
+        var request = new ReleaseMountPoints(name, Unclaimed([.. record.Folders, VolumeNames.UsualMount(name)]));
+        foreach (var node in session.Peers.Members.Where(known.Contains))
+        {
+            try
+            {
+                _hosts.Ask(node, request);
+            }
+            catch (CommandFailure failure) when (!_context.Cancellation.IsCancellationRequested)
+            {
+                foreach (var report in failure.Reports) session.Emit(report.AsWarning());
+            }
+        }
+    }
+
     private (VolumeFacts? Facts, VolumeRecord? Record) Read()
     {
         if (!KeeperNames.IsValid(name)) throw ConfiguredVolume.NotFound(name);
@@ -134,7 +164,7 @@ public sealed class VolumeDeparture(HostSession session, string name, Action<Mes
         return facts.IsUnmanaged
             ? throw CommandFailure.Of(
                 "database-cannot-stop", $"the cluster cannot stop {name:resource}: end its maintenance, or manage it again")
-            : (UpkeepRules.RequireSound(facts), facts.Record);
+            : (UpkeepRules.RequireKnownStorage(facts), facts.Record);
     }
 
     /// <summary>The nodes of the copies that are still in the cluster, and answer.</summary>

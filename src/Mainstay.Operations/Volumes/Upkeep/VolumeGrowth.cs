@@ -19,7 +19,7 @@ public sealed class VolumeGrowth(HostSession session, string name)
     /// <returns>False if the volume has that size already.</returns>
     public bool Grow(long bytes, bool isIncrease, Action<Message> confirm)
     {
-        var facts = UpkeepRules.RequireSound(VolumeFacts.Read(_context, name));
+        var facts = UpkeepRules.RequireKnownStorage(VolumeFacts.Read(_context, name));
         var primary = UpkeepRules.RequireSource(facts);
         var present = facts.ReportOf(primary)?.Bytes ?? throw UpkeepRules.Changing(name);
         var begun = facts.Record!.Growth;

@@ -24,6 +24,7 @@ public sealed class VolumePromotion(HostSession session, string name)
         else
         {
             UpkeepRules.RequireForceable(facts, node);
+            if (UpkeepRules.Superseded(facts, node) is { } error) session.Overridable(error);
             ForcedPromotion.RequireQuorum(_context);
             confirm(Message.Of("volume-confirm-loss", $"{facts.View().Verdict:reason} {UpkeepRules.LossOf(facts, node):loss}"));
             Force(node);
@@ -46,6 +47,7 @@ public sealed class VolumePromotion(HostSession session, string name)
         // The administrator may have taken long to answer.
         var facts = VolumeFacts.Read(_context, name);
         var forced = Forced(facts, node, UpkeepRules.RequireForceable(facts, node));
+        if (!session.IsForced && UpkeepRules.Superseded(facts, node) is { } error) session.Overridable(error);
         ForcedPromotion.RequireQuorum(_context);
         var store = new VolumeRecordStore(_context, name);
         var wasCurrent = store.Read().IsCurrent;

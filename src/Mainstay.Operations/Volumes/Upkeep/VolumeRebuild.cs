@@ -3,6 +3,7 @@ using Mainstay.Api;
 using Mainstay.Keeping.Core;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Protection;
 using Mainstay.Volumes.Core;
 using Mainstay.Volumes.Core.Hosting;
 
@@ -38,6 +39,7 @@ public sealed class VolumeRebuild(HostSession session, VolumeRequest request, st
         if (plan is null)
         {
             EndHold(facts.Volume.Settings);
+            WarnOfLimits();
             return;
         }
 
@@ -56,7 +58,28 @@ public sealed class VolumeRebuild(HostSession session, VolumeRequest request, st
         CibSource.Of(_context).Rewrite(cib => Replace(cib, plan, facts.Volume));
         if (plan.Old.Node == node) return;
         EndHold(VolumeFacts.Read(_context, _name).Volume.Settings);
+        WarnOfLimits();
         if (isOldOnline) ClearFormerNode(plan.Old, facts);
+    }
+
+    /// <summary>
+    /// The warnings for the services that may not follow the volume to a node. Only <c>protect</c> lifts such a limit, because it checks
+    /// the node first: a unit of the same name may have another job there.
+    /// </summary>
+    internal static IEnumerable<Report> Limits(XDocument cib, string name, string node) =>
+        from volume in ConfiguredVolume.AllIn(CibTree.FindSection(cib, "resources"))
+        where volume.Name == name
+        from user in volume.Users
+        let service = PresentService.Find(cib, user, [])
+        where service is { Nodes.Count: > 0, Units.Count: > 0 } && !service.Nodes.Contains(node)
+        let command = ShellScript.Words(["mainstay", "protect", service.Units[0], "--nodes", string.Join(',', volume.Nodes)])
+        select Report.Warning(
+            "volume-user-limited",
+            $"{user:group} may not run on {node:node} yet, so it cannot fail over: install the service there, and run '{command:command}'");
+
+    private void WarnOfLimits()
+    {
+        foreach (var warning in Limits(CibSource.Of(_context).Read(), _name, node)) session.Emit(warning);
     }
 
     /// <summary>The question and the keeping can take long. The old copy may have become the primary's, or been held, meanwhile.</summary>
@@ -73,7 +96,11 @@ public sealed class VolumeRebuild(HostSession session, VolumeRequest request, st
         if (plan.KeptAs is not { } path) return;
         try
         {
-            _hosts.Ask(node, new KeepCopy(_name, settings, plan.New.Backing, path));
+            while (_hosts.Ask(node, new KeepCopy(_name, settings, plan.New.Backing, path)).IsUnfinished)
+            {
+                if (!_context.Cancellation.IsCancellationRequested) continue;
+                throw CommandFailure.Of("command-interrupted", "interrupted", exitCode: 130);
+            }
         }
         catch (CommandFailure failure) when ((Discards || !plan.IsPrecious) && !_context.Cancellation.IsCancellationRequested)
         {

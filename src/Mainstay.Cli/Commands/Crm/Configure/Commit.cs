@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Operations.Local;
+using Mainstay.Operations.Volumes;
 
 namespace Mainstay.Cli.Commands.Crm.Configure;
 
@@ -79,6 +80,10 @@ internal static class Commit
 
             shell.Reporter.Remark(loss.Report);
         }
+
+        var stranded = source.KnowsNodes ? StrandedData.Check(shell.Context, draft.Original, draft.Cib, isForced || shell.IsForced) : [];
+        if (stranded.Exists(report => report.Severity == ReportSeverity.Error)) throw new CommandFailure([.. stranded, nothingCommitted]);
+        foreach (var warning in stranded) shell.Reporter.Remark(warning);
 
         var endedSwitches = TransientSwitches.Removed(draft.Original, draft.Cib);
         if (draft.IsChanged || endedSwitches.Count > 0) source.Rewrite(NextAfter);

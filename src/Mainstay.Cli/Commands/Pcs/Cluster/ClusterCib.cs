@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Xml.Linq;
+using Mainstay.Cli.Commands.Pcs.Volumes;
 using Mainstay.Client;
 using Mainstay.Operations.Local;
 using CibDocument = Mainstay.Cib.CibDocument;
@@ -65,9 +66,8 @@ internal static class ClusterCib
 
         var pushed = Read(session, file, scope);
         if (scope is null or "configuration" && !options.ContainsKey("diff-against")) RefuseForeign(session, pushed);
-        var request = options.TryGetValue("diff-against", out var original)
-            ? Difference(session, new CibFileSource(session.Context, original).Read(), pushed)
-            : Replacement(session, pushed, scope);
+        var original = options.TryGetValue("diff-against", out var path) ? new CibFileSource(session.Context, path).Read() : null;
+        var request = original is null ? Replacement(session, pushed, scope) : Difference(session, original, pushed);
         if (request is null)
         {
             session.Emit(Report.Info("cib-push-unchanged", "The new CIB contains no changes: nothing to push"));
@@ -75,6 +75,7 @@ internal static class ClusterCib
         }
 
         if (session.Options.Has("wait")) session.RequireLive();
+        if (scope is null or "configuration" or "resources") VolumeGuard.CheckChange(session, original ?? session.Cib, pushed);
         Send(session, request);
         session.Emit(Report.Info("cib-pushed", "CIB updated"));
         if (session.Options.Has("wait"))

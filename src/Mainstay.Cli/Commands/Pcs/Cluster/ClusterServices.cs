@@ -91,7 +91,9 @@ internal static class ClusterServices
         }
 
         session.RefuseFileOption();
-        return new ClusterDestruction(session.Hosts, session.Options.Has("all"));
+        var destruction = new ClusterDestruction(session.Hosts, session.Options.Has("all"));
+        destruction.WarnOfVolumes();
+        return destruction;
     }
 
     private static Message DescribeLoss(ClusterDestruction destruction) => Message.Of(

@@ -11,6 +11,7 @@ internal sealed class CopyProgress(ToolContext context) : IDisposable
     private const string ClearLine = "\r\e[K";
 
     private string _shown = "";
+    private VolumeCopyView? _shownCopy;
 
     public void Show(DatabaseView view)
     {
@@ -21,6 +22,11 @@ internal sealed class CopyProgress(ToolContext context) : IDisposable
     public void Show(VolumeView view)
     {
         if (view.Copies.FirstOrDefault(VolumeWait.IsBusy) is not { } copy) return;
+
+        // A figure is missing for a moment at each end of a resync, and an estimate alone is not worth a line.
+        var isSameWork = _shownCopy?.Node == copy.Node && _shownCopy.IsVerifying == copy.IsVerifying;
+        if (isSameWork && (copy.Percent is null || (copy.Percent == _shownCopy!.Percent && !context.Terminal.IsInteractive))) return;
+        _shownCopy = copy;
         Show(copy.Node, VolumeText.Describe(copy with { Problem = null }));
     }
 

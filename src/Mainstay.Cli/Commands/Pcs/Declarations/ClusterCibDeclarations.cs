@@ -43,7 +43,12 @@ internal static class ClusterCibDeclarations
             have changed meanwhile. With `scope=` or `--config`, it overwrites that section. Without these, it replaces
             the whole CIB, and refuses a file that is older than the cluster's.
             """,
-        Options = [ConfigurationOnly, Wait, Flag("force", "Load a file that has no node and no resource of this cluster.")],
+        Options =
+        [
+            ConfigurationOnly,
+            Wait,
+            Flag("force", "Load a file that has no node and no resource of this cluster, or that takes a volume's folder from a service."),
+        ],
         Examples = [new("cluster cib-push draft.xml diff-against=original.xml")],
     };
 

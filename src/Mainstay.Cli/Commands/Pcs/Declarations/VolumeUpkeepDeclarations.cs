@@ -104,7 +104,7 @@ internal static class VolumeUpkeepDeclarations
         Options =
         [
             Flag("accept-data-loss", "State that you accept the loss. The command needs this option."),
-            Flag("force", "Go on although other volumes and databases would then need this command too."),
+            Flag("force", "Go on although the other copy is newer, or other volumes and databases would then need this command too."),
             Yes,
         ],
         Examples = [new("volume promote data node2 --accept-data-loss")],

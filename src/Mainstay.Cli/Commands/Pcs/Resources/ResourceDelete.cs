@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Commands.Pcs.Stonith;
+using Mainstay.Cli.Commands.Pcs.Volumes;
 using Mainstay.Operations.Changes;
 using Mainstay.Operations.Resources;
 
@@ -43,6 +44,7 @@ internal static class ResourceDelete
         }
 
         if (isFence || session.Store.KnowsNodes) FencingGuard.CheckRemoval(session, resources);
+        VolumeGuard.CheckRemoval(session, resources);
         if (!session.IsLive) WarnOfMissingStop(session);
         else if (!isFence) WarnOfUnmanaged(session, resources);
         StopAndRemove(session, args);
