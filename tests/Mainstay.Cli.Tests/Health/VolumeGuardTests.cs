@@ -84,7 +84,7 @@ public sealed class VolumeGuardTests
         var cluster = Cluster(Whole);
         cluster.Find("web").ReplaceWith(XElement.Parse("<primitive id='web' class='systemd' type='web'/>"));
         cluster.Constrain("""
-            <rsc_location id="share-on-its-nodes" rsc="share"><rule id="r" score="-INFINITY">
+            <rsc_location id="share-on-its-nodes" rsc="share" resource-discovery="never"><rule id="r" score="-INFINITY">
               <expression id="a" attribute="#uname" operation="ne" value="n1"/>
               <expression id="b" attribute="#uname" operation="ne" value="old"/>
             </rule></rsc_location>
