@@ -17,11 +17,15 @@ internal sealed record DrbdConfiguration(LocalVolume Volume, VolumeQuestion Ques
     /// <summary>Whether the text is for DRBD 9, which nobody has tested.</summary>
     public bool IsForNine { get; init; }
 
+    /// <summary>Whether the copies are being compared. That is not urgent, so it yields to the service's requests.</summary>
+    public bool IsVerifying { get; init; }
+
     public override string ToString()
     {
         const string Fencing = "fencing resource-and-stonith;";
         var settings = Question.Settings;
         var tenths = settings.PeerSeconds * TenthsPerSecond;
+        var rateUnderLoad = $"{Math.Max(1, settings.ResyncRate / SharesOfRate)}M";
         return $$"""
             # Mainstay writes this file from the parameters of the resource {{Volume.Name}}. Changes here are lost.
             global { usage-count no; }
@@ -34,9 +38,9 @@ internal sealed record DrbdConfiguration(LocalVolume Volume, VolumeQuestion Ques
                     on-io-error detach;
                     al-extents 6007;
                     c-max-rate {{settings.ResyncRate}}M;
-                    c-min-rate {{Math.Max(1, settings.ResyncRate / SharesOfRate)}}M;
+                    c-min-rate {{(IsVerifying ? "250K" : rateUnderLoad)}};
                     c-fill-target 1M;
-                    resync-rate {{Math.Max(1, settings.ResyncRate / SharesOfRate)}}M;
+                    resync-rate {{rateUnderLoad}};
                     {{(IsForNine ? "" : Fencing)}}
                 }
                 net {

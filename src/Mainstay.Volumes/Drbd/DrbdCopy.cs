@@ -19,6 +19,7 @@ internal sealed class DrbdCopy(LocalVolume volume, Func<string> node)
 
     private string? _written;
     private long _notedBytes;
+    private bool? _isVerifying;
 
     /// <summary>The storage that was attached last.</summary>
     public VolumeBacking? Backing { get; private set; } =
@@ -93,10 +94,12 @@ internal sealed class DrbdCopy(LocalVolume volume, Func<string> node)
     {
         if (_applied is not { Settings: var present } || facts.Disk == DiskState.Diskless) return;
         var tuned = present with { PeerSeconds = wanted.PeerSeconds, ResyncRate = wanted.ResyncRate };
-        if (tuned == present) return;
+        var isVerifying = facts.Activity == DrbdActivity.Verifying;
+        if (tuned == present && isVerifying == _isVerifying) return;
+        _isVerifying = isVerifying;
         Apply(_applied with { Settings = tuned });
         Adm(DrbdModule.IsNine ? "peer-device-options" : "disk-options");
-        if (facts.Link != DrbdLink.StandAlone) Adm("net-options");
+        if (facts.Link != DrbdLink.StandAlone && tuned.PeerSeconds != present.PeerSeconds) Adm("net-options");
     }
 
     public void Adm(params string[] command)
@@ -143,7 +146,12 @@ internal sealed class DrbdCopy(LocalVolume volume, Func<string> node)
     {
         if (_applied is null) return;
         var host = File.ReadAllText(HostNameFile).TrimEnd('\n');
-        var text = $"{new DrbdConfiguration(volume, _applied, node(), host, _program) { IsForNine = DrbdModule.IsNine }}";
+        var file = new DrbdConfiguration(volume, _applied, node(), host, _program)
+        {
+            IsForNine = DrbdModule.IsNine,
+            IsVerifying = _isVerifying == true,
+        };
+        var text = file.ToString();
         if (text != _written) WriteSecret(volume.DrbdFile, text);
         _written = text;
     }
