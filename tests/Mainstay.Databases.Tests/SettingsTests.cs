@@ -2,7 +2,6 @@ using System.Xml.Linq;
 using Mainstay.Databases.Adoption;
 using Mainstay.Databases.Agent;
 using Mainstay.Databases.Core.Hosting;
-using Mainstay.Databases.Local;
 
 namespace Mainstay.Databases.Tests;
 

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Mainstay.Databases.Local;
 using Mainstay.Databases.Systemd;
 
 namespace Mainstay.Databases.Tests;

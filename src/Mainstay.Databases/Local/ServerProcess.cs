@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Mainstay.Agents;
 using Mainstay.Agents.Processes;
 using static Mainstay.Keeping.HostProcesses;
 

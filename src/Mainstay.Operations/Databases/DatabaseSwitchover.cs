@@ -1,5 +1,4 @@
 using Mainstay.Api;
-using Mainstay.Databases.Core;
 using Mainstay.Operations.Keepers;
 using Mainstay.Operations.Local;
 

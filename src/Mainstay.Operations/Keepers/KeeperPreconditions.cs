@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mainstay.Operations.Local;
 using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Keepers;

@@ -1,6 +1,5 @@
 using System.Xml.Linq;
 using Mainstay.Databases.Core.Hosting;
-using Mainstay.Hosts.Setup;
 using Mainstay.Operations.ServiceFiles;
 using Mainstay.Operations.Volumes;
 using Mainstay.Volumes.Core;

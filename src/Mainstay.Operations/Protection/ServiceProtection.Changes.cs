@@ -68,7 +68,7 @@ public sealed partial class ServiceProtection
         var isPinned = parts.Count > 0 || difference.RemovedUnits.Count > 0;
 
         // A new unit may need the port of the one that it replaces.
-        if (isPinned) Edit(plan, group => group.BeginChange(home.Name, wish, difference.RemovedUnits));
+        if (isPinned) Edit(plan, group => group.BeginChange(home.Name, _wish, difference.RemovedUnits));
         IEnumerable<string> restarted = [];
         try
         {

@@ -25,8 +25,8 @@ public sealed partial class ServiceProtection
 
     private void PlanData(DataInquiry inquiry, ProtectionPlan? plan)
     {
-        _data = inquiry.Plan(wish, plan?.Home?.Name) is { IsDone: false } data ? data : null;
-        _givesUpMove = wish is { Data: null, Files.AcceptsLocalData: true } && inquiry.Present.AwaitedOn is not null;
+        _data = inquiry.Plan(_wish, plan?.Home?.Name) is { IsDone: false } data ? data : null;
+        _givesUpMove = _wish is { Data: null, Files.AcceptsLocalData: true } && inquiry.Present.AwaitedOn is not null;
     }
 
     /// <summary>Lets the forecast see where the service stays, and which paths come with it. The volume may not exist yet.</summary>
@@ -34,7 +34,7 @@ public sealed partial class ServiceProtection
     {
         if (_givesUpMove) draft.EndAwaitingData();
         if (_data is not { } data) return;
-        draft.AwaitData(data.Home, wish).AddFolders(data.Volume, data.Folders, data.Home, DataMove.LeastStartSeconds);
+        draft.AwaitData(data.Home, _wish).AddFolders(data.Volume, data.Folders, data.Home, DataMove.LeastStartSeconds);
     }
 
     private IEnumerable<Message> WithData(IEnumerable<Message> lines)
@@ -58,7 +58,7 @@ public sealed partial class ServiceProtection
         if (_data is { } data)
         {
             if (plan.Home is { } home && home.Name != data.Home) throw DataMove.Overtaken();
-            _move = new DataMove(session, data, wish, Progress);
+            _move = new DataMove(session, data, _wish, Progress);
             _move.Prepare(isProtected: plan.Difference is not null);
         }
 

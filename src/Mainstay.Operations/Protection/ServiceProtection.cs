@@ -23,25 +23,26 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
     private const int StartingAnswerSeconds = 120;
 
     private readonly OperationContext _context = session.Context;
+    private ProtectionWish _wish = wish;
 
     private CibSource Store => CibSource.Of(_context);
 
     /// <summary>Shows the plan, and carries it out.</summary>
     public void Run()
     {
-        wish.CheckWords();
+        _wish.CheckWords();
         var cib = ReadAfterMoves();
         var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
         var inquiry = new ProtectionInquiry(session, cluster, cib);
-        var data = new DataInquiry(session, cluster, cib, wish);
-        wish = data.Complete();
+        var data = new DataInquiry(session, cluster, cib, _wish);
+        _wish = data.Complete();
 
         // What speaks against the data must end the command before a sync changes a file.
-        var plan = wish.Syncs ? null : inquiry.Plan(wish);
+        var plan = _wish.Syncs ? null : inquiry.Plan(_wish);
         PlanData(data, plan);
-        var sync = wish.Syncs ? inquiry.PlanSync(wish, dialogue) : null;
+        var sync = _wish.Syncs ? inquiry.PlanSync(_wish, dialogue) : null;
         if (sync?.Run() == false) return;
-        plan ??= inquiry.Plan(wish);
+        plan ??= inquiry.Plan(_wish);
         var files = new ProtectionFiles(session, cluster, cib, plan) { Synced = sync?.Revision };
         if (Group(cib, plan).IsBeingReleased)
         {
@@ -165,14 +166,14 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
     private void Prepare(ProtectionPlan plan, ServiceHost home, RepeatableSteps steps)
     {
         // The anchor of an interrupted run may be on another node, and its move would later restart the units.
-        if (plan.HasLeadingMember && (plan.PresentCount == 0 || wish.Address is null))
+        if (plan.HasLeadingMember && (plan.PresentCount == 0 || _wish.Address is null))
         {
-            var title = wish.Address is null
+            var title = _wish.Address is null
                 ? Message.Of("protect-step-anchor", $"Marking {home.Name:node} as the node of the service")
                 : Message.Of("protect-step-address", $"Starting the address on {home.Name:node}");
             steps.Take(title, () =>
             {
-                Edit(plan, group => group.Extend(plan.Members.Take(1), plan.Wish).Pin(home.Name, wish));
+                Edit(plan, group => group.Extend(plan.Members.Take(1), plan.Wish).Pin(home.Name, _wish));
                 Settle();
             });
         }

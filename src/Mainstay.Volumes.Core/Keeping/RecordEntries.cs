@@ -26,7 +26,7 @@ internal sealed class RecordEntries
     /// <summary>Whether the record lacks this copy's token, generation or number.</summary>
     public bool IsOutdated(VolumeSight sight, VolumeRecord record) =>
         record.TokenOf(sight.Node) != sight.Token
-        || (sight.Drbd.Generation?.Current is { } current && record.Generations.LastOrDefault() != current)
+        || (sight.Drbd.Generation?.Current is { } current && (record.Generations is not [.., var last] || last != current))
         || sight.Count >= record.CountOf(sight.Node) + CountLag
         || (HasPeerGoneBack(sight, record) && record.CountOf(sight.Peer.Node) < SeenOf(sight.Peer.Node));
 

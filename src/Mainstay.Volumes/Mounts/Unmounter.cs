@@ -47,7 +47,7 @@ internal sealed class Unmounter(string device, string root, TimeSpan limit)
         var hasDetached = false;
         var visitor = new Thread(() => hasDetached = MountCalls.Unshare(MountCalls.OwnFolders) == 0
             && MountCalls.Enter(descriptor, MountCalls.MountNamespace) == 0
-            && mounts.Count(mount => MountCalls.Unmount(mount.Path, MountCalls.Detach | MountCalls.NoFollow) == 0) > 0);
+            && mounts.Select(mount => MountCalls.Unmount(mount.Path, MountCalls.Detach | MountCalls.NoFollow)).ToList().Contains(0));
         visitor.Start();
         visitor.Join();
         _ = InodeCalls.Close(descriptor);

@@ -10,7 +10,12 @@ public sealed class ProtectionDataPlanTests
 {
     private static readonly FolderSurvey s_full = new("/srv/share")
     {
-        Exists = true, IsFolder = true, IsComplete = true, Files = 30_000, Bytes = 3L << 30, RecentBytes = 100 << 20,
+        Exists = true,
+        IsFolder = true,
+        IsComplete = true,
+        Files = 30_000,
+        Bytes = 3L << 30,
+        RecentBytes = 100 << 20,
     };
 
     private static readonly FolderOnNode s_home = new("/srv/share", "n1", s_full);
@@ -121,7 +126,9 @@ public sealed class ProtectionDataPlanTests
     {
         var plan = new DataPlan("smbd", "smbd-data", "n1", "n2", new ServiceVolume(s_cib, "smbd"))
         {
-            Moving = [s_home], SetAside = ["/srv/share"], IsRunning = true,
+            Moving = [s_home],
+            SetAside = ["/srv/share"],
+            IsRunning = true,
         };
 
         Assert.Equal(

@@ -2,7 +2,6 @@ using Mainstay.Api;
 using Mainstay.Cli.Text.Status;
 using Mainstay.Keeping.Core;
 using Mainstay.Operations.Volumes;
-using Mainstay.Reports;
 using Mainstay.Volumes.Core;
 using static Mainstay.Cli.Tests.Health.SampleVolume;
 

@@ -3,7 +3,6 @@ using Mainstay.Cli.Commands.Pcs;
 using Mainstay.Cli.Commands.Pcs.Volumes;
 using Mainstay.Hosts;
 using Mainstay.Operations.Volumes;
-using Mainstay.Reports;
 using Mainstay.Volumes.Core;
 using Mainstay.Volumes.Core.Storage;
 

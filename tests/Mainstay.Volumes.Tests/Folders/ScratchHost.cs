@@ -62,7 +62,12 @@ internal sealed class ScratchHost
     /// <summary>Starts a script that prints a line when it is ready, and then waits.</summary>
     public Process Spawn(string script)
     {
-        var start = new ProcessStartInfo("sh", ["-e", "-c", Preamble + script]) { WorkingDirectory = "/", RedirectStandardOutput = true };
+        var start = new ProcessStartInfo("sh", ["-e", "-c", Preamble + script])
+        {
+            WorkingDirectory = "/",
+            UseShellExecute = false,
+            RedirectStandardOutput = true,
+        };
         var child = ProcessRunner.StartWithoutLimit(start);
         _children.Add(child);
         Assert.NotNull(child.StandardOutput.ReadLine());
@@ -103,6 +108,7 @@ internal sealed class ScratchHost
     private static ProcessStartInfo Prepare(params string[] arguments) => new(Program, arguments)
     {
         WorkingDirectory = "/",
+        UseShellExecute = false,
         RedirectStandardInput = true,
         RedirectStandardOutput = true,
         RedirectStandardError = true,

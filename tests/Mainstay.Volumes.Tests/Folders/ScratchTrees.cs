@@ -17,6 +17,7 @@ internal sealed class ScratchTrees : IDisposable
         var start = new ProcessStartInfo("sh", ["-e", "-c", script])
         {
             WorkingDirectory = folder,
+            UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };

@@ -1,7 +1,6 @@
 using Mainstay.Api;
 using Mainstay.Operations.Keepers;
 using Mainstay.Operations.Local;
-using Mainstay.Scheduler;
 
 namespace Mainstay.Operations.Volumes.Upkeep;
 
