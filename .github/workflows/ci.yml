@@ -19,7 +19,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-dotnet@v4
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - run: dotnet format whitespace . --folder --verify-no-changes --exclude artifacts
       # GitHub sets CI=true, which turns on all analyzers and enforces the lock files.
       - run: dotnet test

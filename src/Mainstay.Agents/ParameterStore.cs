@@ -24,7 +24,7 @@ internal sealed class ParameterStore
         {
             using var stream = File.OpenRead(file);
             var saved = JsonSerializer.Deserialize(stream, ParameterStoreJson.Default.DictionaryStringDictionaryStringString);
-            foreach (var (resource, parameters) in saved ?? []) Memory.Restore(resource, parameters);
+            foreach (var (resource, parameters) in saved ?? [with(StringComparer.Ordinal)]) Memory.Restore(resource, parameters);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException or JsonException)
         {

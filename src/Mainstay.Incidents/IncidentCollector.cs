@@ -23,7 +23,7 @@ public sealed class IncidentCollector(ManagerIdentity identity, long since)
     private CibDocument? _previousConfiguration;
     private SecretMask? _mask;
     private ServiceMap? _services;
-    private HashSet<string> _disabled = [];
+    private HashSet<string> _disabled = [with(StringComparer.Ordinal)];
     private long? _lastObserved;
 
     /// <summary>Takes the next observation.</summary>
@@ -99,7 +99,7 @@ public sealed class IncidentCollector(ManagerIdentity identity, long since)
         _configuration = configuration;
         _mask = null;
         var primitives = configuration.Section("resources")?.Descendants("primitive") ?? [];
-        _disabled = [.. primitives.Where(IsDisabled).Select(primitive => primitive.Id() ?? "")];
+        _disabled = [with(StringComparer.Ordinal), .. primitives.Where(IsDisabled).Select(primitive => primitive.Id() ?? "")];
         var map = ServiceMap.Of(configuration.Section("resources"), time);
         if (_services?.Services.SequenceEqual(map.Services) == true) return;
         foreach (var deleted in _services?.Services.Keys.Except(map.Services.Keys, StringComparer.Ordinal) ?? []) _tracker.Forget(deleted);

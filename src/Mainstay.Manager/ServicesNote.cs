@@ -24,8 +24,8 @@ internal sealed class ServicesNote(string runDirectory, LeftServices? inherited)
     {
         if (exitCode == ExitCodes.Failed) return;
         var progress = loop.QueryAsync(static views => views.GetShutdownProgress());
-        var first = await Task.WhenAny(progress, Task.Delay(TimeSpan.FromSeconds(5))).ConfigureAwait(false);
-        if (first != progress) return;
+        await ((Task)progress).WaitAsync(TimeSpan.FromSeconds(5)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!progress.IsCompleted) return;
         LeftServices.Write(runDirectory, Judge(await progress.ConfigureAwait(false), exitCode));
     }
 

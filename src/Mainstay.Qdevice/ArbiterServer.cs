@@ -27,7 +27,7 @@ internal sealed class ArbiterServer(ArbiterOptions options, QnetIdentity? identi
         var server = new ArbiterServer(options, identity, journal, Console.Error);
         var serving = server.ServeAsync(listener, clientsMax, ending);
         control.Serve(words => server.Answer(words, $"{arguments["l"] ?? "*"}:{port}", clientsMax));
-        await Console.Error.WriteLineAsync($"listening on {listener.LocalEndPoint}, TLS: {options.Tls}");
+        await Console.Error.WriteLineAsync($"listening on {listener.LocalEndPoint}, TLS: {options.Tls}", CancellationToken.None);
         await serving;
     }
 

@@ -18,7 +18,7 @@ internal static class HeuristicsRun
     {
         var problems = await Task.WhenAll(commands.Select(async command =>
             await RunAsync(command, end) is { } why ? $"heuristics '{command}': {why}" : null));
-        foreach (var problem in problems.OfType<string>()) await log.WriteLineAsync(problem);
+        foreach (var problem in problems.OfType<string>()) await log.WriteLineAsync(problem, CancellationToken.None);
         return Array.TrueForAll(problems, problem => problem is null);
     }
 

@@ -44,7 +44,9 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
             catch (Exception error) when (error is RingException or IOException)
             {
                 control.Serve(_ => QnetWords.Line("State", 24, "Waiting for the ring"));
-                if (error.Message != told) await Console.Error.WriteLineAsync($"waiting for the ring: {told = error.Message}");
+                var isNew = error.Message != told;
+                told = error.Message;
+                if (isNew) await Console.Error.WriteLineAsync($"waiting for the ring: {told}", CancellationToken.None);
             }
         }
     }
@@ -170,7 +172,7 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
             case VoterOutput.Close: await _attempt.CancelAsync(); break;
             case VoterOutput.Send send: _connection?.Send(send.Bytes); break;
             case VoterOutput.Secure: _wantsTls = true; break;
-            case VoterOutput.Log line: await Console.Error.WriteLineAsync(LogLine.Of(line)); break;
+            case VoterOutput.Log line: await Console.Error.WriteLineAsync(LogLine.Of(line), CancellationToken.None); break;
             case VoterOutput.Concede: await ring.Map.SetAsync(ArbiterLink.WaiverKey, RingMapValue.Of((byte)0), ending); break;
             case VoterOutput.RunHeuristics run:
                 await _heuristics.CancelAsync();

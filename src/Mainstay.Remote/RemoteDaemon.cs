@@ -147,7 +147,8 @@ internal sealed class RemoteDaemon : IAsyncDisposable
 
         _log.Info("The daemon asks the cluster to stop the resources of this node.");
         var answer = owner.AskForShutdownAsync();
-        await Task.WhenAny(answer, owner.Closed, Task.Delay(s_answerLimit));
+        Task first = Task.WhenAny(answer, owner.Closed);
+        await first.WaitAsync(s_answerLimit).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!answer.IsCompleted)
         {
             End("The cluster has not answered: the daemon ends, and leaves the resources as they are.");

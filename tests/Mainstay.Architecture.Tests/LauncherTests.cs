@@ -13,7 +13,7 @@ public sealed class LauncherTests : IDisposable
     private const string FakeDotnet =
         """
         #!/bin/sh
-        [ "$1" = --version ] && { echo 10.0.100; exit 0; }
+        [ "$1" = --version ] && { echo 11.0.100; exit 0; }
         [ "$1" = msbuild ] || exit 1
         printf '#!/bin/sh\necho "ran $*"\n' >artifacts/bin/mainstay
         chmod +x artifacts/bin/mainstay

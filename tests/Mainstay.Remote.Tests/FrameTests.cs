@@ -23,7 +23,7 @@ public sealed class FrameTests
         var frames = 0;
         foreach (var line in File.ReadLines(Repository.SharedPath("cases", "remote", conversation + ".jsonl")))
         {
-            var entry = JsonDocument.Parse(line).RootElement;
+            var entry = JsonElement.Parse(line);
             var header = Convert.FromHexString(entry.GetProperty("header").GetString()!);
             var xml = entry.GetProperty("xml").GetString()!;
             var payload = Encoding.UTF8.GetBytes(xml + '\0');

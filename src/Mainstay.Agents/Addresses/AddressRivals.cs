@@ -19,7 +19,7 @@ public static class AddressRivals
             let link = network.FindLink(held.LinkIndex)
             where link is { EthernetAddress: not null, HasCarrier: true }
             select new AddressPlace(held, link)).ToList();
-        if (places.Count == 0) return Judge([], [], []);
+        if (places.Count == 0) return Judge([], [], [with(StringComparer.Ordinal)]);
         using var question = new ArpQuestion(places);
         new Waiter(TimeProvider.System, cancellationToken).Pause(RivalQuestion.AnswerTime);
         return question.ReadRivals();

@@ -37,7 +37,7 @@ internal sealed class ArpQuestion : IDisposable
         while (packets.Count < PacketsMax && SocketCalls.TryReceive(_socket, buffer) is >= 0 and var length) packets.Add(buffer[..length]);
         var own = NetworkInterface.GetAllNetworkInterfaces()
             .Select(device => AddressRivals.Print(device.GetPhysicalAddress().GetAddressBytes()));
-        return AddressRivals.Judge(_places.ConvertAll(place => place.Address), packets, [.. own]);
+        return AddressRivals.Judge(_places.ConvertAll(place => place.Address), packets, [with(StringComparer.Ordinal), .. own]);
     }
 
     public void Dispose() => _socket.Dispose();

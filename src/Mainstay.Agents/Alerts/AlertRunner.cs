@@ -69,7 +69,8 @@ public sealed class AlertRunner(AgentRuntime runtime, Func<AlertUser?> findUser,
         catch (TimeoutException)
         {
             child.Signal(Kill, isAgentOnly: false);
-            await Task.WhenAny(child.Exited, Task.Delay(KillPatience, time)).ConfigureAwait(false);
+            Task ended = child.Exited;
+            await ended.WaitAsync(KillPatience, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             var seconds = call.Timeout.TotalSeconds.ToString("0.###", CultureInfo.InvariantCulture);
             return $"{call.Path} did not end within {seconds} s and was killed";
         }

@@ -31,11 +31,12 @@ public sealed class FenceTimes(string stateDirectory)
     {
         try
         {
-            return JsonSerializer.Deserialize(File.ReadAllBytes(_file), FenceTimesJson.Default.DictionaryStringFenceRun) ?? [];
+            return JsonSerializer.Deserialize(File.ReadAllBytes(_file), FenceTimesJson.Default.DictionaryStringFenceRun)
+                ?? [with(StringComparer.Ordinal)];
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
         {
-            return [];
+            return [with(StringComparer.Ordinal)];
         }
     }
 

@@ -19,7 +19,7 @@ internal static class RawText
         while (!bytes.IsEmpty)
         {
             var isCharacter = Rune.DecodeFromUtf8(bytes, out var character, out var length) == OperationStatus.Done;
-            if (isCharacter) text.Append(character.ToString());
+            if (isCharacter) text.Append(character);
             else text.Append((char)(EscapeBase + bytes[0]));
             bytes = bytes[(isCharacter ? length : 1)..];
         }

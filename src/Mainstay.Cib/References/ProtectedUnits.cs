@@ -59,6 +59,7 @@ public sealed record ProtectedUnits(string Group, IReadOnlyList<string> Units)
     /// <summary>The nodes to which a group is limited. The set is empty if it may run on all members.</summary>
     public static HashSet<string?> NodesOf(XDocument cib, string group) =>
     [
+        with(StringComparer.Ordinal),
         .. Section(cib, "constraints").Elements().Where(constraint => constraint.Id() == $"{group}-{NodesSuffix}")
             .Descendants("expression").Select(test => test.Value("value")),
     ];

@@ -90,7 +90,7 @@ public static class OperationChecks
     // The crm language turns every name that it does not know into a parameter of the operation.
     private static IEnumerable<Report> CheckOptions(XElement operation, AgentId agent, AgentMetadata? metadata)
     {
-        var known = metadata is null ? [] : ConfiguredAgent.KnownNames(agent, metadata);
+        var known = metadata is null ? [with(StringComparer.Ordinal)] : ConfiguredAgent.KnownNames(agent, metadata);
         return operation.Effective().Settings("instance_attributes")
             .Select(setting => setting.Name)
             .Except([.. known, .. s_usualParameters, .. KnownOptions], StringComparer.Ordinal)

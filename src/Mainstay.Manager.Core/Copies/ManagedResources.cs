@@ -78,7 +78,7 @@ internal sealed class ManagedResources
     {
         var places = UnprobedPlaces.Read(Configuration).ToList();
         var migratable = places.Count == 0
-            ? []
+            ? [with(StringComparer.Ordinal)]
             : UnrecordedArrivals.FindMigratable(Configuration.Section("resources"), Configuration.Section("rsc_defaults"));
         return places
             .Where(place => migratable.Contains(place.Primitive.Id() ?? ""))

@@ -24,7 +24,8 @@ internal sealed class ResourceFamilies
 
         families.JoinGuests(configuration.Section("resources"));
         var constraints = configuration.Section("constraints");
-        var named = constraints?.Descendants().Attributes().Select(attribute => attribute.Value).ToHashSet(StringComparer.Ordinal) ?? [];
+        var named = constraints?.Descendants().Attributes().Select(attribute => attribute.Value).ToHashSet(StringComparer.Ordinal)
+            ?? [with(StringComparer.Ordinal)];
         foreach (var tag in configuration.Configuration?.Elements("tags").Elements("tag") ?? [])
         {
             // A tag stands for its resources wherever a constraint names it.

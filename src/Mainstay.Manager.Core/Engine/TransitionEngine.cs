@@ -19,7 +19,7 @@ internal sealed partial class TransitionEngine
     private readonly ChangeWaits _changes = new();
 
     /// <summary>Why each family was busy at the last look.</summary>
-    private Dictionary<string, Wait> _busy = [];
+    private Dictionary<string, Wait> _busy = [with(StringComparer.Ordinal)];
     private AwaitedAttributes _attributes = new();
     private ResourceFamilies _families = new();
     private CibDocument? _familiesOf;
@@ -289,10 +289,12 @@ internal sealed partial class TransitionEngine
         var earlier = _held.Select(_families.Find).ToHashSet(StringComparer.Ordinal);
         for (var i = 0; i < _givenUp.Count; i++)
         {
-            _givenUp[i] = _givenUp[i] with { Families = [.. _givenUp[i].Families.Select(_families.Find).Where(_busy.ContainsKey)] };
+            var families = _givenUp[i].Families.Select(_families.Find).Where(_busy.ContainsKey);
+            _givenUp[i] = _givenUp[i] with { Families = [with(StringComparer.Ordinal), .. families] };
         }
 
-        if (_run is { IsBusy: true }) _givenUp.Add(new GivenUpRun(_run, [.. _busy.Keys.Where(family => !earlier.Contains(family))]));
+        var added = _busy.Keys.Where(family => !earlier.Contains(family));
+        if (_run is { IsBusy: true }) _givenUp.Add(new GivenUpRun(_run, [with(StringComparer.Ordinal), .. added]));
         _held.Clear();
         _held.UnionWith(_busy.Keys);
     }

@@ -55,7 +55,7 @@ internal static class UnrecordedArrivals
     /// </summary>
     public static HashSet<string> FindMigratable(XElement? resources, XElement? defaults)
     {
-        if (resources is null) return [];
+        if (resources is null) return [with(StringComparer.Ordinal)];
         var ids = IdIndex.OnDemand(EffectiveResource.ScopeOf(resources));
         bool Allows(XElement owner) => new EffectiveResource(owner, ids).Settings(EffectiveResource.MetaSet)
             .Any(setting => setting.Name == "allow-migrate" && CibBoolean.IsTrue(setting.Value));

@@ -8,7 +8,7 @@ namespace Mainstay.Manager.Local;
 /// <summary>Tells the address agent which addresses the cluster manages on this node, so that it may add a deleted one again.</summary>
 internal sealed class ManagedAddressWatch(AgentRuntime runtime, string node)
 {
-    private static readonly HashSet<string> s_none = [];
+    private static readonly HashSet<string> s_none = [with(StringComparer.Ordinal)];
 
     private CibVersion _version;
     private CibDocument? _configuration;
@@ -25,6 +25,7 @@ internal sealed class ManagedAddressWatch(AgentRuntime runtime, string node)
         if (common.OfType<XElement>().Any(UnitGuardWatch.HasHold)) return s_none;
         return
         [
+            with(StringComparer.Ordinal),
             .. from primitive in cib.Section("resources")?.Descendants("primitive") ?? []
                where EffectiveResource.Of(primitive) is { Provider: "mainstay", Type: "Address" }
                where !primitive.AncestorsAndSelf().TakeWhile(owner => owner.Name != "resources").Any(UnitGuardWatch.HasHold)

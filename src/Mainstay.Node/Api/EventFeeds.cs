@@ -14,7 +14,7 @@ internal sealed class EventFeeds(HostPaths paths, TimeProvider clock)
     private const int BacklogMax = 1000;
     private static readonly TimeSpan s_heartbeat = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan s_preparation = TimeSpan.FromSeconds(3);
-    private static readonly Dictionary<string, string> s_none = [];
+    private static readonly Dictionary<string, string> s_none = [with(StringComparer.Ordinal)];
     private readonly Dictionary<string, Feed> _feeds = new(StringComparer.Ordinal);
     private readonly Lock _gate = new();
 

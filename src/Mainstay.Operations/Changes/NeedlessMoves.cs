@@ -15,7 +15,7 @@ internal static class NeedlessMoves
         var moved = Changes(forecast).Where(change => change.Change == "Move").Select(change => change.Resource)
             .ToHashSet(StringComparer.Ordinal);
         var defaults = cib.Section("rsc_defaults")?.Descendants("nvpair") ?? [];
-        if (moved.Count == 0 || defaults.Any(setting => setting.Text("name") == Stickiness)) return [];
+        if (moved.Count == 0 || defaults.Any(setting => setting.Text("name") == Stickiness)) return [with(StringComparer.Ordinal)];
 
         var sticky = new XDocument(cib.Xml);
         var ids = new IdPool(sticky);

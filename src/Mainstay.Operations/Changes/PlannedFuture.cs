@@ -253,7 +253,8 @@ internal sealed class PlannedFuture
         if (_assumed.Count > 0) cib = ApplyAssumptions(cib);
         var options = new ForecastOptions(_options, FactsFor(cib)) { KnownDown = Confirmed };
         var forecast = ClusterForecast.Of(cib, options);
-        _moves.Add(forecast, _options, Confirmed, MarksNeedlessMoves ? NeedlessMoves.Find(cib, options, forecast) : []);
+        var needless = MarksNeedlessMoves ? NeedlessMoves.Find(cib, options, forecast) : [with(StringComparer.Ordinal)];
+        _moves.Add(forecast, _options, Confirmed, needless);
         _warnings.Add(forecast);
         return forecast;
     }

@@ -42,7 +42,7 @@ internal static class WaitAnswers
     private static HashSet<string> ResourcesOf(Answer answer, PlannedCluster cluster) =>
         answer.Subject == "resource" && cluster.Find(answer.Name) is { } resource
             ? ResourceStatus.Primitives(resource).Select(primitive => Name(primitive.Id)).ToHashSet(StringComparer.Ordinal)
-            : [];
+            : [with(StringComparer.Ordinal)];
 
     private static IEnumerable<GraphAction> WithInputs(IEnumerable<Synapse> first, TransitionGraph graph)
     {

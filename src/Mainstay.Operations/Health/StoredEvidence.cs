@@ -44,7 +44,8 @@ public sealed class StoredEvidence
 
     /// <summary>Whether a draft has services or settings on a node that the present configuration lacks there.</summary>
     public bool HasNewServices(ClusterFacts draft) => SettingsOf(draft).Any(
-        node => node.Value.IfStopped.Except(SettingsOf(_present).GetValueOrDefault(node.Key)?.IfStopped ?? []).Any());
+        node => node.Value.IfStopped
+            .Except(SettingsOf(_present).GetValueOrDefault(node.Key)?.IfStopped ?? [with(StringComparer.Ordinal)]).Any());
 
     /// <summary>The stored issues that hold for a draft, and a doubt for each service that was not checked like that.</summary>
     public ClusterReadiness ReadinessFor(ClusterFacts draft)
@@ -56,7 +57,7 @@ public sealed class StoredEvidence
         foreach (var (node, wanted) in SettingsOf(draft))
         {
             services[node] = [.. wanted.Present.Keys];
-            var asked = stored.Settings?.GetValueOrDefault(node) ?? [];
+            var asked = stored.Settings?.GetValueOrDefault(node) ?? [with(StringComparer.Ordinal)];
             var covered = wanted.Present.Concat(wanted.IfStopped).Intersect(asked)
                 .Select(service => service.Key)
                 .ToHashSet(StringComparer.Ordinal);

@@ -17,7 +17,7 @@ namespace Mainstay.Operations.Protection;
 internal sealed class ProtectionForecast(HostSession session, ClusterFacts present, ProtectionPlan plan)
 {
     private readonly Findings _findings = new(session);
-    private readonly HashSet<string?> _members = [.. plan.Members.Select(member => member.Id)];
+    private readonly HashSet<string?> _members = [with(StringComparer.Ordinal), .. plan.Members.Select(member => member.Id)];
     private bool _stopsOthers = plan.Changes(UnitChange.Stop).Any() || plan.Difference?.Interrupts(plan.Home?.Name) == true;
     private bool _hasWarnings = plan.Units.Unwatched.Count > 0;
 

@@ -261,7 +261,7 @@ public sealed class RingChange
         var skipped = read.NodeNames.Except(members, StringComparer.Ordinal).ToList();
         var rings = skipped.Count == 0 ? [] : Peers.Each(members, name => QuorumReport.Ask(peers, name));
         if (QuorumGuard.FindUnknown(rings) is { } doubt) _session.Overridable(doubt);
-        var inRing = rings.SelectMany(answer => answer.Value?.Votes ?? []);
+        var inRing = rings.SelectMany(answer => answer.Value?.Votes ?? [with(StringComparer.Ordinal)]);
         foreach (var name in inRing.Select(node => node.Key).Intersect(skipped, StringComparer.Ordinal))
         {
             _session.Overridable(Report.Error(

@@ -20,7 +20,7 @@ internal sealed class FileScope
     {
         foreach (var place in list.Data) _roles[place.Path] = PathRole.DataPlace;
         foreach (var root in list.Roots) _roles[root.Path] = PathRole.Compared;
-        _excluded = [.. list.Excluded];
+        _excluded = [with(StringComparer.Ordinal), .. list.Excluded];
     }
 
     /// <summary>Whether the nodes compare and copy this path.</summary>

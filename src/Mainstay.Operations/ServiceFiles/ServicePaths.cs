@@ -85,5 +85,6 @@ internal static class ServicePaths
 
     private static bool IsEmptyOrDots(string part) => part is "" or "." or "..";
 
-    private static HashSet<string> Set(params string[] lines) => [.. lines.SelectMany(line => line.Split(' '))];
+    private static HashSet<string> Set(params string[] lines) =>
+        [with(StringComparer.Ordinal), .. lines.SelectMany(line => line.Split(' '))];
 }

@@ -105,7 +105,7 @@ internal static class TakeoverCibRules
     /// <summary>These work with both stacks, but they cannot run while one stack replaces the other.</summary>
     private static IEnumerable<TakeoverFinding> InterruptedServices(TakeoverCib cib)
     {
-        var active = cib.Primitives.Where(resource => resource.ActiveNodes.Any() || !ResourceStatus.IsDisabled(resource));
+        var active = cib.Primitives.Where(resource => resource.ActiveNodes.Count > 0 || !ResourceStatus.IsDisabled(resource));
         foreach (var resource in active.DistinctBy(ResourceFamily.ConfiguredId, StringComparer.Ordinal))
         {
             var id = ResourceFamily.ConfiguredId(resource);

@@ -51,7 +51,7 @@ public static class WireXml
         var clean = new StringBuilder(text.Length);
         foreach (var rune in text.EnumerateRunes())
         {
-            if (!rune.IsBmp) clean.Append(rune.ToString());
+            if (!rune.IsBmp) clean.Append(rune);
             else clean.Append(XmlConvert.IsXmlChar((char)rune.Value) ? (char)rune.Value : '\ufffd');
         }
 

@@ -160,7 +160,7 @@ public sealed class PlanVerdict(ChangePreview preview, Words words)
     private List<string> DescribeClone(ResourceView clone, List<PlannedMove> moves)
     {
         HashSet<string> Places(string action) =>
-            [.. moves.Where(move => move.Action == action).SelectMany(move => move.Places().TakeLast(1))];
+            [with(StringComparer.Ordinal), .. moves.Where(move => move.Action == action).SelectMany(move => move.Places().TakeLast(1))];
         var stopped = Places("stop");
 
         // A node can run several instances of a unique clone, and each member of an instance has a stop of its own.

@@ -31,13 +31,13 @@ public sealed partial class RecordedToolTests(ITestOutputHelper output)
     public void Tools_behave_as_recorded()
     {
         var folder = Repository.SharedPath("cases", "cli");
-        var expected = File.ReadLines(Path.Combine(folder, "expected.jsonl")).Select(line => JsonDocument.Parse(line).RootElement)
+        var expected = File.ReadLines(Path.Combine(folder, "expected.jsonl")).Select(line => JsonElement.Parse(line))
             .ToDictionary(element => element.GetProperty("name").GetString()!, StringComparer.Ordinal);
         var failures = new List<string>();
         var count = 0;
         foreach (var line in File.ReadLines(Path.Combine(folder, "cases.jsonl")))
         {
-            var recorded = JsonDocument.Parse(line).RootElement;
+            var recorded = JsonElement.Parse(line);
             var words = Words(recorded.GetProperty("cmd").GetString()!.Replace(
                 "{data}", Path.Combine(folder, "data"), StringComparison.Ordinal));
             if (words is null || !s_tools.ContainsKey(words[0]))

@@ -3,7 +3,6 @@ using Mainstay.Api;
 using Mainstay.Operations.Protection;
 using Mainstay.Operations.Volumes;
 using Mainstay.Operations.Volumes.Upkeep;
-using Mainstay.Reports;
 using Mainstay.Volumes.Core;
 using Mainstay.Volumes.Core.Hosting;
 using static Mainstay.Cli.Tests.Health.SampleVolume;

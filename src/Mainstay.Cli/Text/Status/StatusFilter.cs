@@ -14,9 +14,11 @@ internal sealed class StatusFilter : ResourceFilter
     public StatusFilter(ClusterSnapshot snapshot, MonitorOptions options)
     {
         _nodes = options.OnlyNode is { } node
-            ? snapshot.State.FindNode(node) is { } found ? [found.Name] : TaggedNodes(snapshot, node)
+            ? snapshot.State.FindNode(node) is { } found ? [with(StringComparer.Ordinal), found.Name] : TaggedNodes(snapshot, node)
             : null;
-        _resources = options.OnlyResource is { } resource ? Exists(snapshot, resource) ? [resource] : Tag(snapshot, resource) : null;
+        _resources = options.OnlyResource is { } resource
+            ? Exists(snapshot, resource) ? [with(StringComparer.Ordinal), resource] : Tag(snapshot, resource)
+            : null;
     }
 
     /// <summary>Whether a node is shown.</summary>

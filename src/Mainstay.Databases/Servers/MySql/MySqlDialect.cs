@@ -38,8 +38,9 @@ internal sealed class MySqlDialect(LocalDatabase database)
     private string Opening => $"SET {Unlogged}, {Unlimited}, {(IsMariaDb ? "max_statement_time" : "max_execution_time")} = 0, "
         + "sql_mode = '', lock_wait_timeout = 2, autocommit = 1";
 
-    /// <summary>Quotes a text for a local session, in which a backslash escapes.</summary>
-    public static string Quote(string text) => $"'{MySqlHelper.EscapeString(text)}'";
+    /// <summary>Quotes a text for a local session, in which a backslash escapes. Many statements take no parameters.</summary>
+    public static string Quote(string text) =>
+        $"'{text.Replace(@"\", @"\\", StringComparison.Ordinal).Replace("'", @"\'", StringComparison.Ordinal)}'";
 
     public static string Identifier(string name) => $"`{name.Replace("`", "``", StringComparison.Ordinal)}`";
 

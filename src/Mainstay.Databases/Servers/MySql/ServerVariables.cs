@@ -16,7 +16,7 @@ internal sealed class ServerVariables(IReadOnlyDictionary<string, string> values
     public static ServerVariables Read(SqlSession session, MySqlDialect dialect)
     {
         var persisted = dialect.IsMariaDb
-            ? []
+            ? [with(StringComparer.Ordinal)]
             : Pairs(session, "SELECT VARIABLE_NAME, VARIABLE_VALUE AS Value FROM performance_schema.persisted_variables");
         return new ServerVariables(Pairs(session, "SHOW GLOBAL VARIABLES"), persisted);
     }

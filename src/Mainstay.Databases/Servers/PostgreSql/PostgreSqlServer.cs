@@ -85,7 +85,9 @@ internal sealed class PostgreSqlServer(LocalDatabase database, PeerDirectory pee
                 AND current_setting('{PostgreSqlStart.RevertedMark}', true) IS NULL AS held,
                 (SELECT count(*) FROM pg_prepared_xacts) AS prepared
             """);
-        var configured = row.IsOn("held") && new SettingsCheck(Database).AwaitsOnlyLimits(Session) ? _start.ReadConfigured() : [];
+        var configured = row.IsOn("held") && new SettingsCheck(Database).AwaitsOnlyLimits(Session)
+            ? _start.ReadConfigured()
+            : [with(StringComparer.Ordinal)];
         var limits = PostgreSqlStart.WantedLimits(configured);
         if (!limits.TryGetValue("max_prepared_transactions", out var room) || (ulong)room < row.Number("prepared"))
         {

@@ -61,7 +61,7 @@ internal sealed class StorageNeeds(ClusterFacts cluster, IReadOnlyList<VolumeVie
     {
         if (!_bound.TryGetValue(storage, out var bound))
         {
-            bound = [storage, .. Relations.BoundTo([storage])];
+            bound = [with(StringComparer.Ordinal), storage, .. Relations.BoundTo([storage])];
             _bound[storage] = bound;
         }
 

@@ -169,7 +169,7 @@ internal sealed class SurvivalFacts(ClusterFacts cluster, VerdictInputs inputs, 
         if (!_followers.TryGetValue(doubt.Resource, out var followers))
         {
             var ids = ResourceStatus.Primitives(subject).Select(ResourceFamily.ConfiguredId).ToList();
-            followers = [.. ids, .. Relations.Needing(ids)];
+            followers = [with(StringComparer.Ordinal), .. ids, .. Relations.Needing(ids)];
             _followers[doubt.Resource] = followers;
         }
 

@@ -15,7 +15,7 @@ internal static class MailChannel
         using var socket = await TcpDialer.ConnectAsync(mail.Host, mail.Port, AddressFamily.Unspecified, limit);
 
         // A cluster often cannot reach the lists of revoked certificates.
-        using var client = new TolerantClient(noteSending)
+        using var client = new SmtpClient
         {
             CheckCertificateRevocation = false,
             ServerCertificateValidationCallback = trust.Accepts,
@@ -30,11 +30,12 @@ internal static class MailChannel
                 "notify-no-starttls", $"{mail.Host:server} does not offer STARTTLS: check the port, or add the destination with tls=none"));
         }
 
+        using var letter = Compose(mail, message);
+        var request = new TolerantRequest(letter, noteSending);
         try
         {
             if (mail.User is not null) await LogInAsync(client, mail.User, destination.Secret!, limit);
-            using var letter = Compose(mail, message);
-            await client.SendAsync(letter, limit);
+            await client.SendAsync(FormatOptions.Default, request, limit);
         }
         catch (AuthenticationException refusal)
         {
@@ -50,11 +51,11 @@ internal static class MailChannel
 
         // The mail is delivered, whatever becomes of the farewell.
         await client.DisconnectAsync(quit: true, limit).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (client.Refusal is not { } partial) return null;
+        if (request.Refusal is not { } partial) return null;
         var reason = Message.Of(
             "notify-recipient-refused",
             $"{mail.Host:server} has refused the recipient {partial.Mailbox?.Address:address}, but not all: "
-            + $"{(int)partial.StatusCode:status} {Courier.Quote(partial.Message, destination):reason}");
+            + $"{(int)partial.StatusCode:status} {Courier.Quote(partial.ResponseText ?? "", destination):reason}");
         return new DeliveryProblem(reason, MessageFate.PartlyDelivered);
     }
 
@@ -79,7 +80,7 @@ internal static class MailChannel
     private static Message Refused(Destination destination, SmtpCommandException refusal) => Message.Of(
         "notify-mail-refused",
         $"{destination.Mail!.Host:server} has refused the mail: {(int)refusal.StatusCode:status} "
-        + $"{Courier.Quote(refusal.Message, destination):reason}");
+        + $"{Courier.Quote(refusal.ResponseText ?? "", destination):reason}");
 
     private static SecureSocketOptions SecurityOf(MailEncryption encryption) => encryption switch
     {
@@ -98,16 +99,17 @@ internal static class MailChannel
     }
 
     /// <summary>A full mailbox, or the address of a colleague who has left, must not keep the mail from the others.</summary>
+    /// <param name="letter">The mail.</param>
     /// <param name="noteSending">Is called when the server is ready to take the mail.</param>
-    private sealed class TolerantClient(Action noteSending) : SmtpClient
+    private sealed class TolerantRequest(MimeMessage letter, Action noteSending) : SmtpSendRequest(letter)
     {
         public SmtpCommandException? Refusal { get; private set; }
 
-        protected override void OnRecipientAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) => noteSending();
+        public override void OnRecipientAccepted(MailboxAddress mailbox, SmtpResponse response) => noteSending();
 
-        protected override void OnRecipientNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response) =>
-            Refusal = new SmtpCommandException(SmtpErrorCode.RecipientNotAccepted, response.StatusCode, mailbox, response.Response);
+        public override void OnRecipientNotAccepted(MailboxAddress mailbox, SmtpResponse response) =>
+            Refusal = new SmtpCommandException(SmtpErrorCode.RecipientNotAccepted, SmtpCommand.RcptTo, response, mailbox);
 
-        protected override void OnNoRecipientsAccepted(MimeMessage message) => throw Refusal!;
+        public override void OnNoRecipientsAccepted() => throw Refusal!;
     }
 }

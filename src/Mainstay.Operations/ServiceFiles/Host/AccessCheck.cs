@@ -29,7 +29,8 @@ internal static class AccessCheck
             }
 
             var groups = directory.GroupsOf(user).Select(directory.FindGroupName).OfType<string>();
-            denied.AddRange(ClosedTo(name, [.. groups], snapshot).Select(path => new DeniedAccess(name, path)));
+            var closed = ClosedTo(name, [with(StringComparer.Ordinal), .. groups], snapshot);
+            denied.AddRange(closed.Select(path => new DeniedAccess(name, path)));
             var writer = new ProcessUser(user.Id, [.. directory.GroupsOf(user)]);
             var logs = snapshot.List.OfHost.Where(path => FileStatus.Find(path) is { IsFolder: true } folder && !writer.MayWrite(folder));
             denied.AddRange(logs.Select(path => new DeniedAccess(name, path) { IsWrite = true }));

@@ -129,7 +129,7 @@ internal sealed class FileReporter(FileStore store, FileCache cache, TimeProvide
 
     private FileList Learn(FileSubject subject, List<UnitReading> units)
     {
-        HashSet<string> excluded = [.. LinkResolver.SharedMounts(), .. subject.Mounts];
+        HashSet<string> excluded = [with(StringComparer.Ordinal), .. LinkResolver.SharedMounts(), .. subject.Mounts];
         var resolver = new LinkResolver(excluded);
         excluded.UnionWith([.. subject.Mounts.Concat(subject.PerNode).Select(resolver.ResolveFolderOf)]);
         if (subject.Database is { } server) return new DatabaseSettings(excluded, server.Data).Learn(server.Settings, subject.Added);

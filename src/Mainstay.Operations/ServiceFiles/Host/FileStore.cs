@@ -67,7 +67,7 @@ internal sealed class FileStore
     {
         HostFile.Delete(_marks.RevisionFile);
         HostFile.Delete(StateFile);
-        Blobs.RemoveAllBut([]);
+        Blobs.RemoveAllBut([with(StringComparer.Ordinal)]);
     }
 
     /// <summary>Removes the contents that a state no longer needs.</summary>
@@ -75,6 +75,6 @@ internal sealed class FileStore
     {
         var undone = (state.Undo ?? []).Concat(state.Unfinished ?? []).Select(change => change.After).OfType<FileEntry>();
         IEnumerable<FileEntry> needed = [.. state.Noted?.Entries ?? [], .. state.Synced?.Snapshot.Entries ?? [], .. undone];
-        Blobs.RemoveAllBut([.. needed.Select(entry => entry.Content)]);
+        Blobs.RemoveAllBut([with(StringComparer.Ordinal), .. needed.Select(entry => entry.Content)]);
     }
 }

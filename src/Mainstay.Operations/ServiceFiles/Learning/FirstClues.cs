@@ -67,7 +67,8 @@ internal sealed class FirstClues(IReadOnlyList<UnitReading> units, ServiceProces
     }
 
     private IReadOnlyList<NamedPath> NamesIn(string file) =>
-        new LinkResolver(excluded: []).Resolve(file) is { } found && FileStatus.FindLink(found.Path) is { IsRegular: true } status
+        new LinkResolver(excluded: [with(StringComparer.Ordinal)]).Resolve(file) is { } found
+        && FileStatus.FindLink(found.Path) is { IsRegular: true } status
             ? cache.Describe(found.Path, status).Names
             : [];
 

@@ -12,11 +12,16 @@ internal sealed class ActionChecker : ManagerChecker
     private readonly Dictionary<uint, Orders> _orders = [];
 
     /// <summary>The actions that have waited for a hanging manager, by their keys.</summary>
-    private readonly HashSet<string> _late = [];
+    private readonly HashSet<string> _late = [with(StringComparer.Ordinal)];
 
     public override void Submitted(SimHost node, RunAction action)
     {
-        if (!_orders.TryGetValue(node.Id, out var orders)) _orders[node.Id] = orders = new Orders([], [], []);
+        if (!_orders.TryGetValue(node.Id, out var orders))
+        {
+            orders = new Orders([with(StringComparer.Ordinal)], [with(StringComparer.Ordinal)], [with(StringComparer.Ordinal)]);
+            _orders[node.Id] = orders;
+        }
+
 
         // A reload on a remote node first asks for the agent's meta-data, under the same key.
         if (action.Name != "meta-data" && !orders.Keys.Add(action.TransitionKey))

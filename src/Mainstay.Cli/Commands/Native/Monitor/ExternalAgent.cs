@@ -132,7 +132,7 @@ internal sealed class ExternalAgent
         }
 
         var known = _known;
-        _known = [.. present.Select(item => item.Identity)];
+        _known = [with(StringComparer.Ordinal), .. present.Select(item => item.Identity)];
         return known is null ? [] : [.. present.Where(item => known.Add(item.Identity)).Select(item => item.Variables)];
     }
 

@@ -23,7 +23,7 @@ internal sealed class RepeatedCreateWords
     public List<string> Rest { get; }
 
     /// <summary>The meta attributes for the clone around the resource.</summary>
-    public Dictionary<string, string> CloneMeta { get; private set; } = [];
+    public Dictionary<string, string> CloneMeta { get; private set; } = [with(StringComparer.Ordinal)];
 
     private void TakeAgent(AgentId agent)
     {

@@ -27,7 +27,7 @@ internal static class NodeStatusCommand
 
         if (args.Count > 0 && session.IsLive && session.Paths.ReadConf() is { } conf)
         {
-            var present = QuorumReport.Ask(session.Peers, session.Paths.Name)?.Votes ?? [];
+            var present = QuorumReport.Ask(session.Peers, session.Paths.Name)?.Votes ?? [with(StringComparer.Ordinal)];
             var isOnline = conf.NodeNames.Order(StringComparer.Ordinal).ToLookup(present.ContainsKey, name => " " + name);
             session.Print([ringHeading, " Online:" + string.Concat(isOnline[true]), " Offline:" + string.Concat(isOnline[false])]);
             if (args[0] == "corosync") return 0;
