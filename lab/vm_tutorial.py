@@ -27,15 +27,13 @@ HOSTS = {"node1": "n1", "node2": "n2", "client": "n3"}
 NODES = ["node1", "node2"]
 
 # Packages: the image has them already. In place of `apt-get install`, the lab starts the services that Debian starts.
-SERVICES_OF_PACKAGE: dict[str, list[str]] = {
+IMAGE_PACKAGES = (LAB / "fixtures/volume/packages.txt").read_text().split()
+SERVICES_OF_PACKAGE = {
     "nfs-kernel-server": ["rpcbind", "nfs-server"],
     "nfs-common": ["rpcbind"],
-    "drbd-utils": [],
     "apache2": ["apache2"],
     "mariadb-server": ["mariadb"],
-    "mariadb-client": [],
-    "fence-agents": [],
-    "curl": [],
+    "samba": ["smbd"],
 }
 
 # The tutorials about shared storage need these instead, and no client.
@@ -55,18 +53,19 @@ COMMAND_CHANGES = [
     # The lab's power switch takes the place of the management boards.
     (r"(?s)(fence_lab) .*pcmk_host_list=node(\d)(.*)",
      r"\1 pcmk_host_map=node\2:n\2\3 op start timeout=300s op monitor interval=600s timeout=300s"),
+    (r"(?s)fencing setup ipmi .*", "fencing setup fence_lab --map node1=n1,node2=n2 --yes"),
     # Emulated hosts need longer timeouts.
+    (r"(cluster create .*)", r"\1 && mainstay cluster config update totem token=10000 >/dev/null"),
     (r"(cluster setup .*?) --", r"\1 totem token=20000 --"),
     (r"timeout=\d+s", "timeout=300s"),
     (r"(fence_sbd .*) --wait", r"\1 op start timeout=300s op monitor interval=600s timeout=300s --wait"),
-    (r"protocol C;", "protocol C; timeout 300; ping-timeout 200; ping-int 40; connect-int 40;"),
 ]
 
 # In the hosts, the resource agents advise a timeout of 300 s for each action, and 100 s more between two monitors.
 SLOWER_AGENTS = r"""
 cd /usr/lib/ocf/resource.d
 sed -i -E '/<action /{s/timeout="[0-9]+s?"/timeout="300s"/; s/interval="([0-9]{2})s?"/interval="1\1s"/}' \
-    $(find . -path ./linbit/drbd) heartbeat/Filesystem heartbeat/IPaddr2 heartbeat/apache heartbeat/exportfs \
+    heartbeat/Filesystem heartbeat/IPaddr2 heartbeat/apache heartbeat/exportfs \
     heartbeat/mysql heartbeat/nfsserver heartbeat/LVM-activate heartbeat/lvmlockd pacemaker/controld
 """
 
@@ -74,13 +73,13 @@ sed -i -E '/<action /{s/timeout="[0-9]+s?"/timeout="300s"/; s/interval="([0-9]{2
 INVITATION = re.compile(r"mainstay host join \S+ invitation=.*")
 
 # A reader repeats these commands until the cluster has reached the state that the page shows. So does the lab.
-REPEATED = re.compile(r"mainstay (status|resource status|stonith history|constraint location)$|drbdadm dstate ")
+REPEATED = re.compile(r"mainstay (status|resource status|volume status|stonith history|constraint location)$")
 
 # The host may be off before this command has returned.
 POWER_CUT = re.compile(r"/proc/sysrq-trigger")
 
 # Before the first of these commands, the cluster is complete. The health check must then give a good verdict.
-TRIAL = re.compile(r"sysrq-trigger|node standby|stonith fence")
+TRIAL = re.compile(r"sysrq-trigger|node standby|volume switchover|stonith fence")
 HEALTH_CHECK = "mainstay health"
 
 # These parts of the output differ from run to run. Spaces and empty lines are not compared either.
@@ -211,7 +210,7 @@ def start_hosts(package: Path, steps: list[Step]) -> None:
     installed = {word for step in steps if step.command.startswith("apt-get ") for word in step.command.split()}
     is_about_storage = not installed.isdisjoint(STORAGE_PACKAGES)
     hosts = {name: HOSTS[name] for name in NODES} if is_about_storage else HOSTS
-    names = STORAGE_PACKAGES if is_about_storage else list(SERVICES_OF_PACKAGE)
+    names = STORAGE_PACKAGES if is_about_storage else IMAGE_PACKAGES
     packages = [f"--package={name}" for name in [*names, package]]
     watchdog = "i6300esb" if "sbd" in installed else "none"
     vmlab("up", str(len(hosts)), "--links=2", "--disk=512", "--memory=1024", f"--watchdog={watchdog}", *packages)
@@ -303,7 +302,7 @@ def run(options: argparse.Namespace) -> int:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("page", type=Path, help="the tutorial, such as docs/tutorials/nfs.md")
+    parser.add_argument("page", type=Path, help="the tutorial, such as docs/tutorials/volume.md")
     parser.add_argument("--package", type=Path, required=True, help="Mainstay's Debian package")
     parser.add_argument("--limit", type=float, default=900, help="seconds that one command may take (900)")
     parser.add_argument("--logs", type=Path, help="folder that gets the hosts' console logs at the end")
