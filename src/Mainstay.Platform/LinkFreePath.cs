@@ -11,6 +11,7 @@ public sealed partial class LinkFreePath : IDisposable
 {
     private const int NonBlocking = 0x800;
     private const int CloseOnExec = 0x80000;
+    private const int SetFlags = 4;
     private const int NotAFolder = 20;
     private const int TooManyLinks = 40;
 
@@ -44,7 +45,15 @@ public sealed partial class LinkFreePath : IDisposable
 
     /// <summary>Opens the file or folder for reading.</summary>
     /// <exception cref="IOException">It is missing, or is a link.</exception>
-    public SafeFileHandle Open() => OpenIn(Name, _path, NonBlocking);
+    public SafeFileHandle Open()
+    {
+        // The flag keeps a pipe from blocking the call. While a handle has it, .NET ignores the offset of each read.
+        var file = OpenIn(Name, _path, NonBlocking);
+        if (!FileStatus.Of(file).IsRegular || ControlFile(file, SetFlags, 0) == 0) return file;
+        var reason = Marshal.GetLastPInvokeErrorMessage();
+        file.Dispose();
+        throw new IOException($"cannot open {_path}: {reason}");
+    }
 
     /// <summary>Puts the names in the folder on disk.</summary>
     public void FlushFolder() => DurableFile.Flush(_folder, _path);
@@ -77,6 +86,9 @@ public sealed partial class LinkFreePath : IDisposable
 
     [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial int OpenFile(string path, int flags);
+
+    [LibraryImport("libc", EntryPoint = "fcntl", SetLastError = true)]
+    private static partial int ControlFile(SafeFileHandle file, int command, nint argument);
 
     [LibraryImport("libc", EntryPoint = "rename", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
     private static partial int Rename(string from, string to);

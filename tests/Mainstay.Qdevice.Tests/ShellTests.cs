@@ -149,10 +149,16 @@ public sealed class ShellTests : IDisposable
 
     private sealed class Lines : TextWriter
     {
+        private readonly StringBuilder _line = new();
+
         public TaskCompletionSource<string?> First { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
         public override Encoding Encoding => Encoding.UTF8;
 
-        public override void WriteLine(string? value) => First.TrySetResult(value);
+        public override void Write(char value)
+        {
+            if (value == '\n') First.TrySetResult(_line.ToString());
+            else _line.Append(value);
+        }
     }
 }
