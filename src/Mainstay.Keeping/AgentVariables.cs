@@ -8,7 +8,8 @@ internal static class AgentVariables
     /// <summary>The id of the resource, without the number of the instance.</summary>
     public static string? Resource => Environment.GetEnvironmentVariable("OCF_RESOURCE_INSTANCE")?.Split(':')[0];
 
-    public static TimeSpan Timeout => TimeSpan.FromMilliseconds(int.TryParse(Parameter("CRM_meta_timeout"), out var given) ? given : 60_000);
+    public static TimeSpan Timeout =>
+        TimeSpan.FromMilliseconds(int.TryParse(Parameter("CRM_meta_timeout"), out var given) ? given : 60_000);
 
     public static bool IsProbe => Parameter("CRM_meta_interval") is null or "" or "0";
 

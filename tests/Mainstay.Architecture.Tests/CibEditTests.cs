@@ -23,6 +23,7 @@ public sealed partial class CibEditTests
         "Resources/ResourceUpkeep.cs: NvSetEditor.Set",
         "Resources/SecretValues.cs: XElement.SetAttributeValue",
         "Stonith/FencingGuard.cs: Extensions.Remove",
+        "Volumes/VolumeGuard.cs: Extensions.Remove",
 
         // This only chooses a word of the translated command line.
         "OldForms/ConfigurationRewrites.cs: IdPool.Take",

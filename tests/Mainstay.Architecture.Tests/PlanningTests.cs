@@ -28,7 +28,8 @@ public sealed class PlanningTests
     [Fact]
     public void Every_tool_that_plans_has_a_known_input()
     {
-        string[] asking = ["ChangeEffects", "ChangeFollower", "DatabaseSwitchover", "LiveRoutineCluster", "ProtectionForecast"];
+        string[] asking =
+            ["ChangeEffects", "ChangeFollower", "LiveRoutineCluster", "ProtectionForecast", "RebuildPlanner", "SwitchoverForecast"];
         string[] loading = ["ClusterResilience"];
 
         // They get the input from the caller, which is a preview, an explanation or a simulation.

@@ -16,11 +16,11 @@ public sealed class PlatformUseTests
     /// <summary>
     /// Three other files set a file aside under another name. LinkFreePath replaces a service's file inside a folder that it holds open,
     /// because DurableFile would follow a link that the service's user has put in the way. InodeCalls renames the folder that
-    /// has moved into a volume, and must not replace anything.
+    /// has moved into a volume, and must not replace anything. KeptFile names a copy that is too large for one write.
     /// </summary>
     [Fact]
     public void Files_are_replaced_by_DurableFile() => Assert.Equal(
-        ["ConfigurationStore", "FileReplacement", "ForkBook", "HostFile", "InodeCalls", "LinkFreePath"],
+        ["ConfigurationStore", "FileReplacement", "ForkBook", "HostFile", "InodeCalls", "KeptFile", "LinkFreePath"],
         FilesWith(@"\bFile\.(Move|Replace)\(|Point = ""rename"));
 
     /// <summary>The watchdog's pauses must depend on nothing else, and ThreadReserve only starts the timer's thread.</summary>

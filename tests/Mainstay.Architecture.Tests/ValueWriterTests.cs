@@ -19,10 +19,10 @@ public sealed partial class ValueWriterTests
         "ContainerMembers", "PairSyntax", "Pruning", "RuleSyntax", "RuleWriter", "SchemaForms", "ObscuredValues",
 
         // These write values of their own, and watch the cluster for the effect.
-        "RestartHold", "RoutineEdits", "ScsiDiskUpdate", "TakeoverCib",
+        "RestartHold", "RoutineEdits", "ScsiDiskUpdate", "TakeoverCib", "VolumeResources",
 
         // These change XML that is only printed or simulated.
-        "Alternative", "AssumedEvents", "ChangeWords", "DatabaseSwitchover", "ListedResources", "LocalCluster", "NeedlessMoves",
+        "Alternative", "AssumedEvents", "ChangeWords", "SwitchoverForecast", "ListedResources", "LocalCluster", "NeedlessMoves",
         "ObjectSyntax", "ParameterCommands", "RepeatedValues", "Reversal", "ResourceConfigText", "SecretValues", "WhatIfEditor",
     ];
 

@@ -42,7 +42,8 @@ public sealed class RouteWalkTests : IAsyncLifetime
             GET /api/v1/rule-matches, GET /api/v1/network, GET /api/v1/history, GET /api/v1/history/difference,
             GET /api/v1/revisions, GET /api/v1/revisions/{name}, GET /api/v1/incidents, GET /api/v1/health,
             GET /api/v1/resources/{name}/activity, GET /api/v1/history/placements, GET /api/v1/routines,
-            GET /api/v1/incidents/acknowledgements, GET /api/v1/hosts, GET /api/v1/databases, GET /api/v1/notifications,
+            GET /api/v1/incidents/acknowledgements, GET /api/v1/hosts, GET /api/v1/databases, GET /api/v1/volumes,
+            GET /api/v1/notifications,
             GET /api/v1/commands, GET /api/v1/clusters, POST /api/v1/previews, !POST /api/v1/tasks, GET /api/v1/tasks,
             GET /api/v1/tasks/{name}, !POST /api/v1/tasks/{name}/keep, !POST /api/v1/tasks/{name}/take-back,
             !POST /api/v1/tasks/{name}/answer

@@ -253,7 +253,7 @@ internal sealed class DataInquiry
     {
         if (moving.SelectMany(folder => folder.Survey.Owners).Distinct().ToList() is not [_, ..] owners) return;
         var lookups = _hosts.Ask(other, new LookUpOwners(_volume, owners)).Accounts!;
-        foreach (var problem in FolderChecks.OfOwners(lookups, home, other)) _findings.Add(problem);
+        foreach (var problem in FolderOwners.OfOwners(lookups, home, other)) _findings.Add(problem);
     }
 
     private void CheckOtherServices(List<FolderOnNode> moving)

@@ -27,7 +27,7 @@ internal sealed class MovedFolders(HostSession session, string volume)
         ];
     }
 
-    public FolderCopy StateOf(string node, string folder) => _hosts.Ask(node, new CopyState(volume, folder)).Copy!;
+    public FolderCopy StateOf(string node, string folder) => _hosts.Ask(node, new AskCopyState(volume, folder)).Copy!;
 
     /// <summary>Starts a pass of the copy, and follows it until it has ended or is no longer of interest.</summary>
     public FolderCopy Copy(string node, string folder, Func<FolderCopy, bool> follows)

@@ -26,7 +26,7 @@ internal sealed class ProtectionFiles(HostSession session, ClusterFacts cluster,
     public static string? MoveCommand(ProtectionWish wish, FileSnapshot snapshot, IEnumerable<string> places)
     {
         var known = snapshot.Entries.Where(entry => entry.Kind == EntryKind.Folder).Select(entry => entry.Path);
-        var folders = places.Intersect(known, StringComparer.Ordinal).Where(FolderChecks.IsMovable).ToList();
+        var folders = places.Intersect(known, StringComparer.Ordinal).Where(MovableFolders.IsMovable).ToList();
         if (folders.Count == 0) return null;
         var data = wish.Data ?? new([]);
         var isNamed = wish.Name != ServiceGroup.IdOf(Path.GetFileNameWithoutExtension(wish.Units[0]));

@@ -95,7 +95,7 @@ public sealed record ProtectionWish(IReadOnlyList<string> Units)
     internal void CheckWords()
     {
         Files.Check();
-        if (FolderChecks.OfPaths(Data?.Folders ?? []).ToList() is [_, ..] mistakes) throw new CommandFailure(mistakes);
+        if (MovableFolders.OfPaths(Data?.Folders ?? []).ToList() is [_, ..] mistakes) throw new CommandFailure(mistakes);
         if (Units.FirstOrDefault(unit => ValueRule.Address.Accepts(unit.Split('/')[0])) is { } address)
         {
             throw CommandFailure.Of("protect-address-as-unit", $"{address:address} is no unit: write --address {address:_}");

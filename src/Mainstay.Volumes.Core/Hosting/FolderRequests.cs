@@ -19,7 +19,7 @@ public sealed record LookUpOwners(string Volume, IReadOnlyList<FolderOwner> Owne
 public sealed record StartCopy(string Volume, string Folder) : VolumeHostRequest(Volume);
 
 /// <summary>Asks for <see cref="VolumeHostAnswer.Copy"/>. It does not touch the volume.</summary>
-public sealed record CopyState(string Volume, string Folder) : VolumeHostRequest(Volume);
+public sealed record AskCopyState(string Volume, string Folder) : VolumeHostRequest(Volume);
 
 /// <summary>
 /// Renames a folder that is not empty, and leaves an empty mount point. It is for the node that did not have the original. The new name

@@ -13,7 +13,7 @@ namespace Mainstay.Volumes.Core.Hosting;
 [JsonDerivedType(typeof(FindOutsiders), "find-outsiders")]
 [JsonDerivedType(typeof(LookUpOwners), "look-up-owners")]
 [JsonDerivedType(typeof(StartCopy), "start-copy")]
-[JsonDerivedType(typeof(CopyState), "copy-state")]
+[JsonDerivedType(typeof(AskCopyState), "copy-state")]
 [JsonDerivedType(typeof(RetireFolder), "retire-folder")]
 [JsonDerivedType(typeof(ReleaseMountPoints), "release-mount-points")]
 [JsonDerivedType(typeof(MeasureCopy), "measure-copy")]
@@ -55,7 +55,7 @@ public sealed record VolumeHostAnswer(IReadOnlyList<Message> Obstacles, IReadOnl
     /// <summary>The answer to <see cref="LookUpOwners"/>.</summary>
     public IReadOnlyList<OwnerLookup>? Accounts { get; init; }
 
-    /// <summary>The answer to <see cref="StartCopy"/> and <see cref="CopyState"/>.</summary>
+    /// <summary>The answer to <see cref="StartCopy"/> and <see cref="AskCopyState"/>.</summary>
     public FolderCopy? Copy { get; init; }
 
     /// <summary>The name to which <see cref="RetireFolder"/> has renamed a folder; null if it was empty or missing.</summary>

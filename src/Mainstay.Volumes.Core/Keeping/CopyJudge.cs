@@ -1,7 +1,7 @@
 namespace Mainstay.Volumes.Core.Keeping;
 
 /// <summary>What may happen to the copy that is not the owner's.</summary>
-internal enum CopyFate
+internal enum PeerFate
 {
     /// <summary>It is not ready for a connection.</summary>
     Absent,
@@ -22,22 +22,22 @@ internal enum CopyFate
 /// <summary>Rules 6, 7 and 9: judges a returning copy against a proven one.</summary>
 internal static class CopyJudge
 {
-    public static CopyFate Of(VolumeRecord record, DataGeneration owner, string node, VolumeReport? copy)
+    public static PeerFate Of(VolumeRecord record, DataGeneration owner, string node, VolumeReport? copy)
     {
-        if (copy is not { IsPrimary: false, IsHanging: false, Generation: { } other }) return CopyFate.Absent;
+        if (copy is not { IsPrimary: false, IsHanging: false, Generation: { } other }) return PeerFate.Absent;
 
         // A copy that has not noticed the end of its last connection may still finish a resync.
-        if (copy.PeerDisk != DiskState.Unknown || record.BuildOf(node) is not null) return CopyFate.Absent;
-        if (record.Held == node) return CopyFate.IsHeld;
+        if (copy.PeerDisk != DiskState.Unknown || record.BuildOf(node) is not null) return PeerFate.Absent;
+        if (record.Held == node) return PeerFate.IsHeld;
         var isUsable = copy.Disk > DiskState.Inconsistent;
         if (isUsable && !CopyProof.IsKnown(record, owner, other.Current))
         {
             var isUnchanged = !copy.HasChanges && CopyProof.IsKnown(record, owner, other.Base);
-            return isUnchanged || !record.IsFormatted ? CopyFate.IsOverwritten : CopyFate.IsHeld;
+            return isUnchanged || !record.IsFormatted ? PeerFate.IsOverwritten : PeerFate.IsHeld;
         }
 
         var isUnrelated = other.Current is not null && !owner.Includes(other.Current);
-        if (copy.Count < record.CountOf(node) || isUnrelated) return CopyFate.IsOverwritten;
-        return isUsable && other.Current == owner.Current ? CopyFate.IsEqual : CopyFate.Connects;
+        if (copy.Count < record.CountOf(node) || isUnrelated) return PeerFate.IsOverwritten;
+        return isUsable && other.Current == owner.Current ? PeerFate.IsEqual : PeerFate.Connects;
     }
 }

@@ -122,7 +122,7 @@ internal sealed class MirrorLeader(RecordEntries entries)
             return record.Primary is null && sight.FreshPeer?.Generation is null;
         }
 
-        if (record.Primary is not null || sight.Now < _nextInvitation || FateOfPeer(sight, record) != CopyFate.IsEqual) return true;
+        if (record.Primary is not null || sight.Now < _nextInvitation || FateOfPeer(sight, record) != PeerFate.IsEqual) return true;
         if (sight.Drbd.Link != DrbdLink.StandAlone)
         {
             step = new VolumeStep.Disconnect();
@@ -148,12 +148,12 @@ internal sealed class MirrorLeader(RecordEntries entries)
         if (sight.Drbd.IsFrozen || sight.Now < _nextInvitation) return null;
         switch (FateOfPeer(sight, record))
         {
-            case CopyFate.IsEqual:
+            case PeerFate.IsEqual:
                 return new VolumeStep.NewGeneration();
-            case CopyFate.IsOverwritten:
+            case PeerFate.IsOverwritten:
                 var order = new BuildOrder(sight.Peer.Node, sight.Settings.OtherThan(sight.Node).Backing);
                 return new VolumeStep.WriteRecord(record with { Builds = [order with { Token = sight.Peer.Report!.Token }] });
-            case CopyFate.Connects:
+            case PeerFate.Connects:
                 IsCutOff = false;
                 _invitation = (sight.Peer.Report!.Token!, sight.Now, IsSent: false);
                 return Write(sight, record, VolumeMode.Joining);
@@ -162,7 +162,7 @@ internal sealed class MirrorLeader(RecordEntries entries)
         }
     }
 
-    private static CopyFate FateOfPeer(VolumeSight sight, VolumeRecord record) =>
+    private static PeerFate FateOfPeer(VolumeSight sight, VolumeRecord record) =>
         CopyJudge.Of(record, sight.Drbd.Generation!, sight.Peer.Node, sight.FreshPeer);
 
     private void NoteFailedInvitation(long now)

@@ -57,6 +57,6 @@ internal static class VolumeStanding
             HasChanges = sight.Drbd.OutOfSyncBytes > 0,
             Count = sight.Count,
         };
-        return CopyJudge.Of(record, owner, sight.Node, own) == CopyFate.IsHeld;
+        return CopyJudge.Of(record, owner, sight.Node, own) == PeerFate.IsHeld;
     }
 }

@@ -19,7 +19,7 @@ internal sealed class BackingDisk(LocalVolume volume, VolumeBacking backing, str
     {
         if (backing.Kind == BackingKind.VolumeGroup && !Path.Exists(_path))
         {
-            KeeperTool.Run(KeeperTool.Prepare("lvchange", "--activate", "y", $"{backing.Place}/{volume.Resource}"));
+            KeeperTool.Run(KeeperTool.Prepare("lvm", "lvchange", "--activate", "y", $"{backing.Place}/{volume.Resource}"));
         }
 
         if (FileStatus.Find(_path) is null)
@@ -57,7 +57,7 @@ internal sealed class BackingDisk(LocalVolume volume, VolumeBacking backing, str
         }
         catch (IOException)
         {
-            throw new KeeperException(Message.Of("volume-storage-unreadable", $"its disk {_path:path} cannot be read"));
+            throw new KeeperException(Message.Of("volume-disk-unreadable", $"its disk {_path:path} cannot be read"));
         }
     }
 

@@ -18,7 +18,7 @@ internal sealed class BackgroundCopy(LocalFolder folder)
 
     /// <summary>Whether the times of change in a folder reveal each write.</summary>
     public static bool HasTrustedTimes(string real) =>
-        MountTable.Holding(MountTable.Read(), real)?.Type is "ext2" or "ext3" or "ext4" or "xfs" or "btrfs" or "f2fs";
+        KernelMounts.Holding(KernelMounts.Read(), real)?.Type is "ext2" or "ext3" or "ext4" or "xfs" or "btrfs" or "f2fs";
 
     /// <summary>What the notes and the lock say. This does not touch the volume.</summary>
     public FolderCopy Describe()

@@ -28,7 +28,7 @@ internal static class FolderHost
     public static VolumeHostAnswer Start(StartCopy request) =>
         VolumeHost.Done with { Copy = new BackgroundCopy(LocalFolder.Of(request.Volume, request.Folder)).Start() };
 
-    public static VolumeHostAnswer Describe(CopyState request) =>
+    public static VolumeHostAnswer Describe(AskCopyState request) =>
         VolumeHost.Done with { Copy = new BackgroundCopy(LocalFolder.Of(request.Volume, request.Folder)).Describe() };
 
     public static VolumeHostAnswer Retire(RetireFolder request)
@@ -60,10 +60,10 @@ internal static class FolderHost
     {
         try
         {
-            var from = MountTable.RealPath(Path.GetFullPath(sourcePath));
-            var work = MountTable.RealPath(Path.GetFullPath(workPath));
+            var from = KernelMounts.RealPath(Path.GetFullPath(sourcePath));
+            var work = KernelMounts.RealPath(Path.GetFullPath(workPath));
             var sign = Path.Join(work, "made-by-copy-tree");
-            if (MountTable.IsWithin(work, from) || MountTable.IsWithin(from, work) || (Path.Exists(work) && !File.Exists(sign)))
+            if (KernelMounts.IsWithin(work, from) || KernelMounts.IsWithin(from, work) || (Path.Exists(work) && !File.Exists(sign)))
             {
                 throw new IOException($"{work} must be a new folder outside the source, or that of an earlier pass");
             }

@@ -23,8 +23,8 @@ internal static class FolderMessages
                 "volume-folder-exported", $"the NFS server still exports {real:path}: let the cluster stop that server with the service"));
         }
 
-        var table = MountTable.Read();
-        if (MountTable.Holding(table, real) is not { } holder) return;
+        var table = KernelMounts.Read();
+        if (KernelMounts.Holding(table, real) is not { } holder) return;
         if (table.Find(mount => mount.Shows(holder.Device, holder.InFileSystem(real)!)) is not { } bind) return;
         throw new KeeperException(Message.Of(
             "volume-folder-bound", $"{bind.Path:other} is a bind mount of files in {real:path}: unmount it, and try again"));

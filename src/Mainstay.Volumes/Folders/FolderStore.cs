@@ -61,7 +61,7 @@ internal sealed class FolderStore : IDisposable
     {
         var marks = _notes.List().Where(name => Inode.Text(name).EndsWith(MarkSuffix, StringComparison.Ordinal));
         var moved = marks.Select(mark => Encoding.UTF8.GetString(_notes.ReadLink(mark).AsSpan(MarkPrefix.Length..^1)));
-        if (moved.FirstOrDefault(other => MountTable.IsWithin(folder, other) || MountTable.IsWithin(other, folder)) is not { } taken)
+        if (moved.FirstOrDefault(other => KernelMounts.IsWithin(folder, other) || KernelMounts.IsWithin(other, folder)) is not { } taken)
         {
             return _folders.Descend(folder, _ => Inode.PrivateFolder);
         }

@@ -28,7 +28,7 @@ internal sealed class FolderSurveyor(Func<bool> goesOn)
 
     public static List<string> MountPointsIn(string real) =>
     [
-        .. MountTable.Read().Where(mount => MountTable.IsWithin(mount.Path, real) && !MountPoint.IsCover(mount))
+        .. KernelMounts.Read().Where(mount => KernelMounts.IsWithin(mount.Path, real) && !MountPoint.IsCover(mount))
             .Select(mount => mount.Path).Distinct(StringComparer.Ordinal),
     ];
 
@@ -42,7 +42,7 @@ internal sealed class FolderSurveyor(Func<bool> goesOn)
 
     public FolderSurvey Survey(string path, bool withDigest)
     {
-        var real = MountTable.RealPath(path, followsUsers: true);
+        var real = KernelMounts.RealPath(path, followsUsers: true);
         var mounts = MountPointsIn(real);
         if (mounts.Count > 0) return new FolderSurvey(real) { Exists = true, IsFolder = true, IsComplete = true, MountPoints = mounts };
         var status = FileStatus.FindLink(real);

@@ -18,7 +18,7 @@ internal sealed class LocalFolder(LocalVolume volume, string path)
     public string Name => path;
 
     /// <summary>That path on this host, where root may have put links in its way.</summary>
-    public string RealPath { get; } = MountTable.RealPath(path);
+    public string RealPath { get; } = KernelMounts.RealPath(path);
 
     /// <summary>The root of its bind mount.</summary>
     public string InVolume => FolderStore.Root + path;
@@ -33,7 +33,7 @@ internal sealed class LocalFolder(LocalVolume volume, string path)
 
     /// <summary>Whether a path is absolute and plain, so that it has only one spelling and stays inside the store.</summary>
     public static bool IsValid(string? path) => path is ['/', ..] && !path.Any(char.IsControl)
-        && !path[1..].Split('/').Any(part => part is "" or "." or "..") && !MountTable.IsWithin(path, FolderStore.Notes);
+        && !path[1..].Split('/').Any(part => part is "" or "." or "..") && !KernelMounts.IsWithin(path, FolderStore.Notes);
 
     public static Message Invalid(string path) =>
         Message.Of("volume-folder-path", $"'{path:path}' cannot move into a volume: give an absolute path below /, without '.' and '..'");
@@ -46,7 +46,7 @@ internal sealed class LocalFolder(LocalVolume volume, string path)
     {
         var text = MountUsers.Read(volume.InRun("settings"));
         if (KeeperJson.TryRead(text, VolumeJson.Default.VolumeSettings) is not { } settings) return null;
-        var mounts = MountTable.Read().FindAll(mount => mount.Root == "/" && mount.Source == LocalVolume.DeviceOf(settings));
+        var mounts = KernelMounts.Read().FindAll(mount => mount.Root == "/" && mount.Source == LocalVolume.DeviceOf(settings));
         return mounts.Find(mount => MountPoint.MountedAt(mount.Path) == mount);
     }
 
@@ -55,7 +55,7 @@ internal sealed class LocalFolder(LocalVolume volume, string path)
 
     /// <summary>The bind mount in the folder's place, even if its source was deleted or another mount hides it.</summary>
     public MountEntry? FindBind() =>
-        MountTable.Read().FindLast(mount => mount.Path == RealPath && (mount.Root == InVolume || mount.Root == $"{InVolume}//deleted"));
+        KernelMounts.Read().FindLast(mount => mount.Path == RealPath && (mount.Root == InVolume || mount.Root == $"{InVolume}//deleted"));
 
     public FolderCopy ReadState() => KeeperJson.TryRead(MountUsers.Read(StateFile), VolumeJson.Default.FolderCopy) ?? new FolderCopy();
 
@@ -92,8 +92,8 @@ internal sealed class LocalFolder(LocalVolume volume, string path)
     public void RefuseUnfit()
     {
         FolderMessages.RefuseMounts(RealPath);
-        var isInVolume = FindVolume() is { } mount && MountTable.IsWithin(RealPath, mount.Path);
-        if (!isInVolume && !s_vital.Any(vital => MountTable.IsWithin(MountTable.RealPath(vital), RealPath))) return;
+        var isInVolume = FindVolume() is { } mount && KernelMounts.IsWithin(RealPath, mount.Path);
+        if (!isInVolume && !s_vital.Any(vital => KernelMounts.IsWithin(KernelMounts.RealPath(vital), RealPath))) return;
         throw new KeeperException(Message.Of(
             "volume-folder-vital", $"{path:path} belongs to the system, to Mainstay or to the volume: name only the service's own folder"));
     }

@@ -38,7 +38,7 @@ internal static class VolumeHost
         SurveyFolder survey => FolderHost.Survey(survey),
         LookUpOwners owners => FolderHost.LookUp(owners),
         StartCopy start => FolderHost.Start(start),
-        CopyState state => FolderHost.Describe(state),
+        AskCopyState state => FolderHost.Describe(state),
         RetireFolder retirement => FolderHost.Retire(retirement),
         ReleaseMountPoints release => FolderHost.Release(release),
         UpkeepRequest upkeep => Upkeep.UpkeepHost.Serve(upkeep),

@@ -27,7 +27,8 @@ internal static class HostShutdown
         foreach (var name in folders.Select(Path.GetFileName).Where(KeeperNames.IsValid))
         {
             var journal = new KeeperJournal(VolumeNames.LogTag(name!), password: null);
-            if (journal.FailureOf(() => Leave(new LocalVolume(name!))) is { } failure) journal.Write($"The copy stays connected: {failure}");
+            var failure = journal.FailureOf(() => Leave(new LocalVolume(name!)));
+            if (failure is not null) journal.Write($"The copy stays connected: {failure}");
         }
 
         return 0;

@@ -15,15 +15,15 @@ namespace Mainstay.Volumes.Mounts;
 internal sealed record MountEntry(int Id, int Parent, string Device, string Root, string Path, string Type, string Source, bool IsReadOnly)
 {
     /// <summary>Whether it shows a folder of a file system, or something in that folder.</summary>
-    public bool Shows(string device, string folder) => Device == device && MountTable.IsWithin(Root, folder);
+    public bool Shows(string device, string folder) => Device == device && KernelMounts.IsWithin(Root, folder);
 
     /// <summary>Where a path below the mount point lies within the file system; null for any other path.</summary>
     public string? InFileSystem(string path) =>
-        MountTable.IsWithin(path, Path) ? Root.TrimEnd('/') + path[Path.TrimEnd('/').Length..] : null;
+        KernelMounts.IsWithin(path, Path) ? Root.TrimEnd('/') + path[Path.TrimEnd('/').Length..] : null;
 }
 
 /// <summary>Reads the kernel's list of mounts. Nothing here waits for a file system, which may be frozen.</summary>
-internal static class MountTable
+internal static class KernelMounts
 {
     private const int LinksMax = 40;
 

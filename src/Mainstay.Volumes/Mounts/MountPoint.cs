@@ -18,10 +18,10 @@ internal static class MountPoint
 
     /// <summary>The uppermost mount at a path, or null. A cover does not count. This never waits for the file system.</summary>
     public static MountEntry? MountedAt(string path) =>
-        MountTable.At(MountTable.Read(), MountTable.RealPath(path)) is { } mount && !IsCover(mount) ? mount : null;
+        KernelMounts.At(KernelMounts.Read(), KernelMounts.RealPath(path)) is { } mount && !IsCover(mount) ? mount : null;
 
     /// <summary>Whether a path has been prepared on this host, and not released since.</summary>
-    public static bool IsPrepared(string path) => File.Exists(NoteOf(MountTable.RealPath(path)));
+    public static bool IsPrepared(string path) => File.Exists(NoteOf(KernelMounts.RealPath(path)));
 
     /// <summary>Whether a path is prepared and has no data. The note outlasts a cluster, and files may have been put back.</summary>
     public static bool IsVacant(string path)
@@ -101,14 +101,14 @@ internal static class MountPoint
 
     private static void Change(string path, TimeSpan patience, Action<string> step)
     {
-        var real = MountTable.RealPath(path);
+        var real = KernelMounts.RealPath(path);
         try
         {
             Directory.CreateDirectory(LocalVolume.RunRoot, LocalVolume.PrivateFolder);
             Directory.CreateDirectory(Locks, LocalVolume.PrivateFolder);
             using var held = PatientLock.Take(Path.Join(Locks, KeyOf(real)), patience) ?? throw new KeeperException(
                 Message.Of("volume-mount-point-locked", $"another process is working on the mount point {path:path}: try again"));
-            while (MountTable.At(MountTable.Read(), real) is { } mount && IsCover(mount))
+            while (KernelMounts.At(KernelMounts.Read(), real) is { } mount && IsCover(mount))
             {
                 InodeCalls.Check(MountCalls.Unmount(real, MountCalls.Detach | MountCalls.NoFollow));
             }
@@ -155,7 +155,7 @@ internal static class MountPoint
     private static void ReleaseBeneath(string real)
     {
         if (Path.GetDirectoryName(real) is not { } parent) return;
-        var view = MountTable.RealPath(Path.Join(Locks, $"{KeyOf(real)}.view"));
+        var view = KernelMounts.RealPath(Path.Join(Locks, $"{KeyOf(real)}.view"));
         Directory.CreateDirectory(view);
         InodeCalls.Check(MountCalls.Mount(parent, view, type: null, MountCalls.Bind, options: null));
         try

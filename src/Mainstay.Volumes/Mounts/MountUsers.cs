@@ -9,7 +9,7 @@ internal sealed class MountUsers
 {
     private const string Deleted = " (deleted)";
 
-    private readonly List<MountEntry> _own = MountTable.Read();
+    private readonly List<MountEntry> _own = KernelMounts.Read();
     private readonly Dictionary<int, MountEntry> _mounts = [];
     private readonly Dictionary<int, List<MountEntry>> _tables = [];
 
@@ -26,7 +26,7 @@ internal sealed class MountUsers
             if (Inode.TargetOf($"/proc/{pid}/ns/mnt") is not { } space) continue;
             if (!spaces.TryGetValue(space, out var table))
             {
-                table = MountTable.Parse(Read($"/proc/{pid}/mountinfo"));
+                table = KernelMounts.Parse(Read($"/proc/{pid}/mountinfo"));
                 if (table.Count > 0) spaces[space] = table;
             }
 
@@ -40,10 +40,10 @@ internal sealed class MountUsers
     public static List<int> OfFolder(string realPath)
     {
         var users = new MountUsers();
-        if (MountTable.Holding(users._own, realPath) is not { } holder) return [];
+        if (KernelMounts.Holding(users._own, realPath) is not { } holder) return [];
         var folder = holder.InFileSystem(realPath)!;
         var direct = users.Find((mount, path) =>
-            mount.Device == holder.Device && MountTable.IsWithin(mount.InFileSystem(path) ?? mount.Root, folder));
+            mount.Device == holder.Device && KernelMounts.IsWithin(mount.InFileSystem(path) ?? mount.Root, folder));
         return [.. direct.Union(users.Elsewhere(holder.Device, folder).Select(seen => seen.Pid).Where(IsInContainer))];
     }
 
@@ -97,7 +97,7 @@ internal sealed class MountUsers
 
     private HashSet<string> BoundSockets(Func<MountEntry, string, bool> isMeant) => Read("/proc/net/unix").Split('\n')
         .Select(line => line.Split(' ', 8, StringSplitOptions.RemoveEmptyEntries))
-        .Where(fields => fields is [.., ['/', ..] path] && MountTable.Holding(_own, path) is { } mount && isMeant(mount, path))
+        .Where(fields => fields is [.., ['/', ..] path] && KernelMounts.Holding(_own, path) is { } mount && isMeant(mount, path))
         .Select(fields => $"socket:[{fields[^2]}]")
         .ToHashSet(StringComparer.Ordinal);
 
@@ -135,7 +135,7 @@ internal sealed class MountUsers
         foreach (var (digits, path) in files.Distinct())
         {
             var device = string.Join(':', digits.Split(':').Select(number => Convert.ToInt32(number, 16)));
-            if (MountTable.Holding(_tables[pid], path) is { } mount && mount.Device == device && isMeant(mount, path)) return true;
+            if (KernelMounts.Holding(_tables[pid], path) is { } mount && mount.Device == device && isMeant(mount, path)) return true;
         }
 
         return false;

@@ -8,8 +8,8 @@ internal static class NfsExports
     /// <summary>Whether the server runs, and exports something in, at or above a mount point.</summary>
     public static bool Concern(string path) => MountUsers.Read("/proc/fs/nfsd/threads").Trim() is not ("" or "0")
         && MountUsers.Read("/var/lib/nfs/etab").Split('\n', StringSplitOptions.RemoveEmptyEntries)
-            .Select(line => MountTable.Unescape(line.Split('\t')[0]))
-            .Any(export => MountTable.IsWithin(export, path) || MountTable.IsWithin(path, export));
+            .Select(line => KernelMounts.Unescape(line.Split('\t')[0]))
+            .Any(export => KernelMounts.IsWithin(export, path) || KernelMounts.IsWithin(path, export));
 
     /// <summary>Makes the server drop its locks and its cached exports. Recent kernels also close the files of NFSv4 clients.</summary>
     public static void LetGo(string path)

@@ -73,16 +73,16 @@ internal sealed class Unmounter(string device, string root, TimeSpan limit)
     private bool RemoveOwn()
     {
         var (path, error) = ("", "");
-        foreach (var mount in Doomed(MountTable.Read()))
+        foreach (var mount in Doomed(KernelMounts.Read()))
         {
             // An unmount spreads to the copies of a mount, and the path then means another one.
-            if (MountTable.At(MountTable.Read(), mount.Path) != mount) continue;
+            if (KernelMounts.At(KernelMounts.Read(), mount.Path) != mount) continue;
             if (MountCalls.Unmount(mount.Path, MountCalls.NoFollow) == 0) continue;
             (path, error) = (mount.Path, InodeCalls.Failure().Message);
             if (NfsExports.Concern(mount.Path)) TakeFromNfs(mount.Path);
         }
 
-        var left = Doomed(MountTable.Read());
+        var left = Doomed(KernelMounts.Read());
         if (left.Count == 0) return true;
         var users = new MountUsers().Find((mount, _) => IsMeant(mount) || left.Contains(mount));
         _obstacle = users.Count > 0 ? InUse(left[^1].Path, users)
@@ -118,7 +118,7 @@ internal sealed class Unmounter(string device, string root, TimeSpan limit)
         if (users.Count > 0) return false;
         foreach (var space in holders.GroupBy(holder => holder.Table, holder => holder.Pid))
         {
-            var reachable = Doomed(space.Key).FindAll(mount => MountTable.At(space.Key, mount.Path) == mount);
+            var reachable = Doomed(space.Key).FindAll(mount => KernelMounts.At(space.Key, mount.Path) == mount);
             if (!DetachIn(space.First(), reachable)) space.ToList().ForEach(End);
         }
 

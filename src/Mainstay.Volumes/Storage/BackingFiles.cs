@@ -14,7 +14,7 @@ internal static class BackingFiles
         var path = StorageCalls.Resolve(given);
         var existing = path;
         while (!Directory.Exists(existing)) existing = Path.GetDirectoryName(existing)!;
-        var mount = MountTable.Holding(MountTable.Read(), existing);
+        var mount = KernelMounts.Holding(KernelMounts.Read(), existing);
         var disks = KernelDisk.Describe(KernelDisk.OfNumber(mount?.Device) is { } disk ? [disk] : []);
         var room = FileSystemStatus.Find(existing);
         var status = FileStatus.Of(existing);

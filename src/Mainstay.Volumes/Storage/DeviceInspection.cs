@@ -23,7 +23,7 @@ internal static class DeviceInspection
         var number = disk.Number;
         var facts = new BlockDeviceFacts(StablePathOf(path, disk), disk.Bytes, KernelDisk.Describe([disk]))
         {
-            MountedOn = MountTable.Read().Find(mount => mount.Device == number || IsDevice(mount.Source))?.Path,
+            MountedOn = KernelMounts.Read().Find(mount => mount.Device == number || IsDevice(mount.Source))?.Path,
             Holders = [.. disk.Holders.Select(holder => holder.ShownName)],
             Partitions = [.. disk.Partitions.Select(part => part.Name).Order(StringComparer.Ordinal)],
             ListedIn = Names("/etc/fstab", column: 0) ? "/etc/fstab" : Names("/etc/crypttab", column: 1) ? "/etc/crypttab" : null,

@@ -89,7 +89,7 @@ internal static partial class StorageInspection
         var existing = path;
         while (FileStatus.FindLink(existing) is null) existing = Path.GetDirectoryName(existing)!;
         var isOccupied = !Directory.Exists(existing) || (existing == path && Directory.EnumerateFileSystemEntries(path).Any());
-        var isMountPoint = MountTable.Read().Exists(mount => mount.Path == path)
+        var isMountPoint = KernelMounts.Read().Exists(mount => mount.Path == path)
             || SystemTables.Rows("/etc/fstab").Exists(row => row.ElementAtOrDefault(1)?.TrimEnd('/') == path);
         return new MountPointFacts(path, isOccupied, isMountPoint);
     }

@@ -102,7 +102,7 @@ internal sealed class CopyInspection(string volume, VolumeSettings settings, Cop
 
     private void Unmount()
     {
-        if (MountUse.Of(_mount) is { } users)
+        if (VolumeUse.Of(_mount) is { } users)
         {
             throw new KeeperException(Message.Of("volume-inspection-busy", $"{_mount:path} is used by {users:users}: end that first"));
         }

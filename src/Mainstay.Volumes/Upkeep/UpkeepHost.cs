@@ -15,7 +15,7 @@ internal static class UpkeepHost
         switch (request)
         {
             case MeasureCopy:
-                var users = IsMounted(request.Settings) ? MountUse.Of(request.Settings.Mount) : null;
+                var users = IsMounted(request.Settings) ? VolumeUse.Of(request.Settings.Mount) : null;
                 return VolumeHost.Done with { Measures = storage.Measure() with { IsInspected = inspection.IsOpen, Users = users } };
             case OpenInspection:
                 return new VolumeHostAnswer([], inspection.Open());

@@ -36,7 +36,8 @@ internal sealed record ProgramSyntax
         "ip" => new() { HasVerb = true, HasWordOptions = true },
         "kill" or "pkill" => new() { HasWordOptions = true },
         "sbd" => new() { HasVerb = true, Valued = ["-d", "-w"] },
-        "systemd-analyze" or "booth" or "nft" or "dlm_tool" or "drbdsetup" or "apt-mark" => new() { HasVerb = true },
+        "systemd-analyze" or "booth" or "nft" or "dlm_tool" or "apt-mark" => new() { HasVerb = true },
+        "drbdsetup" or "lvm" or "dmsetup" => new() { HasVerb = true },
         _ => new(),
     };
 
@@ -64,7 +65,7 @@ internal sealed record ProgramSyntax
             }
             else if (!HasVerb || word != TextTracer.Unknown)
             {
-                if (operands == 0 && HasVerb && Regex.IsMatch(word, "^[a-z-]+$")) options.Add(word);
+                if (operands == 0 && HasVerb && Regex.IsMatch(word, "^[a-z][a-z0-9-]*$")) options.Add(word);
                 operands++;
             }
         }

@@ -41,7 +41,7 @@ public sealed class RemoteFileTests
             .Where(command => command.Usage.Contains("FILE") || command.Usage.Contains("FOLDER"))
             .Where(command => command.Files == FileUse.Never);
 
-        // The only file of this command is that of -f.
-        Assert.Equal(["cluster verify"], undeclared.Select(command => command.Name));
+        // The only file of the first command is that of -f. The folders of the others lie on the nodes.
+        Assert.Equal(["cluster verify", "protect", "volume rebuild"], undeclared.Select(command => command.Name));
     }
 }

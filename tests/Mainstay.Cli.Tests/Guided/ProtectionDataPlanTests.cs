@@ -1,6 +1,8 @@
 using System.Xml.Linq;
 using Mainstay.Cli.Commands.Pcs;
 using Mainstay.Operations.Protection;
+using Mainstay.Operations.ServiceFiles;
+using Mainstay.Operations.Volumes;
 using Mainstay.Volumes.Core.Hosting;
 
 namespace Mainstay.Cli.Tests.Guided;
@@ -47,7 +49,7 @@ public sealed class ProtectionDataPlanTests
     public void Nested_folders_are_refused() => Assert.Equal("protect-data-nested", Refusal("/srv/share/a", "/srv/share"));
 
     [Fact]
-    public void The_usual_folders_of_services_can_move() => Assert.Empty(FolderChecks.OfPaths(
+    public void The_usual_folders_of_services_can_move() => Assert.Empty(MovableFolders.OfPaths(
         ["/srv/my share", "/srv/my share2", "/home", "/var/lib/samba", "/var/spool/postfix", "/var/mail", "/var/www", "/etc/samba"]));
 
     [Theory]
@@ -110,7 +112,7 @@ public sealed class ProtectionDataPlanTests
                 "usermod --uid NEW ntp && find / -xdev -uid 105 -exec chown -h NEW {} + && "
                 + "usermod --uid 105 mail && find / -xdev -uid 107 -exec chown -h 105 {} +",
             ],
-            FolderChecks.OfOwners(lookups, "n1", "n2").Select(problem => problem.Message.ValueOf("command")));
+            FolderOwners.OfOwners(lookups, "n1", "n2").Select(problem => problem.Message.ValueOf("command")));
     }
 
     [Fact]

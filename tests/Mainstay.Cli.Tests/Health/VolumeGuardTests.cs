@@ -92,7 +92,7 @@ public sealed class VolumeGuardTests
 
         var warning = Assert.Single(VolumeRebuild.Limits(cib, "data", "n2"));
 
-        Assert.Contains("mainstay protect web.service --nodes n1,n2", warning.Text, StringComparison.Ordinal);
+        Assert.Contains("mainstay protect web --nodes n1,n2", warning.Text, StringComparison.Ordinal);
         Assert.Empty(VolumeRebuild.Limits(cib, "data", "n1"));
     }
 }

@@ -4,7 +4,7 @@ namespace Mainstay.Volumes.Tests.Folders;
 
 public sealed class MountTableTests
 {
-    private static readonly List<MountEntry> s_table = MountTable.Parse("""
+    private static readonly List<MountEntry> s_table = KernelMounts.Parse("""
         20 1 8:1 / / rw shared:1 - ext4 /dev/sda1 rw
         21 20 0:30 / /srv/hidden rw - tmpfs tmpfs rw
         22 20 8:2 / /srv rw shared:2 master:3 - xfs /dev/sda2 rw
@@ -16,7 +16,7 @@ public sealed class MountTableTests
     [InlineData("/srvx", 20)]
     [InlineData("/srv/hidden/file", 22)]
     [InlineData("/srv/a b/file", 24)]
-    public void A_path_lies_in_the_uppermost_mount(string path, int id) => Assert.Equal(id, MountTable.Holding(s_table, path)?.Id);
+    public void A_path_lies_in_the_uppermost_mount(string path, int id) => Assert.Equal(id, KernelMounts.Holding(s_table, path)?.Id);
 
     [Fact]
     public void A_bind_mount_tells_its_place_in_the_file_system()

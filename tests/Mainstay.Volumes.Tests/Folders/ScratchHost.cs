@@ -95,7 +95,7 @@ internal sealed class ScratchHost
         return KeeperJson.TryRead(exit.Output, VolumeJson.Default.VolumeHostAnswer) ?? throw new InvalidOperationException(exit.Error);
     }
 
-    public FolderCopy State() => Ask(new CopyState("data", Data)).Copy!;
+    public FolderCopy State() => Ask(new AskCopyState("data", Data)).Copy!;
 
     /// <summary>Runs a pass in the background, and waits for its end.</summary>
     public FolderCopy Copy()

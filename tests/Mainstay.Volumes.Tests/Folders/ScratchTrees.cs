@@ -10,7 +10,7 @@ internal sealed class ScratchTrees : IDisposable
 {
     public ScratchTrees() => Shell("mkdir from to");
 
-    public string Root { get; } = MountTable.RealPath(Directory.CreateTempSubdirectory("mainstay-trees-").FullName, followsUsers: true);
+    public string Root { get; } = KernelMounts.RealPath(Directory.CreateTempSubdirectory("mainstay-trees-").FullName, followsUsers: true);
 
     public static string Shell(string script, string folder)
     {

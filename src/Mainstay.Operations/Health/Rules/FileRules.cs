@@ -1,5 +1,4 @@
 using Mainstay.Api;
-using Mainstay.Operations.Protection;
 using Mainstay.Operations.ServiceFiles;
 using static Mainstay.Api.FactState;
 using static Mainstay.Api.HealthSeverity;
@@ -120,10 +119,10 @@ internal sealed class FileRules(ClusterFacts cluster, HealthSurvey? survey)
     // A place can also be a single file, whose name then has an extension.
     private IEnumerable<Message> OfferVolume(SurveyedFiles files)
     {
-        var folders = files.LocalData.Select(place => place.Path).Where(path => !Path.HasExtension(path) && FolderChecks.IsMovable(path));
-        var data = new DataWish([.. folders]);
-        if (data.Folders.Count == 0 || Services[files.Service].Units is not [var unit, ..]) yield break;
-        var command = new ProtectionWish([unit]) { Data = data }.Command;
+        var folders = files.LocalData.Select(place => place.Path).Where(path => !Path.HasExtension(path) && MovableFolders.IsMovable(path));
+        string[] options = [.. folders.SelectMany(folder => new[] { "--data", folder })];
+        if (options.Length == 0 || Services[files.Service].Units is not [var unit, ..]) yield break;
+        var command = UnfinishedProtection.CommandStart + ShellScript.Words([unit, .. options]);
         yield return Message.Of("health-local-data-offer", $"To mirror the data between two nodes, run: {command:command}");
     }
 

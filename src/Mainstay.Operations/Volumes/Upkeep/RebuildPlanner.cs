@@ -4,7 +4,6 @@ using Mainstay.Keeping.Core;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Keepers;
 using Mainstay.Operations.Local;
-using Mainstay.Operations.Protection;
 using Mainstay.Scheduler;
 using Mainstay.Volumes.Core;
 using Mainstay.Volumes.Core.Hosting;
@@ -177,7 +176,7 @@ internal sealed class RebuildPlanner(HostSession session, VolumeFacts facts, Vol
         var survey = _hosts.Ask(source, new SurveyFolder(_name, $"{_settings.Mount}/folders")).Survey!;
         var lookups = _hosts.Ask(node, new LookUpOwners(_name, survey.Owners)).Accounts!;
         var findings = new Findings(session);
-        foreach (var error in FolderChecks.OfOwners(lookups, source, node)) findings.Add(error);
+        foreach (var error in FolderOwners.OfOwners(lookups, source, node)) findings.Add(error);
         findings.StopIfAny();
     }
 }

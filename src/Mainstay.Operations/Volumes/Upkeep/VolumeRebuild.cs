@@ -3,7 +3,6 @@ using Mainstay.Api;
 using Mainstay.Keeping.Core;
 using Mainstay.Operations.Hosts;
 using Mainstay.Operations.Local;
-using Mainstay.Operations.Protection;
 using Mainstay.Volumes.Core;
 using Mainstay.Volumes.Core.Hosting;
 
@@ -70,9 +69,11 @@ public sealed class VolumeRebuild(HostSession session, VolumeRequest request, st
         from volume in ConfiguredVolume.AllIn(CibTree.FindSection(cib, "resources"))
         where volume.Name == name
         from user in volume.Users
-        let service = PresentService.Find(cib, user, [])
-        where service is { Nodes.Count: > 0, Units.Count: > 0 } && !service.Nodes.Contains(node)
-        let command = ShellScript.Words(["mainstay", "protect", service.Units[0], "--nodes", string.Join(',', volume.Nodes)])
+        let nodes = Cib.ProtectedUnits.NodesOf(cib, user)
+        let members = CibTree.FindResource(cib, user)?.Elements("primitive").Select(CibTree.Effective)
+        let unit = members?.FirstOrDefault(member => member.Class == "systemd")?.Type
+        where unit is not null && nodes.Count > 0 && !nodes.Contains(node)
+        let command = ShellScript.Words(["mainstay", "protect", unit, "--nodes", string.Join(',', volume.Nodes)])
         select Report.Warning(
             "volume-user-limited",
             $"{user:group} may not run on {node:node} yet, so it cannot fail over: install the service there, and run '{command:command}'");
