@@ -18,6 +18,9 @@ public static class VolumeNames
     /// <summary>The private node attribute with a keeper's report.</summary>
     public static string ReportAttribute(string volume) => $"mainstay-volume-{volume}";
 
+    /// <summary>Whether a node attribute has the report of some volume's keeper.</summary>
+    public static bool IsReportAttribute(string? name) => name?.StartsWith(ReportAttribute(""), StringComparison.Ordinal) == true;
+
     /// <summary>The name of DRBD's resource, and of a logical volume.</summary>
     public static string OnHost(string volume) => $"mainstay-{volume}";
 

@@ -5,6 +5,7 @@ using Mainstay.Operations.Health;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Sessions;
 using Mainstay.Operations.Views;
+using Mainstay.Volumes.Core;
 
 namespace Mainstay.Operations.Api;
 
@@ -103,7 +104,13 @@ internal sealed class StateWatch(ApiSession session, OperationContext process, I
         _ = Task.Delay(s_retry).ContinueWith(_ => MarkStale(), TaskScheduler.Default);
         await foreach (var item in _client.EventsAsync())
         {
-            lock (_sinkLock) sink.SendEvent(EventViews.Of(item));
+            // The reports of a volume's keepers change every few seconds, and would push all other events out of a list.
+            var isVolumeReport = item.Kind == "attribute" && VolumeNames.IsReportAttribute(item.Subject);
+            if (!isVolumeReport)
+            {
+                lock (_sinkLock) sink.SendEvent(EventViews.Of(item));
+            }
+
             MarkStale();
         }
     }
