@@ -63,6 +63,15 @@ Pacemaker 3.
 cp -al "%{tree}/." "%{buildroot}"
 
 %pre
+# .NET 11 needs x86-64-v2. Programs that cannot start would fail the cluster's monitors and stops.
+if [ "$(uname -m)" = x86_64 ] && [ -r /proc/cpuinfo ]; then
+    for flag in cx16 popcnt pni ssse3 sse4_1 sse4_2; do
+        grep -qw $flag /proc/cpuinfo && continue
+        echo "mainstay: this processor lacks $flag. Give a virtual machine the CPU type x86-64-v2 or host." >&2
+        exit 1
+    done
+fi
+
 # rpm installs this package before it removes the ones that it replaces. Their daemons must stop under their own units.
 if [ "$1" = 1 ] && [ -d /run/systemd/system ]; then
     for unit in pacemaker_remote pacemaker corosync-qdevice corosync pcsd; do
