@@ -44,6 +44,8 @@ internal static unsafe partial class RegularFile
         while (size < count)
         {
             if (size == content.Length) Array.Resize(ref content, (int)Math.Min(content.Length * 2L, count));
+
+            // .NET ignores the offset on a handle that does not block, so the reads must follow each other.
             var read = RandomAccess.Read(file, content.AsSpan(size), size);
             if (read == 0) break;
             size += read;

@@ -42,7 +42,7 @@ internal sealed record RecordedCommands(
     public static IReadOnlyDictionary<string, string> ToolAreas() =>
         File.ReadLines(Repository.SharedPath("cases", "cli", "cases.jsonl"))
             .Where(line => line.Length > 0)
-            .Select(line => JsonDocument.Parse(line).RootElement.GetProperty("name").GetString()!)
+            .Select(line => JsonElement.Parse(line).GetProperty("name").GetString()!)
             .ToDictionary(name => name, name => name[..name.LastIndexOf('-')], StringComparer.Ordinal);
 
     /// <summary>The file of every scenario that runs without a cluster.</summary>

@@ -210,5 +210,5 @@ internal sealed partial class LabCluster : IDisposable
 internal readonly record struct CommandResult(int ExitCode, string Output, string Error)
 {
     /// <summary>The output as JSON.</summary>
-    public JsonElement Json() => JsonDocument.Parse(Output).RootElement;
+    public JsonElement Json() => JsonElement.Parse(Output);
 }

@@ -45,7 +45,7 @@ public sealed class HoldOutTests
     private static int[] HeldOut(string status)
     {
         if (status.Length == 0) return [];
-        var list = JsonDocument.Parse(status).RootElement.GetProperty("held_out");
+        var list = JsonElement.Parse(status).GetProperty("held_out");
         return [.. list.EnumerateArray().Select(held => held.GetProperty("id").GetInt32())];
     }
 }

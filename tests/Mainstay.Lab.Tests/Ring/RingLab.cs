@@ -219,7 +219,7 @@ internal sealed class RingLab : IDisposable
     {
         var result = Cluster.Try(node, Programs.Cli, "ring", "status", "--output-format", "json");
         if (result.ExitCode != 0) return new RingView([], 0, 0, false, "", result.Error);
-        var json = JsonDocument.Parse(result.Output).RootElement;
+        var json = JsonElement.Parse(result.Output);
         var quorum = json.GetProperty("quorum");
         return new RingView(
             [.. json.GetProperty("members").EnumerateArray().Select(m => m.GetInt32())],

@@ -51,8 +51,10 @@ internal static class HostCommands
         var atMostADay = new ValueRule(
             Message.Of("expect-at-most-a-day", "a time of at most 24h"),
             text => DurationText.Milliseconds(text) is > 0 and <= TimeSpan.MillisecondsPerDay);
+        var host = new ValueRule(
+            Message.Of("expect-host", "a host name or an IP address"), text => Uri.CheckHostName(text) != UriHostNameType.Unknown);
         var findings = new Findings(session);
-        findings.Check("invitation", options, ValueRule.Table(("addr", ValueRule.Any), ("lifetime", atMostADay)));
+        findings.Check("invitation", options, ValueRule.Table(("addr", host), ("lifetime", atMostADay)));
         findings.StopIfAny();
 
         var lifetimeMs = DurationText.Milliseconds(options.GetValueOrDefault("lifetime", "")) ?? DefaultLifetimeMs;
