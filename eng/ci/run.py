@@ -110,9 +110,10 @@ class Run:
 
     def _run_quick_tests(self) -> None:
         """This is the README's test command. It must skip nothing, also without the outside recordings."""
-        options = f'--fail-skips on --report-xunit-xml --results-directory "{REPORTS}"'
+        options = "--fail-skips on --report-xunit-xml"
         environment = {"MAINSTAY_SHARED": f"{REPORTS}/nowhere", "TestingPlatformCommandLineArguments": options}
-        self._steps.run("dotnet test", ["dotnet", "test"], self._environment | environment)
+        command = ["dotnet", "test", "--results-directory", REPORTS, "--results-directory-layout", "flat"]
+        self._steps.run("dotnet test", command, self._environment | environment)
 
     def _lacking_recordings(self, parts: list[Part]) -> list[Part]:
         recordings = self._root / (os.environ.get("MAINSTAY_SHARED") or "../shared") / "cases"

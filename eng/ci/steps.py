@@ -49,7 +49,8 @@ class Steps:
         folder.mkdir(parents=True)
         log = folder / "log"
         variables = {key: value.replace(REPORTS, str(folder)) for key, value in (environment or {}).items()}
-        has_passed = self._execute(command, variables, log)
+        words = [word.replace(REPORTS, str(folder)) for word in command]
+        has_passed = self._execute(words, variables, log)
         result = StepResult(name, has_passed, started, self.elapsed() - started, read_reports(folder))
         self.results.append(result)
         self._print(result, log, shown_lines if has_passed else FAILURE_LINES)
