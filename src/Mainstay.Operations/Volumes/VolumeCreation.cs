@@ -92,7 +92,13 @@ public sealed class VolumeCreation(HostSession session, VolumeRequest request)
     }
 
     /// <summary>Waits until the primary has mounted the volume. The first sync may still be under way.</summary>
-    public static VolumeView AwaitUsable(VolumeWait wait) => wait.Until((_, view) => view.Primary is not null);
+    private VolumeView AwaitUsable(VolumeWait wait)
+    {
+        // The agent mounts only after the keeper has reported its role.
+        wait.Until((_, view) => view.Primary is not null);
+        ClusterSettling.TryWait(_context, TimeSpan.FromMinutes(1));
+        return wait.Until((_, view) => view.Primary is not null);
+    }
 
     /// <summary>Waits until both copies are complete. The volume is then protected, unless the cluster itself cannot fail over.</summary>
     public VolumeView Finish(VolumeWait wait)
