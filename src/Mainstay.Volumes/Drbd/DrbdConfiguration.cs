@@ -20,12 +20,32 @@ internal sealed record DrbdConfiguration(LocalVolume Volume, VolumeQuestion Ques
     /// <summary>Whether the copies are being compared. That is not urgent, so it yields to the service's requests.</summary>
     public bool IsVerifying { get; init; }
 
+    /// <summary>The options of the disk that can change while it is attached.</summary>
+    public (string Name, string Value)[] Rates
+    {
+        get
+        {
+            var most = Question.Settings.ResyncRate;
+            var underLoad = $"{Math.Max(1, most / SharesOfRate)}M";
+            return [("c-max-rate", $"{most}M"), ("c-min-rate", IsVerifying ? "250K" : underLoad), ("resync-rate", underLoad)];
+        }
+    }
+
+    /// <summary>The options of the connection that can change while it exists.</summary>
+    public (string Name, string Value)[] Timers
+    {
+        get
+        {
+            var seconds = Question.Settings.PeerSeconds;
+            var tenths = $"{seconds * TenthsPerSecond}";
+            return [("ping-timeout", tenths), ("timeout", tenths), ("ko-count", $"{Math.Max(2, PeerDiskSeconds / seconds)}")];
+        }
+    }
+
     public override string ToString()
     {
         const string Fencing = "fencing resource-and-stonith;";
         var settings = Question.Settings;
-        var tenths = settings.PeerSeconds * TenthsPerSecond;
-        var rateUnderLoad = $"{Math.Max(1, settings.ResyncRate / SharesOfRate)}M";
         return $$"""
             # Mainstay writes this file from the parameters of the resource {{Volume.Name}}. Changes here are lost.
             global { usage-count no; }
@@ -37,10 +57,8 @@ internal sealed record DrbdConfiguration(LocalVolume Volume, VolumeQuestion Ques
                 disk {
                     on-io-error detach;
                     al-extents 6007;
-                    c-max-rate {{settings.ResyncRate}}M;
-                    c-min-rate {{(IsVerifying ? "250K" : rateUnderLoad)}};
                     c-fill-target 1M;
-                    resync-rate {{rateUnderLoad}};
+                    {{Statements(Rates)}}
                     {{(IsForNine ? "" : Fencing)}}
                 }
                 net {
@@ -48,9 +66,7 @@ internal sealed record DrbdConfiguration(LocalVolume Volume, VolumeQuestion Ques
                     ping-int 2;
                     connect-int 2;
                     socket-check-timeout 5;
-                    ping-timeout {{tenths}};
-                    timeout {{tenths}};
-                    ko-count {{Math.Max(2, PeerDiskSeconds / settings.PeerSeconds)}};
+                    {{Statements(Timers)}}
                     max-buffers 8000;
                     after-sb-0pri disconnect;
                     after-sb-1pri disconnect;
@@ -68,6 +84,9 @@ internal sealed record DrbdConfiguration(LocalVolume Volume, VolumeQuestion Ques
 
             """;
     }
+
+    private static string Statements((string Name, string Value)[] options) =>
+        string.Join(' ', options.Select(option => $"{option.Name} {option.Value};"));
 
     /// <summary>DRBD finds its own section by the host's name. The other name is free.</summary>
     private string NameOf(VolumeCopy copy)

@@ -71,6 +71,9 @@ internal sealed class DrbdCopy(LocalVolume volume, Func<string> node)
     public void Connect(VolumeQuestion question)
     {
         Apply(question);
+
+        // The question may bring new rates, which a connection does not pass to the disk.
+        _isVerifying = null;
         Adm("connect");
     }
 
@@ -97,8 +100,9 @@ internal sealed class DrbdCopy(LocalVolume volume, Func<string> node)
         if (tuned == present && isVerifying == _isVerifying) return;
         _isVerifying = isVerifying;
         Apply(_applied with { Settings = tuned });
-        Adm(DrbdModule.IsNine ? "peer-device-options" : "disk-options");
-        if (facts.Link != DrbdLink.StandAlone && tuned.PeerSeconds != present.PeerSeconds) Adm("net-options");
+        var file = Configuration(_applied);
+        SetOptions(DrbdModule.IsNine ? "peer-device-options" : "disk-options", file.Rates);
+        if (facts.Link != DrbdLink.StandAlone && tuned.PeerSeconds != present.PeerSeconds) SetOptions("net-options", file.Timers);
     }
 
     public void Adm(params string[] command)
@@ -140,17 +144,22 @@ internal sealed class DrbdCopy(LocalVolume volume, Func<string> node)
         _applied = question;
     }
 
+    /// <summary>For these commands, <c>drbdadm</c> takes no option from the file.</summary>
+    private void SetOptions(string command, (string Name, string Value)[] options) =>
+        Adm([command, .. options.Select(option => $"--{option.Name}={option.Value}")]);
+
     /// <summary>The host's name is read each time, because DRBD's tools would refuse the file after it has changed.</summary>
-    private void WriteFile()
-    {
-        if (_applied is null) return;
-        var host = File.ReadAllText(HostNameFile).TrimEnd('\n');
-        var file = new DrbdConfiguration(volume, _applied, node(), host, _program)
+    private DrbdConfiguration Configuration(VolumeQuestion question) =>
+        new(volume, question, node(), File.ReadAllText(HostNameFile).TrimEnd('\n'), _program)
         {
             IsForNine = DrbdModule.IsNine,
             IsVerifying = _isVerifying == true,
         };
-        var text = file.ToString();
+
+    private void WriteFile()
+    {
+        if (_applied is null) return;
+        var text = Configuration(_applied).ToString();
         if (text != _written) WriteSecret(volume.DrbdFile, text);
         _written = text;
     }
