@@ -67,6 +67,14 @@ public sealed class DrbdTextTests
         Assert.Equal(4564 + 12, Read("lower-pending:0", "lower-pending:3").BusyDiskProgress);
 
     [Fact]
+    public void Reads_do_not_hide_a_write_that_hangs()
+    {
+        var status = DrbdStatus.Parse(Source.Replace("lower-pending:0", "lower-pending:3", StringComparison.Ordinal));
+
+        Assert.Equal(12, status.ToFacts(isDiskWriting: true).BusyDiskProgress);
+    }
+
+    [Fact]
     public void Identifiers_lose_the_bit_of_the_role()
     {
         var generation = DrbdStatus.GenerationOf("7E3C56D1A0B2C4F5:1A2B3C4D5E6F7081:0000000000000004:00000000000000A0:1:1:1:0:0:1:0\n")!;

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using Mainstay.Volumes.Core.Keeping;
+using Mainstay.Volumes.Storage;
 
 namespace Mainstay.Volumes.Drbd;
 
@@ -30,7 +31,7 @@ internal sealed class DrbdCopy(LocalVolume volume, Func<string> node)
     public DrbdFacts Observe()
     {
         var status = _tool.Status();
-        var facts = status.ToFacts();
+        var facts = status.ToFacts(KernelDisk.At(volume.DiskLink) is { IsWriting: true });
         if (facts.Disk == DiskState.Diskless) return facts;
         facts = facts with { Generation = ReadGeneration(status.Minor!), DonePercent = ReadProgress(facts.Activity, status.Minor!) };
 

@@ -49,8 +49,10 @@ internal sealed class DrbdStatus
         static string? TextOf(ulong value) => value is 0 or Blank ? null : $"{value:X16}";
     }
 
-    public DrbdFacts ToFacts()
+    /// <param name="isDiskWriting">Whether a write waits for the disk. Reads are then no progress, because they can succeed alone.</param>
+    public DrbdFacts ToFacts(bool isDiskWriting = false)
     {
+        var progress = Number("device written") + (isDiskWriting ? 0 : Number("device read"));
         var link = Text("connection connection") switch
         {
             "" or "StandAlone" => DrbdLink.StandAlone,
@@ -69,7 +71,7 @@ internal sealed class DrbdStatus
             Activity = isConnected ? ActivityOf(Text("peer-device replication")) : DrbdActivity.None,
             Bytes = Number("device size") * Kibibyte,
             OutOfSyncBytes = Number("peer-device out-of-sync") * Kibibyte,
-            BusyDiskProgress = Number("device lower-pending") > 0 ? Number("device read") + Number("device written") : null,
+            BusyDiskProgress = Number("device lower-pending") > 0 ? progress : null,
         };
     }
 

@@ -17,6 +17,9 @@ internal sealed record KernelDisk(string Folder)
     /// <summary>The name that device-mapper has for it, or that of the kernel.</summary>
     public string ShownName => Read("dm/name") is { Length: > 0 } name ? name : Name;
 
+    /// <summary>Whether it has begun a write that has not ended.</summary>
+    public bool IsWriting => Read("inflight").Split(' ', StringSplitOptions.RemoveEmptyEntries) is [_, not "0"];
+
     public IEnumerable<KernelDisk> Holders => Linked("holders");
 
     public IEnumerable<KernelDisk> Partitions =>
