@@ -49,7 +49,7 @@ run_clusters() {
     vm-tutorial-*) need_package && vm_tutorial "$1" ;;
     vm-apparmor) need_package && need_databases debian mysql && vm_fixture vm-apparmor ;;
     vm-volume-commands) need_package && vm_fixture vm-volume refusals kinds interrupted upkeep rolling ;;
-    vm-volume-losses) need_package && vm_fixture vm-volume power secondary link cut blackout forced killed ;;
+    vm-volume-losses) need_package && vm_fixture vm-volume power secondary link cut blackout forced killed tools_removed ;;
     vm-volume-disks) need_package && vm_fixture vm-volume stale hung_disk failed_disk thin resync restored verify ;;
     vm-database-*) need_package && need_databases debian mysql && vm_fixture vm-database "${1##*-}" ;;
     vm-*) need_package && vm_fixture "$1" ;;

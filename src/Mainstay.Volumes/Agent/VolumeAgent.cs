@@ -22,9 +22,7 @@ internal sealed class VolumeAgent(LocalVolume volume, VolumeQuestion question)
     private readonly TimeSpan _timeout = AgentVariables.Timeout;
 
     /// <summary>The mount and the device as the resource was started. A change of these restarts it.</summary>
-    private VolumeSettings Started => field ??= KeeperJson.TryRead(
-        File.Exists(volume.SettingsFile) ? File.ReadAllText(volume.SettingsFile) : null, VolumeJson.Default.VolumeSettings)
-        ?? question.Settings;
+    private VolumeSettings Started => field ??= volume.ReadSettings() ?? question.Settings;
 
     private string DeviceNumber => $"{DrbdMajor}:{Started.Minor}";
 

@@ -8,8 +8,13 @@ internal sealed class DrbdTool(LocalVolume volume)
 
     public static bool IsInstalled => KeeperTool.Exists("drbdadm") && KeeperTool.Exists("drbdsetup");
 
-    /// <summary>Without the module or the tools, no resource was set up. A stop must then succeed, or the node would be fenced.</summary>
-    private static bool MayHaveResources => DrbdModule.Version is not null && IsInstalled;
+    /// <summary>
+    /// A node that never had the module or the tools must not be fenced for a failed stop. But if the tools were removed while the
+    /// kernel has the device, the stop must fail: the other node could not take over otherwise.
+    /// </summary>
+    private bool MayHaveResources => DrbdModule.Version is not null && (IsInstalled || HasDevice);
+
+    private bool HasDevice => volume.ReadSettings() is { } settings && Directory.Exists($"/sys/block/drbd{settings.Minor}");
 
     /// <summary>Runs <c>drbdadm COMMAND</c> on the resource.</summary>
     public string Adm(params string[] command)

@@ -43,6 +43,10 @@ internal sealed class LocalVolume(string name)
 
     public static string DeviceOf(VolumeSettings settings) => $"/dev/drbd{settings.Minor}";
 
+    /// <summary>The settings with which the resource was started; null if it is not started.</summary>
+    public VolumeSettings? ReadSettings() =>
+        KeeperJson.TryRead(File.Exists(SettingsFile) ? File.ReadAllText(SettingsFile) : null, VolumeJson.Default.VolumeSettings);
+
     /// <summary>A file that lasts until the resource stops.</summary>
     public string InRun(string file) => Path.Join(RunRoot, name, file);
 }
