@@ -80,19 +80,26 @@ public sealed class AgentClient : IDisposable
     private static string? HeaderOf(HttpResponseMessage answer, string name) =>
         answer.Headers.NonValidated.TryGetValues(name, out var values) ? values.FirstOrDefault() : null;
 
-    /// <summary>A host waits 10 s for a handshake, and a starved process can need longer. No request has left by then.</summary>
+    /// <summary>A host waits 10 s for a handshake, and a starved process can need longer.</summary>
     private HttpResponseMessage Send(HostCall call, CancellationToken end)
     {
         try
         {
             return SendOnce(call, end);
         }
-        catch (HttpRequestException error) when (error.HttpRequestError == HttpRequestError.SecureConnectionError
-            && error.GetBaseException() is SocketException or IOException)
+        catch (HttpRequestException error) when (WasNeverReceived(error))
         {
             return SendOnce(call, end);
         }
     }
+
+    /// <summary>With TLS 1.3, the handshake of a client ends first. It then learns of the closed connection by a failed write.</summary>
+    private static bool WasNeverReceived(HttpRequestException error) => error.GetBaseException() switch
+    {
+        SocketException { SocketErrorCode: SocketError.Shutdown } => true,
+        SocketException or IOException => error.HttpRequestError == HttpRequestError.SecureConnectionError,
+        _ => false,
+    };
 
     private HttpResponseMessage SendOnce(HostCall call, CancellationToken end)
     {
