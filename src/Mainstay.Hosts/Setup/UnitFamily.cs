@@ -52,7 +52,7 @@ public sealed class UnitFamily(Func<string, ShownUnit> read)
     public IReadOnlyList<HeldUnit> Behind(ShownUnit root)
     {
         _family.Add(root.Name);
-        if (!IsVital(root.Name)) Visit(root, isOnDemand: false);
+        if (!IsVital(root.Name)) Visit(root, isOnDemand: false, hasActiveAncestor: false);
         return [.. _found.Where(unit => unit.Role != UnitRole.Shared || !_family.Contains(unit.Name))
             .DistinctBy(unit => unit.Name, StringComparer.Ordinal)];
     }
@@ -65,19 +65,22 @@ public sealed class UnitFamily(Func<string, ShownUnit> read)
         unit.Units("PartOf", "BindsTo").Contains(holder.Name, StringComparer.Ordinal)
         || (holder.IsTrigger && holder.Units("Triggers").Contains(unit.Name, StringComparer.Ordinal));
 
-    // A unit that an active holder has left inactive has ended, or its condition is not met.
-    private static bool HasToLast(ShownUnit holder, ShownUnit unit)
+    // A unit that is inactive behind an active one has ended, or its condition is not met.
+    private static bool HasToLast(ShownUnit unit, bool isBehindActiveUnit)
     {
         if (unit.OutlivesItsProcesses) return unit.HasProcess;
         var isTriggered = unit.Units("TriggeredBy").Any(trigger => Path.GetExtension(trigger) != ".socket");
         if (unit["Type"] == "oneshot" || isTriggered) return false;
-        return holder["ActiveState"] != "active" || unit["ActiveState"] != "inactive";
+        return !isBehindActiveUnit || unit["ActiveState"] != "inactive";
     }
 
-    private void Visit(ShownUnit holder, bool isOnDemand)
+    private void Visit(ShownUnit holder, bool isOnDemand, bool hasActiveAncestor)
     {
         // The instances of a socket with Accept=yes come and go with its connections.
         if (holder["Accept"] == "yes") return;
+
+        // systemd also pulls in the units of a holder that it skips for a condition.
+        var isBehindActiveUnit = hasActiveAncestor || holder["ActiveState"] == "active";
         var pulled = holder.Units("Wants", "Requires", "BindsTo", "Upholds", "Triggers").ToList();
         var names = pulled.Union(holder.Units("ConsistsOf"), StringComparer.Ordinal).Where(IsCandidate).Order(StringComparer.Ordinal);
         foreach (var unit in names.Select(read).Where(unit => unit["LoadState"] == "loaded"))
@@ -93,8 +96,8 @@ public sealed class UnitFamily(Func<string, ShownUnit> read)
 
             if (!_family.Add(unit.Name)) continue;
             var isJob = isOnDemand || holder.IsTrigger;
-            Add(unit, !isJob && HasToLast(holder, unit) ? UnitRole.Worker : UnitRole.Job);
-            Visit(unit, isJob);
+            Add(unit, !isJob && HasToLast(unit, isBehindActiveUnit) ? UnitRole.Worker : UnitRole.Job);
+            Visit(unit, isJob, isBehindActiveUnit);
         }
 
         void Add(ShownUnit unit, UnitRole role)

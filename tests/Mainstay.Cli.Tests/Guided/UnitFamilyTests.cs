@@ -121,6 +121,19 @@ public sealed class UnitFamilyTests
     }
 
     [Fact]
+    public void A_skipped_unit_behind_another_skipped_one_gets_no_monitor()
+    {
+        _units["nfs-server.service"] = $"{Wrapper};Wants=auth-rpcgss-module.service";
+        _units["auth-rpcgss-module.service"] = $"{Wrapper};Wants=rpc-gssd.service;WantedBy=nfs-server.service;ActiveState=inactive";
+        _units["rpc-gssd.service"] = "Type=forking;WantedBy=auth-rpcgss-module.service;ActiveState=inactive";
+
+        var units = Select("nfs-server.service");
+
+        Assert.Equal(["nfs-server.service"], units.Members);
+        Assert.Contains("rpc-gssd.service", units.Jobs);
+    }
+
+    [Fact]
     public void A_name_with_a_backslash_is_read_without_its_quotes() =>
         Assert.Equal([@"a@b\x2dc.service", "d.service"], new ShownUnit(@"Wants=""a@b\\x2dc.service"" d.service").Units("Wants"));
 
