@@ -50,10 +50,20 @@ public sealed class AgentClient : IDisposable
                 "host-address-invalid", $"'{_host.Address:address}' is not a name or address"), HostLayer.Name);
         }
 
+        var place = new UriBuilder("https", _host.Address, _host.Port, call.Name.StartsWith('/') ? call.Name : "/remote/" + call.Name);
+        using var request = new HttpRequestMessage(call.Fields.Count > 0 ? HttpMethod.Post : HttpMethod.Get, place.Uri);
+        if (call.Fields.Count > 0)
+        {
+            request.Content = new StringContent(call.ToForm(), new MediaTypeHeaderValue("application/x-www-form-urlencoded"));
+        }
+
+        if (_host.Token is { } token) request.Headers.TryAddWithoutValidation("Cookie", "token=" + token);
+        if (call.Origin is { } origin) request.Headers.Add(HostCall.OriginHeader, Uri.EscapeDataString(origin));
+        request.Headers.Add(HostReason.Header, "wanted");
         using var end = new CancellationTokenSource(limit);
         try
         {
-            using var answer = Send(call, end.Token);
+            using var answer = _http.SendAsync(request, end.Token).GetAwaiter().GetResult();
             using var body = new StreamReader(answer.Content.ReadAsStream(end.Token));
             var text = body.ReadToEnd();
             if (answer.IsSuccessStatusCode) return text;
@@ -79,42 +89,6 @@ public sealed class AgentClient : IDisposable
 
     private static string? HeaderOf(HttpResponseMessage answer, string name) =>
         answer.Headers.NonValidated.TryGetValues(name, out var values) ? values.FirstOrDefault() : null;
-
-    /// <summary>A host waits 10 s for a handshake, and a starved process can need longer.</summary>
-    private HttpResponseMessage Send(HostCall call, CancellationToken end)
-    {
-        try
-        {
-            return SendOnce(call, end);
-        }
-        catch (HttpRequestException error) when (WasNeverReceived(error))
-        {
-            return SendOnce(call, end);
-        }
-    }
-
-    /// <summary>With TLS 1.3, the handshake of a client ends first. It then learns of the closed connection by a failed write.</summary>
-    private static bool WasNeverReceived(HttpRequestException error) => error.GetBaseException() switch
-    {
-        SocketException { SocketErrorCode: SocketError.Shutdown } => true,
-        SocketException or IOException => error.HttpRequestError == HttpRequestError.SecureConnectionError,
-        _ => false,
-    };
-
-    private HttpResponseMessage SendOnce(HostCall call, CancellationToken end)
-    {
-        var place = new UriBuilder("https", _host.Address, _host.Port, call.Name.StartsWith('/') ? call.Name : "/remote/" + call.Name);
-        using var request = new HttpRequestMessage(call.Fields.Count > 0 ? HttpMethod.Post : HttpMethod.Get, place.Uri);
-        if (call.Fields.Count > 0)
-        {
-            request.Content = new StringContent(call.ToForm(), new MediaTypeHeaderValue("application/x-www-form-urlencoded"));
-        }
-
-        if (_host.Token is { } token) request.Headers.TryAddWithoutValidation("Cookie", "token=" + token);
-        if (call.Origin is { } origin) request.Headers.Add(HostCall.OriginHeader, Uri.EscapeDataString(origin));
-        request.Headers.Add(HostReason.Header, "wanted");
-        return _http.SendAsync(request, end).GetAwaiter().GetResult();
-    }
 
     private static Message Trimmed(Message message) => message with { Text = message.Text.Trim() };
 

@@ -36,6 +36,11 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
     private WorkerPool? _workers;
     private ListenOptions? _listener;
 
+    /// <summary>
+    /// The time for a client's first byte, and again for its handshake. A command on a busy host can need more than the usual 10 s.
+    /// </summary>
+    public static TimeSpan HandshakeLimit { get; } = TimeSpan.FromSeconds(30);
+
     /// <summary>The product's version.</summary>
     public static string Version => typeof(NodeServer).Assembly.GetName().Version!.ToString(3);
 
@@ -155,6 +160,7 @@ internal sealed class NodeServer(LocalHost host, AgentSettings settings, IAccoun
         listen.UseHttps(new TlsHandshakeCallbackOptions
         {
             OnConnection = _ => ValueTask.FromResult(tls.For(Current())),
+            HandshakeTimeout = HandshakeLimit,
         });
     }
 

@@ -11,13 +11,10 @@ internal static partial class PlainHttpRedirect
 {
     private const int HeadSizeMax = 8192;
 
-    // The TLS handshake has the same limit, but its time begins only after the first byte.
-    private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
-
     /// <summary>Answers a plain GET, and passes every other connection on to TLS.</summary>
     public static async Task HandleAsync(ConnectionContext connection, ConnectionDelegate tls)
     {
-        using var limit = new CancellationTokenSource(s_timeout);
+        using var limit = new CancellationTokenSource(NodeServer.HandshakeLimit);
         try
         {
             if (await BeginsWithGetAsync(connection.Transport.Input, limit.Token))
