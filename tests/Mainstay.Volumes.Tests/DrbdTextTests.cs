@@ -66,12 +66,15 @@ public sealed class DrbdTextTests
     public void A_disk_that_only_reads_makes_progress_too() =>
         Assert.Equal(4564 + 12, Read("lower-pending:0", "lower-pending:3").BusyDiskProgress);
 
-    [Fact]
-    public void Reads_do_not_hide_a_write_that_hangs()
+    [Theory]
+    [InlineData(0, 12)]
+    [InlineData(2, 4564 + 12)]
+    public void Reads_are_no_progress_while_a_write_waits_only_for_the_own_disk(int sentToPeer, long progress)
     {
-        var status = DrbdStatus.Parse(Source.Replace("lower-pending:0", "lower-pending:3", StringComparison.Ordinal));
+        var text = Source.Replace("lower-pending:0", "lower-pending:3", StringComparison.Ordinal)
+            .Replace("out-of-sync:", $"pending:{sentToPeer} out-of-sync:", StringComparison.Ordinal);
 
-        Assert.Equal(12, status.ToFacts(isDiskWriting: true).BusyDiskProgress);
+        Assert.Equal(progress, DrbdStatus.Parse(text).ToFacts(isWriting: true).BusyDiskProgress);
     }
 
     [Fact]

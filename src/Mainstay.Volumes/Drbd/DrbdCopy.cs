@@ -31,7 +31,10 @@ internal sealed class DrbdCopy(LocalVolume volume, Func<string> node)
     public DrbdFacts Observe()
     {
         var status = _tool.Status();
-        var facts = status.ToFacts(KernelDisk.At(volume.DiskLink) is { IsWriting: true });
+
+        // Not every kind of disk counts its open requests, but DRBD's device does.
+        var isWriting = status.Minor is { } minor && new KernelDisk($"/sys/block/drbd{minor}").IsWriting;
+        var facts = status.ToFacts(isWriting);
         if (facts.Disk == DiskState.Diskless) return facts;
         facts = facts with { Generation = ReadGeneration(status.Minor!), DonePercent = ReadProgress(facts.Activity, status.Minor!) };
 

@@ -49,10 +49,12 @@ internal sealed class DrbdStatus
         static string? TextOf(ulong value) => value is 0 or Blank ? null : $"{value:X16}";
     }
 
-    /// <param name="isDiskWriting">Whether a write waits for the disk. Reads are then no progress, because they can succeed alone.</param>
-    public DrbdFacts ToFacts(bool isDiskWriting = false)
+    /// <param name="isWriting">Whether DRBD's device has begun a write that has not ended.</param>
+    public DrbdFacts ToFacts(bool isWriting = false)
     {
-        var progress = Number("device written") + (isDiskWriting ? 0 : Number("device read"));
+        // A disk can go on reading while its writes hang. A write that waits for the peer says nothing about this disk.
+        var awaitsOwnWrite = isWriting && Number("peer-device pending") == 0;
+        var progress = Number("device written") + (awaitsOwnWrite ? 0 : Number("device read"));
         var link = Text("connection connection") switch
         {
             "" or "StandAlone" => DrbdLink.StandAlone,
