@@ -72,6 +72,9 @@ sed -i -E '/<action /{s/timeout="[0-9]+s?"/timeout="300s"/; s/interval="([0-9]{2
 # A reader pastes the line that `host invite` has printed. So does the lab.
 INVITATION = re.compile(r"mainstay host join \S+ invitation=.*")
 
+# The hosts have no ssh. So the lab passes an invitation before this command, as the command advises in that case.
+INTRODUCTION = re.compile(r"mainstay cluster create ")
+
 # A reader repeats these commands until the cluster has reached the state that the page shows. So does the lab.
 REPEATED = re.compile(r"mainstay (status|resource status|volume status|stonith history|constraint location)$")
 
@@ -255,6 +258,9 @@ class Reader:
     def output_of(self, step: Step, host: str) -> str:
         """Types a step on one host. Raises Failure if the command fails."""
         command = self.invitation if INVITATION.fullmatch(step.command) else for_lab(step.command)
+        if INTRODUCTION.match(command):
+            self.output_of(Step(step.line, "node2", "mainstay host invite", []), "node2")
+            self.type(host, self.invitation)
         deadline = time.monotonic() + self.limit
         code, output = self.type(host, command)
         while REPEATED.match(command) and time.monotonic() < deadline:
