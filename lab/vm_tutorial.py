@@ -76,7 +76,7 @@ INVITATION = re.compile(r"mainstay host join \S+ invitation=.*")
 INTRODUCTION = re.compile(r"mainstay cluster create ")
 
 # A reader repeats these commands until the cluster has reached the state that the page shows. So does the lab.
-REPEATED = re.compile(r"mainstay (status|resource status|volume status|stonith history|constraint location)$")
+REPEATED = re.compile(r"mainstay (health|status|resource status|volume status|stonith history|constraint location)$")
 
 # The host may be off before this command has returned.
 POWER_CUT = re.compile(r"/proc/sysrq-trigger")
