@@ -92,7 +92,8 @@ internal sealed class DrbdCopy(LocalVolume volume, Func<string> node)
     {
         if (facts.Disk == DiskState.Diskless || facts.Bytes == _notedBytes) return;
         _notedBytes = facts.Bytes;
-        Adm("check-resize");
+        WriteFile();
+        _tool.NotePlaceOfMetaData();
     }
 
     /// <summary>Gives DRBD new timers and rates at once. All else waits for the next connection.</summary>

@@ -3,6 +3,8 @@ namespace Mainstay.Volumes.Drbd;
 /// <summary>Runs DRBD's tools for one volume. They read only the volume's own file, so a mistake in /etc/drbd.d does no harm.</summary>
 internal sealed class DrbdTool(LocalVolume volume)
 {
+    private const int NoteAttempts = 4;
+
     /// <summary>New meta-data for a large disk, or the reading of its bitmap, takes long.</summary>
     private static readonly TimeSpan s_diskLimit = TimeSpan.FromMinutes(10);
 
@@ -21,6 +23,23 @@ internal sealed class DrbdTool(LocalVolume volume)
     {
         var limit = command[0] is "create-md" or "attach" or "resize" ? s_diskLimit : (TimeSpan?)null;
         return KeeperTool.Run(KeeperTool.Prepare(["drbdadm", "-c", volume.DrbdFile, .. command, volume.Resource]), limit: limit);
+    }
+
+    /// <summary>Notes where the meta-data lies. The tool gives up soon if the keeper or a command uses the device at that moment.</summary>
+    public void NotePlaceOfMetaData()
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                Adm("check-resize");
+                return;
+            }
+            catch (KeeperException) when (attempt < NoteAttempts)
+            {
+                // The last attempt reports the cause.
+            }
+        }
     }
 
     /// <summary>Runs <c>drbdsetup</c>, which needs no file.</summary>

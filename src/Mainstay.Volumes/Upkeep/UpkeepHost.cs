@@ -45,7 +45,7 @@ internal static class UpkeepHost
         MountPoint.MountedAt(settings.Mount)?.Source == LocalVolume.DeviceOf(settings);
 
     /// <summary>After a crash, DRBD finds its meta-data on grown storage only through this note. A resize updates only one.</summary>
-    private static void NoteSize(string volume) => new DrbdTool(new LocalVolume(volume)).Adm("check-resize");
+    private static void NoteSize(string volume) => new DrbdTool(new LocalVolume(volume)).NotePlaceOfMetaData();
 
     private static void Grow(GrowFileSystem request)
     {
