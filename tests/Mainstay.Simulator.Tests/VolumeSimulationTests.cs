@@ -22,6 +22,14 @@ public sealed class VolumeSimulationTests
     public void A_restored_copy_is_not_stale_after_its_forced_promotion() => Assert.Null(new VolumeSimulation(30002140).Run().Violation);
 
     [Fact]
+    public void A_primary_that_was_forced_by_hand_mounts_only_after_its_lost_peer_is_struck_off() =>
+        Assert.Null(new VolumeSimulation(985212283).Run().Violation);
+
+    [Fact]
+    public void A_promotion_by_hand_proves_nothing_if_the_manager_confirms_it_before_the_next_look() =>
+        Assert.Null(new VolumeSimulation(985213942).Run().Violation);
+
+    [Fact]
     [Suite(Suite.Long)]
     public void Host_keeper_and_manager_crash_before_and_after_each_kind_of_step()
     {

@@ -26,6 +26,9 @@ public sealed class VolumeKeeper(string incarnation)
     private int _tokens;
     private bool _isUsurper;
 
+    /// <summary>Whether the last look has shown a secondary, and this keeper has not promoted it since.</summary>
+    private bool _expectsSecondary;
+
     private MirrorLeader Leader => field ??= new MirrorLeader(_entries);
 
     private VolumePrimary Primary => field ??= new VolumePrimary(_entries, Leader);
@@ -46,7 +49,8 @@ public sealed class VolumeKeeper(string incarnation)
         var isProven = _lastKnown is not null && CopyProof.Holds(sight, _lastKnown);
 
         // A role that an administrator has taken by hand proves nothing, also if the manager confirms it later.
-        _isUsurper = drbd.IsPrimary && !isProven && (_isUsurper || !sight.IsPromoted);
+        _isUsurper = drbd.IsPrimary && !isProven && (_isUsurper || _expectsSecondary || !sight.IsPromoted);
+        _expectsSecondary = !drbd.IsPrimary;
         if (_isUsurper) sight = sight with { IsPromoted = false };
         var leads = !_isUsurper && Leads(sight, isProven);
         Leader.Watch(sight, leads);
@@ -55,7 +59,7 @@ public sealed class VolumeKeeper(string incarnation)
         return new VolumeDecision(ReportOf(sight, isProven), step)
         {
             IsAlone = Leader.IsCutOff && (sight.IsPromoted || drbd.IsPrimary),
-            MayMount = drbd.IsPrimary && !_isUsurper && _lastKnown is { IsFormatted: true } known && known.Primary == sight.Node,
+            MayMount = MayMount(sight),
             RefusesPromotion = _unproven.HasLasted(isWaiting && !isProven, sight.Now, RefusalPatienceMs),
         };
     }
@@ -72,6 +76,7 @@ public sealed class VolumeKeeper(string incarnation)
         Primary.NoteStep(sight, step, failure is null);
         _disk.NoteStep(sight, step, failure);
         if (step is VolumeStep.Attach or VolumeStep.Build) _tokens++;
+        if (step is VolumeStep.Promote) _expectsSecondary = false;
         if (step is VolumeStep.WriteRecord write && failure is null) _lastKnown = write.Record;
 
         // Another writer of the record is no fault, and the disk has pauses of its own.
@@ -96,6 +101,15 @@ public sealed class VolumeKeeper(string incarnation)
         if (sight.Now - _failure?.Time > 3 * FailurePauseMs) _failure = null;
         _sight = sight;
         return sight;
+    }
+
+    private bool MayMount(VolumeSight sight)
+    {
+        var drbd = sight.Drbd;
+        if (!drbd.IsPrimary || _isUsurper || _lastKnown is not { IsFormatted: true } known || known.Primary != sight.Node) return false;
+
+        // A promotion by force does not freeze a primary without a connection. Its writes would miss a peer that is still listed.
+        return known.Mode != VolumeMode.Mirrored || drbd.IsConnected || drbd.IsFrozen;
     }
 
     private static bool Leads(VolumeSight sight, bool isProven)
