@@ -37,7 +37,6 @@ internal sealed class BackgroundCopy(LocalFolder folder)
     /// <summary>Starts the pass in a process of its own, unless one runs.</summary>
     public FolderCopy Start()
     {
-
         // The keeper reports its role a moment before the agent has mounted the volume.
         Waiter.Uninterrupted.Until(TimeSpan.FromMinutes(1), () => folder.FindVolume() is not null);
         folder.RequireVolume();
