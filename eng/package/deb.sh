@@ -21,13 +21,14 @@ build_deb() {
     install -D -m 644 -t "$root/usr/lib/ocf/lib/mainstay" packaging/ocf/lib/mainstay/*
 
     # A link is not a conffile, so it goes when the package is removed.
-    install -m 755 packaging/debian/apt-guard "$root/usr/lib/mainstay/"
+    install -m 755 packaging/debian/{apt-guard,keep-settings} "$root/usr/lib/mainstay/"
     install -m 644 packaging/debian/apt-guard.conf "$root/usr/share/mainstay/"
     mkdir -p "$root/etc/apt/apt.conf.d"
     ln -s /usr/share/mainstay/apt-guard.conf "$root/etc/apt/apt.conf.d/50mainstay"
-    install -m 644 packaging/debian/dpkg-cover.cfg "$root/usr/share/mainstay/"
+    install -m 644 packaging/debian/dpkg-{cover,keep}.cfg "$root/usr/share/mainstay/"
     mkdir -p "$root/etc/dpkg/dpkg.cfg.d"
     ln -s /usr/share/mainstay/dpkg-cover.cfg "$root/etc/dpkg/dpkg.cfg.d/mainstay"
+    ln -s /usr/share/mainstay/dpkg-keep.cfg "$root/etc/dpkg/dpkg.cfg.d/mainstay-keep"
 
     install -D -m 755 -t "$root/DEBIAN" packaging/debian/{preinst,postinst,prerm,postrm}
     printf '%s\n' /etc/default/mainstay /etc/logrotate.d/corosync /etc/needrestart/conf.d/mainstay.conf \

@@ -62,6 +62,24 @@ public sealed class PackageTests
         Assert.Equal("", hosts.Run("dpkg-divert --list 'mainstay*'"));
     }
 
+    [Fact]
+    public void A_purge_of_the_replaced_packages_leaves_the_files_that_Mainstay_uses()
+    {
+        const string Folders = "/var/lib/pcsd /etc/pacemaker /var/lib/pacemaker/cib /var/log/pacemaker /var/log/corosync";
+        const string Files = "/var/lib/pcsd/pcsd.crt /var/lib/pcsd/pcsd.key /etc/pacemaker/authkey /etc/corosync/authkey "
+            + "/etc/corosync/corosync.conf /etc/default/pcsd /etc/default/pacemaker /etc/pam.d/pcsd";
+        const string Fingerprint = $"md5sum {Files}; stat -c '%n %a %U:%G' {Folders} {Files}; {WebServer}";
+        using var hosts = Alone();
+        hosts.Run("systemctl start mainstay-node; mainstay host invite; echo key >/etc/pacemaker/authkey");
+        var before = hosts.Run(Fingerprint);
+
+        hosts.Run("dpkg --force-depends --purge pcs corosync corosync-qdevice pacemaker pacemaker-cli-utils pacemaker-common");
+
+        Assert.Equal(before, hosts.Run(Fingerprint));
+        Assert.Equal("", hosts.Run("find /etc /var/lib /var/log -name '.*mainstay-kept' -o -name .mainstay-mark"));
+        hosts.Run($"systemctl restart mainstay-node; mainstay-ring --check; {IsServed}");
+    }
+
     /// <summary>Ansible's apt module runs the first command. Empty packages stand in for Debian's.</summary>
     [Fact]
     public void Apt_removes_Mainstay_only_if_the_command_names_it()
