@@ -30,6 +30,7 @@ build_rpm() {
     mkdir -p "$root/etc/sysconfig" "$root/var/log/cluster" "$work"
     sed 's,/etc/default/,/etc/sysconfig/,g' packaging/default/mainstay >"$root/etc/sysconfig/mainstay"
     install -D -m 644 packaging/rpm/protected.conf "$root/etc/dnf/protected.d/mainstay.conf"
+    install -D -m 644 packaging/rpm/system-check "$root/etc/zypp/systemCheck.d/mainstay.check"
     rpm_file_list "$root" >"$work/files"
 
     rpmbuild -bb --target "$arch-linux" packaging/rpm/mainstay.spec --define "_topdir $work" --define "_dbpath $work/db" \

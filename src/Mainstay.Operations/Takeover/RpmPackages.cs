@@ -141,6 +141,7 @@ internal sealed class RpmPackages(NodeShell shell, byte[] package, bool hasQuoru
         target == ClusterStack.Mainstay ? PacemakerStack : "mainstay";
 
     // Downloads those packages of Pacemaker that are missing, with their dependencies, and lists them in $incoming.
+    // Mainstay's package forbids both tools to plan its removal, so each call lifts that protection for itself.
     private string Download(string folder) => $$"""
         if [ -s {{ReplacedList}} ]; then
             wanted=$(cat {{ReplacedList}})
@@ -154,7 +155,11 @@ internal sealed class RpmPackages(NodeShell shell, byte[] package, bool hasQuoru
             dnf --quiet --assumeyes --allowerasing --setopt=protected_packages= --setopt=install_weak_deps=false \
                 --downloadonly --destdir "{{folder}}" install $wanted >&2
         else
-            zypper --quiet --non-interactive --pkg-cache-dir "{{folder}}" \
+            {
+                cat /etc/zypp/zypp.conf 2>/dev/null || true
+                printf '\n[main]\nsolver.checkSystemFileDir = %s\n' "{{folder}}/no-checks"
+            } >"{{folder}}/zypp.conf"
+            ZYPP_CONF="{{folder}}/zypp.conf" zypper --quiet --non-interactive --pkg-cache-dir "{{folder}}" \
                 install --download-only --force-resolution --no-recommends --name $wanted >&2
         fi
         mapfile -t incoming < <(find "{{folder}}" -name '*.rpm')
