@@ -207,6 +207,25 @@ public sealed class LeaseTests
         Assert.All(States(), state => Assert.Equal(lease, state.Lease));
     }
 
+    [Theory]
+    [InlineData("0", "12s")]
+    [InlineData("12s", "0")]
+    [InlineData("12s", "40s")]
+    public void The_ring_can_pause_at_each_step_of_a_change(string before, string after)
+    {
+        for (var delayMs = 0; delayMs <= 40; delayMs++)
+        {
+            Start(3, before);
+            SetOutage(after);
+            _cluster.RunFor(before == "0" ? 590 + delayMs : delayMs);
+
+            _cluster.Nodes.ForEach(node => node.IsRingSilent = true);
+            _cluster.RunFor(10_200);
+
+            Assert.True(_cluster.Nodes.TrueForAll(node => node.Watchdog.Device.Resets == 0), $"A pause after {delayMs} ms resets a node.");
+        }
+    }
+
     [Fact]
     public void The_promise_names_a_lease_until_the_disk_has_lost_it()
     {

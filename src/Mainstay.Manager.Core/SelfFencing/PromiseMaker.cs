@@ -183,7 +183,7 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
     {
         var pulsesAloneMs = SelfFencingBounds.PromiseMs(watchdog, HeldRingPauseMs(), _watchdogOption);
         var wanted = choice.Wanted(watchdog, _timings, _watchdogOption);
-        SwitchLease(wanted, pulsesAloneMs);
+        SwitchLease(wanted, watchdog, pulsesAloneMs);
         if ((promises.PossibleLease ?? wanted) is not { } terms) return promise with { DownWithinMs = pulsesAloneMs };
         var reliesOnLease = wanted is not null && promises.Lease == wanted;
         var afterPulseMs = reliesOnLease ? SelfFencingBounds.PromiseMs(watchdog, ringPauseMs: 0, _watchdogOption) : pulsesAloneMs;
@@ -194,17 +194,24 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
     /// A lease weakens the promise, so it begins when every quorum knows of it. It ends when pulses alone keep the node
     /// up again. Other terms take both steps.
     /// </summary>
-    private void SwitchLease(LeaseTerms? wanted, int pulsesAloneMs)
+    private void SwitchLease(LeaseTerms? wanted, WatchdogFacts watchdog, int pulsesAloneMs)
     {
         if (promises.Lease == wanted) return;
         if (promises.Lease is not null)
         {
-            if (promises.OwedMs >= pulsesAloneMs) promises.UseLease(null);
+            if (IsKeptUpByPulses(watchdog, pulsesAloneMs)) promises.UseLease(null);
             return;
         }
 
         var isAnnounced = promises.Own?.Lease?.Terms == wanted;
         if (isAnnounced && QuorumOverlap.IsPartOfEveryLaterQuorum(replica, promises.IsStoredBy)) promises.UseLease(wanted);
+    }
+
+    /// <summary>The right to a long deadline is not enough. The deadline stays short until a pulse that has it is confirmed.</summary>
+    private bool IsKeptUpByPulses(WatchdogFacts watchdog, int pulsesAloneMs)
+    {
+        var neededMs = SelfFencingBounds.FeedingMs(watchdog, pulsesAloneMs) - SelfFencingBounds.ConfirmedAgeMs;
+        return promises.OwedMs >= pulsesAloneMs && lease.DeadlineMs >= NowMs + neededMs;
     }
 
     private void Announce(WatchdogFacts watchdog, WatchdogPromise current, CoreOutbox outbox)

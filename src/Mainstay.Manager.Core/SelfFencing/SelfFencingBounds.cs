@@ -23,11 +23,11 @@ internal static class SelfFencingBounds
     /// </summary>
     public const int LeastFeedingMs = 5 * PulseMs;
 
-    /// <summary>
-    /// The allowance for confirming a pulse. When the ring stops, the newest confirmed pulse is up to two periods old.
-    /// After the ring resumes, the next confirmation takes a little longer.
-    /// </summary>
-    private const int ConfirmationMs = 3 * PulseMs;
+    /// <summary>The age that the newest confirmed pulse of a healthy node without a lease can reach.</summary>
+    public const int ConfirmedAgeMs = 2 * PulseMs;
+
+    /// <summary>The allowance for confirming a pulse. After the ring resumes, the next confirmation takes up to a period.</summary>
+    private const int ConfirmationMs = ConfirmedAgeMs + PulseMs;
 
     /// <summary>
     /// The same for a renewal. Half a second may pass between two requests, both before and after an outage. The last
