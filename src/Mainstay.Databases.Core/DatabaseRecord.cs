@@ -50,6 +50,9 @@ public sealed record DatabaseRecord(
     /// <summary>What the primary had on its disk a minute or two ago. It reveals a host that was turned back as a whole.</summary>
     public LogPosition? Served { get; init; }
 
+    /// <summary>The number in the seal of the primary's data. It reveals such a host sooner, and whatever was written to it.</summary>
+    public long? Seal { get; init; }
+
     /// <summary>Whether an administrator has accepted the replaced data of the primary, whose election is still to come.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsRestored { get; init; }

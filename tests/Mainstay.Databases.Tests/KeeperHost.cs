@@ -24,6 +24,8 @@ internal sealed class KeeperHost(DatabaseRecord record, KeeperPeer peer)
 
     public ServerSurvey? Survey { get; set; }
 
+    public long? Seal { get; set; }
+
     public long Now { get; set; }
 
     public KeeperReport Report { get; private set; } = new(KeeperPhase.Stopped);
@@ -46,6 +48,7 @@ internal sealed class KeeperHost(DatabaseRecord record, KeeperPeer peer)
             {
                 Copy = Copy,
                 Survey = Survey,
+                Seal = Seal,
                 IsPromoted = IsPromoted,
                 StartsSinceRole = Starts,
                 MayHaveRunOutside = MayHaveRunOutside,

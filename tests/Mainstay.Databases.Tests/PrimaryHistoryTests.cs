@@ -118,6 +118,37 @@ public sealed class PrimaryHistoryTests
     }
 
     [Fact]
+    public void The_record_follows_the_seal_of_the_primary_within_seconds()
+    {
+        _host.Seal = 1000;
+        Pass(Serving(own: 20, stored: 20));
+        _host.Seal = 2000;
+        Pass(Serving(own: 30, stored: 30));
+        Assert.Equal(1000, _host.Record.Seal);
+
+        _host.Now += 3000;
+        _host.Observe(Serving(own: 30, stored: 30));
+        Assert.Equal(2000, _host.Record.Seal);
+
+        _host.Now += 10_000;
+        Assert.Empty(_host.Observe(Serving(own: 30, stored: 30)));
+    }
+
+    [Theory]
+    [InlineData("n1", "n2", 5000L)]
+    [InlineData("n2", "n1", null)]
+    public void An_election_keeps_the_seal_only_for_the_same_primary(string primary, string member, long? seal)
+    {
+        _host.Record = _host.Record with { Primary = primary, Members = [member], Seal = 5000 };
+        _host.Peer = new KeeperPeer("n2", Report: null, IsDown: true);
+
+        var steps = _host.Observe(AtRest(10));
+
+        Assert.Contains(steps, step => step is KeeperStep.Promote);
+        Assert.Equal(("n1", seal), (_host.Record.Primary, _host.Record.Seal));
+    }
+
+    [Fact]
     public void A_primary_that_came_by_a_switchover_does_not_give_up_the_next_one()
     {
         _host.IsPromoted = false;

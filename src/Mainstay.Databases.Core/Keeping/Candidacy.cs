@@ -125,6 +125,7 @@ internal sealed class Candidacy
             IsBeingAdopted = false,
             IsRestored = false,
             Served = null,
+            Seal = record.Primary == view.Node ? record.Seal : null,
             Members = members,
             Base = members.Count > 0 ? record.Base : own,
             Suspects = suspects,

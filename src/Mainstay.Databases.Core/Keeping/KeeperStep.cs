@@ -22,6 +22,9 @@ public abstract record KeeperStep
     {
         /// <summary>Whether its success ends <see cref="ServerFacts.IsLogReset"/>.</summary>
         public bool RecordsLogReset { get; init; }
+
+        /// <summary>Whether it changes only <see cref="DatabaseRecord.Seal"/>, which happens too often for the journal.</summary>
+        public bool RecordsOnlySeal { get; init; }
     }
 
     /// <summary>Notes the state of the data on disk.</summary>

@@ -25,6 +25,9 @@ public sealed record KeeperView(
     /// <summary>Whether somebody may have run the server without a keeper since it last accepted writes.</summary>
     public bool MayHaveRunOutside { get; init; }
 
+    /// <summary>The number that the seal of this node's data has on the disk; null until this run of the server has got one.</summary>
+    public long? Seal { get; init; }
+
     /// <summary>This node's promotions that have failed one after the other; null if the last one has not.</summary>
     public FailedPromotions? FailedPromotions { get; init; }
 

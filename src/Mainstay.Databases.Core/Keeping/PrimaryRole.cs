@@ -9,12 +9,16 @@ internal sealed class PrimaryRole
     /// <summary>After this time, even a commit that was under way is on the disk. It also keeps the changes of the record rare.</summary>
     private const long ServedDelayMs = 60_000;
 
+    /// <summary>The seal usually grows more slowly than this, but twice a second in a maintenance.</summary>
+    private const long SealPauseMs = 5000;
+
     private readonly LagMeter _lags = new();
     private readonly ConditionTimer _yielding = new();
     private readonly LogResetWatch _resets = new();
     private readonly SynchronousSet _set;
     private bool _isPrepared;
     private (LogPosition Position, long Time)? _served;
+    private long? _sealTime;
 
     public PrimaryRole(long now) => _set = new SynchronousSet(_lags, now);
 
@@ -56,7 +60,15 @@ internal sealed class PrimaryRole
             return new KeeperDecision(report, new KeeperStep.Fail(KeeperProblems.DiskFull));
         }
 
-        return HandOver(view, record, report) ?? new KeeperDecision(report, NoteServed(view, record)) { IsUrgent = _set.IsChanging };
+        if (HandOver(view, record, report) is { } handOver) return handOver;
+        return new KeeperDecision(report, NoteServed(view, record) ?? NoteSeal(view, record)) { IsUrgent = _set.IsChanging };
+    }
+
+    private KeeperStep.WriteRecord? NoteSeal(KeeperView view, DatabaseRecord record)
+    {
+        if (view.Seal is not { } seal || seal == record.Seal || view.Now - _sealTime < SealPauseMs) return null;
+        _sealTime = view.Now;
+        return new KeeperStep.WriteRecord(record with { Seal = seal }) { RecordsOnlySeal = true };
     }
 
     private KeeperStep.WriteRecord? NoteServed(KeeperView view, DatabaseRecord record)

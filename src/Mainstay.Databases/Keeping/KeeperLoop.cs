@@ -277,7 +277,7 @@ internal sealed class KeeperLoop : IDisposable
     private void Write(KeeperStep.WriteRecord step)
     {
         _cluster.Write(step.Record);
-        _journal.Write($"Recorded {DatabaseJson.Write(step.Record)}");
+        if (!step.RecordsOnlySeal) _journal.Write($"Recorded {DatabaseJson.Write(step.Record)}");
         if (step.RecordsLogReset) _server.NoteRecordedLogReset();
     }
 

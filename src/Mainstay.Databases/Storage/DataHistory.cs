@@ -21,12 +21,19 @@ internal sealed class DataHistory(LocalDatabase database)
     private volatile IReadOnlyList<string> _folders = [];
     private volatile Runs? _runs;
 
+    /// <summary>The number that the last renewal has put on the disk, or 0 if this run of the server has had none.</summary>
+    private long _written;
+
+    /// <summary>The data is known to have reached this number. The host's own seal guards it from there on.</summary>
+    private long _reached;
+
     private bool IsPostgreSql => database.Server.Engine == DatabaseEngine.PostgreSQL;
 
     /// <summary>Adds the history to a view. It renews the seal in the background, so a slow disk delays no decision.</summary>
     public KeeperView Complete(KeeperView view)
     {
         view = view with { FailedPromotions = _promotions.Last };
+        if (view.Copy is CopyState.Complete or CopyState.Diverged && NoticeSnapshot(view)) return view with { Copy = CopyState.Replaced };
         if (view.Copy != CopyState.Complete) return view;
 
         // A promoted keeper does not read the note again.
@@ -36,6 +43,7 @@ internal sealed class DataHistory(LocalDatabase database)
         {
             // An administrator may be in the middle of some work on the files.
             _trusted = null;
+            Interlocked.Exchange(ref _written, 0);
             if (view.IsUnmanaged)
             {
                 _runs = _runs is { } earlier ? earlier with { MayHaveRunOutside = true } : null;
@@ -58,8 +66,11 @@ internal sealed class DataHistory(LocalDatabase database)
         }
 
         var isFull = server.IsDiskFull || (main is not null && _folders.Any(FolderFacts.IsFull));
+        var written = Interlocked.Read(ref _written);
+        _reached = Math.Max(_reached, written);
         return view with
         {
+            Seal = written > 0 ? written : null,
             StartsSinceRole = runs.Starts,
             MayHaveRunOutside = runs.MayHaveRunOutside,
             Server = server with { IsDiskFull = isFull },
@@ -85,6 +96,46 @@ internal sealed class DataHistory(LocalDatabase database)
 
     private static RunMark? MarkOf(string file) =>
         File.Exists(file) ? new RunMark(file, KeeperTool.Run(KeeperTool.Prepare("stat", "-c", "%i %W", file)).Trim()) : null;
+
+    /// <summary>
+    /// Finds out whether the recorded primary has a lower number than it has put into the record. The host's seal then demands that
+    /// number, because the record forgets it when another node is elected.
+    /// </summary>
+    private bool NoticeSnapshot(KeeperView view)
+    {
+        if (view.Record is not { Seal: { } recorded } record || record.Primary != view.Node || recorded <= _reached) return false;
+
+        // An administrator or a renewal may be in the middle of some work on the files.
+        if (view.IsUnmanaged || !_renewal.IsCompleted) return false;
+        try
+        {
+            if (_seal.Reaches(recorded))
+            {
+                _reached = recorded;
+                return false;
+            }
+        }
+        catch (Exception error) when (KeeperException.IsExpected(error))
+        {
+            // A disk that fails says nothing about a restore, and the server will report it.
+            return false;
+        }
+
+        _trusted = null;
+        try
+        {
+            // A primary's own changes count. That must not hold for changes to older data.
+            if (view.Copy == CopyState.Diverged) database.Note.Write(database.Server, CopyStage.Complete);
+            _hasNotedDivergence = false;
+            _seal.Demand(recorded);
+        }
+        catch (Exception error) when (KeeperException.IsExpected(error))
+        {
+            new DatabaseJournal(database).Write($"The older data was not noted: {error.Message}");
+        }
+
+        return true;
+    }
 
     private CopyState Judge(ServerFacts server)
     {
@@ -144,10 +195,11 @@ internal sealed class DataHistory(LocalDatabase database)
         // An election needs the processor and the disk more.
         if (!isDue || !_renewal.IsCompleted || view.Record?.Candidate is not null) return;
         _renewed = (view.Server.Applied, runs, view.Now);
-        _renewal = OwnThread.Run(() => Renew(server));
+        var isServing = view is { IsPromoted: true, Server.State: ServerState.Writable };
+        _renewal = OwnThread.Run(() => Renew(server, isServing));
     }
 
-    private void Renew(ProcessIdentity server)
+    private void Renew(ProcessIdentity server, bool isServing)
     {
         // The settings of MariaDB and MySQL count for a whole run, but PostgreSQL can get a tablespace at any time.
         if (IsPostgreSql || _files?.Server != server)
@@ -160,7 +212,8 @@ internal sealed class DataHistory(LocalDatabase database)
 
         var (_, folders, run) = _files.Value;
         _folders = folders;
-        _seal.Renew(seal => WithRuns(seal) with { Folders = folders, Run = run });
+        var serial = _seal.Renew(seal => WithRuns(seal) with { Folders = folders, Run = run }, isServing);
+        Interlocked.Exchange(ref _written, serial);
     }
 
     private sealed record Runs(int? Starts, bool MayHaveRunOutside)

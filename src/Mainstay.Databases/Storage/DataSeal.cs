@@ -27,11 +27,15 @@ internal sealed record RunMark(string File, string Birth);
 
 /// <summary>
 /// Reveals that the data was replaced. The data folder and the host each have a number, which grows while the server runs. A backup
-/// brings an older number or none, whatever is written to it afterwards.
+/// brings an older number or none, whatever is written to it afterwards. A snapshot of the host turns both back, so the record has the
+/// primary's number too.
 /// </summary>
 internal sealed class DataSeal(LocalDatabase database)
 {
     public const string FileName = "mainstay.seal";
+
+    /// <summary>Each start and stop also adds one. A host that was turned back must not catch up with the record that way.</summary>
+    private const long StepOfPrimary = 1000;
 
     private static readonly TimeSpan s_stopLimit = TimeSpan.FromSeconds(2);
 
@@ -53,19 +57,34 @@ internal sealed class DataSeal(LocalDatabase database)
     /// <summary>Returns null if the data has no seal, as after an adoption, a rebuild or an upgrade from 0.4.0.</summary>
     public SealNote? Read() => ReadAny() is { } seal && seal.Note == database.Note.Stamp ? seal : null;
 
-    public bool Fits(SealNote seal) => SerialInData(seal.Id) >= seal.Serial;
+    public bool Fits(SealNote seal) => ReadInData() is var (id, serial) && id == seal.Id && serial >= seal.Serial;
+
+    /// <summary>Whether the data has at least some number, under this seal or an earlier one.</summary>
+    public bool Reaches(long serial) => ReadInData()?.Serial >= serial;
+
+    /// <summary>Lets only data with at least some number fit from now on.</summary>
+    public void Demand(long serial)
+    {
+        lock (_writing)
+        {
+            var seal = Read() ?? new SealNote(database.Note.Stamp, ReadInData()?.Id ?? "", Serial: 0) { Folders = Folders };
+            if (seal.Serial < serial) Write(seal with { Serial = serial });
+        }
+    }
 
     /// <summary>The data gets its number first, so an interruption cannot make it look older.</summary>
-    public void Renew(Func<SealNote, SealNote> change)
+    /// <returns>The new number. It exceeds those of earlier seals too, because the record may still have one of them.</returns>
+    public long Renew(Func<SealNote, SealNote> change, bool isServing = false)
     {
         var old = Read() ?? new SealNote(database.Note.Stamp, Guid.NewGuid().ToString("N"), Serial: 0) { Folders = Folders };
-        var serial = Math.Max(old.Serial, SerialInData(old.Id) ?? 0) + 1;
+        var serial = Math.Max(ReadAny()?.Serial ?? 0, ReadInData()?.Serial ?? 0) + (isServing ? StepOfPrimary : 1);
 
         // A text of the same length in the same place needs no room, and is never half written.
         const string Script = """printf '%s\n' "$2" 1<>"$1/$3"; sync "$1/$3" "$1" """;
         var text = string.Create(CultureInfo.InvariantCulture, $"{old.Id} {serial:D19}");
         KeeperTool.Run(database.User.Script(Script, database.Server.DataFolder, text, FileName));
         lock (_writing) Write(change(old with { Serial = serial }));
+        return serial;
     }
 
     /// <summary>Changes what the host remembers, if the data has a seal.</summary>
@@ -96,13 +115,11 @@ internal sealed class DataSeal(LocalDatabase database)
         }
     }
 
-    private long? SerialInData(string id)
+    private (string Id, long Serial)? ReadInData()
     {
         var path = database.InData(FileName);
         var text = FileStatus.FindLink(path) is { IsRegular: true, Size: < 4096 } ? TextOf(path) : null;
-        return text?.Split(' ', '\n') is [var found, var number, ..] && found == id && long.TryParse(number, out var serial)
-            ? serial
-            : null;
+        return text?.Split(' ', '\n') is [var id, var number, ..] && long.TryParse(number, out var serial) ? (id, serial) : null;
     }
 
     private SealNote? ReadAny() => KeeperJson.TryRead(TextOf(database.Note.SealPath), LocalJson.Default.SealNote);
