@@ -1,3 +1,4 @@
+using Mainstay.Hosts.Setup;
 using Mainstay.Operations.Local;
 using Mainstay.Operations.Quorum;
 using Mainstay.Ring.Client;
@@ -28,11 +29,7 @@ internal sealed class BootProbe(ServiceCheck probe)
             Adopt(ObservationKind.Boot, part => new UnitProbe(part, $"{daemon.Name}.service").CheckStart(Need.Required));
         }
 
-        foreach (var daemon in new[] { host.Ring, host.Manager, host.Qdevice, host.Agent }.Where(daemon => daemon.IsUnit))
-        {
-            CheckDropIns(daemon.Name);
-        }
-
+        CheckDropIns([host.Ring, host.Manager, host.Qdevice, host.Agent]);
         if (UnitProbe.HasSystemd) CheckDefaultTarget();
         if (host.Ring.IsAnswering) CheckRing();
         else if (host.Remote is { IsAnswering: true, IsUnit: true, IsEnabled: false }) NoteDisabled(host.Remote.Name);
@@ -59,10 +56,20 @@ internal sealed class BootProbe(ServiceCheck probe)
         new ProgramProbe(paths, ParameterProbe.NoVariables).CheckProgram(program, Need.Required);
     });
 
-    private void CheckDropIns(string unit)
+    private void CheckDropIns(HostService[] daemons)
     {
-        var files = Tools.Run("systemctl", "show", "--property=DropInPaths", "--value", unit).Output.Trim();
-        var dropIns = UnitDefinition.Split(files).Select(file => new DropIn(file, HostFile.ReadText(file) ?? ""));
+        var units = daemons.Where(daemon => daemon.IsUnit).Select(daemon => daemon.Name).ToList();
+        if (units.Count == 0) return;
+        var shown = Tools.Run(["systemctl", "show", "--property=Id,DropInPaths", "--", .. units]).Output;
+        foreach (var unit in shown.Split("\n\n", StringSplitOptions.RemoveEmptyEntries).Select(block => new ShownUnit(block)))
+        {
+            CheckDropIns(Path.GetFileNameWithoutExtension(unit.Name), UnitDefinition.Split(unit["DropInPaths"]));
+        }
+    }
+
+    private void CheckDropIns(string unit, IEnumerable<string> files)
+    {
+        var dropIns = files.Select(file => new DropIn(file, HostFile.ReadText(file) ?? ""));
         foreach (var setting in DropInRules.Find(unit, dropIns).Where(setting => setting.PreventsStart))
         {
             Note(setting.File, $"systemctl cat {unit}", Message.Of(
