@@ -60,8 +60,7 @@ internal static class DeadNodes
 
         if (request.Without.Count > 0 && record.Step == TakeoverStep.Freeze && record.Target == request.Target)
         {
-            var origin = record.Target == ClusterStack.Mainstay ? ClusterStack.Pacemaker : ClusterStack.Mainstay;
-            var command = TakeoverProgress.CommandToResume(record with { Target = origin, LeftOut = request.Without });
+            var command = TakeoverProgress.CommandToResume(record with { Target = record.Replaced, LeftOut = request.Without });
             throw CommandFailure.Of(
                 "takeover-without-early",
                 $"the old managers still run and can recover the services: cancel the change with '{command:command}'");

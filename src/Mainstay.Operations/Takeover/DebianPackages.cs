@@ -31,6 +31,13 @@ internal sealed class DebianPackages(NodeShell shell, byte[] package, bool hasQu
         fi
         """;
 
+    // After an upgrade, a reversal with the package of the first takeover would install an earlier release.
+    private const string DropOutdatedPackage = $$"""
+        version=$(dpkg-query --show --showformat='${Version}' mainstay 2>/dev/null || true)
+        kept_version=$(dpkg-deb --field {{KeptPackage}} Version 2>/dev/null || true)
+        [ -z "$version" ] || [ "$version" = "$kept_version" ] || rm -f {{KeptPackage}}
+        """;
+
     public static string CommandToKeep(string name) => $"apt-mark manual {name}";
 
     /// <inheritdoc/>
@@ -93,7 +100,7 @@ internal sealed class DebianPackages(NodeShell shell, byte[] package, bool hasQu
                 dpkg-deb --extract {KeptPackage} "$scratch"
                 programs=$scratch/usr/lib/mainstay
                 """
-            : "programs=/usr/lib/mainstay";
+            : $"{DropOutdatedPackage}\nprograms=/usr/lib/mainstay";
         shell.Change(node, $$"""
             {{findPrograms}}
             {{PackageFile.KeepPrograms}}

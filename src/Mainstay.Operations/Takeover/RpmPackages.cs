@@ -40,6 +40,13 @@ internal sealed class RpmPackages(NodeShell shell, byte[] package, bool hasQuoru
         fi
         """;
 
+    // After an upgrade, a reversal with the package of the first takeover would install an earlier release.
+    private const string DropOutdatedPackage = $"""
+        if version=$(rpm --query mainstay); then
+            [ "$version" = "$(rpm --query --package {KeptPackage} 2>/dev/null)" ] || rm -f {KeptPackage}
+        fi
+        """;
+
     /// <inheritdoc/>
     public bool IsInstalled(string node, ClusterStack stack)
     {
@@ -110,6 +117,7 @@ internal sealed class RpmPackages(NodeShell shell, byte[] package, bool hasQuoru
                 """
             : $"""
                 {Functions}
+                {DropOutdatedPackage}
                 rm -rf {Downloads}
                 mkdir {Downloads}
                 {Download(Downloads)}

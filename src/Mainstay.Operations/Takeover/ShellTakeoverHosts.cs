@@ -11,6 +11,7 @@ namespace Mainstay.Operations.Takeover;
 public sealed class ShellTakeoverHosts : ITakeoverHosts
 {
     private const string Managers = "pacemaker mainstay-manager";
+    private const string LeftServices = "/run/mainstay/left-services";
     private const string BlockFile = "/etc/systemd/system/$unit.service.d/mainstay-takeover.conf";
 
     private readonly OperationContext _context;
@@ -170,6 +171,9 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
     public void Install(string node, ClusterStack target)
     {
         _shell.Change(node, Retire(StackUnits.ReplacedBy(target)));
+
+        // After a crash of Mainstay's manager, the removal of its package would insist on stopping the services.
+        _shell.Change(node, $"if grep -qsx Unfinished {LeftServices}; then rm {LeftServices}; fi");
         _packages.Value.Install(node, target);
     }
 
@@ -241,6 +245,7 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
         }
         was_blocked=false
         manager={{StackUnits.Of(target).Manager}}
+        {{ExplainFailure("$manager")}}
         unblock {{Managers}}
         if [ $was_blocked = true ] && [ $manager = mainstay-manager ] && {{ManagerControlGroup.IsInherited}}; then
             {{ManagerControlGroup.StartInOwnGroup}}
@@ -256,6 +261,7 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
         var units = StackUnits.Of(target);
         _shell.Change(node, $"""
             systemctl unmask {Words(StackUnits.OfPacemaker.All)}
+            {ExplainFailure(units.Ring)}
             systemctl start {units.Ring} {(_conf.Device is null ? "" : units.Device)}
             """);
     }
@@ -374,6 +380,10 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
         var lines = units.All.SelectMany(unit => new[] { IfPresent(unit, "stop"), Disable(unit) });
         return string.Join('\n', lines.Prepend("systemctl daemon-reload"));
     }
+
+    // systemctl only says that a start has failed.
+    private static string ExplainFailure(string unit) =>
+        $"trap '[ $? = 0 ] || journalctl --quiet --lines=5 -o cat --unit {unit} || true' EXIT";
 
     private static string Enable(string unit) => $"systemctl -q is-enabled {unit} || {IfPresent(unit, "enable")}";
 

@@ -9,6 +9,7 @@ namespace Mainstay.Operations.Takeover;
 public sealed class TakeoverDriver(OperationContext context, ITakeoverHosts hosts, TakeoverRequest request)
 {
     /// <summary>Runs until the target manages the cluster, or throws at the first surprise.</summary>
+    /// <remarks>If that surprise has left the cluster without managers, the stack that ran before is brought back first.</remarks>
     public void Run()
     {
         try
@@ -24,6 +25,10 @@ public sealed class TakeoverDriver(OperationContext context, ITakeoverHosts host
 
     private static bool IsAboutLostNode(Report report) => report.Message.Code == "takeover-unreachable";
 
+    // After any other failure, a node is out of reach or still at work, or the administrator has intervened.
+    private static bool IsFaultOfStack(CommandFailure failure) =>
+        failure.Reports[0].Message.Code is "takeover-command-failed" or "takeover-timeout";
+
     private void ClaimAndDrive()
     {
         using var claim = hosts.Claim();
@@ -31,7 +36,7 @@ public sealed class TakeoverDriver(OperationContext context, ITakeoverHosts host
         DeadNodes.RequireFit(journal.Latest, request);
         try
         {
-            Drive(journal);
+            DriveOrReturn(journal);
         }
         catch (CommandFailure failure) when (journal.Latest is { Step: not TakeoverStep.Done } record)
         {
@@ -40,9 +45,67 @@ public sealed class TakeoverDriver(OperationContext context, ITakeoverHosts host
         }
     }
 
-    private void Drive(TakeoverJournal journal)
+    private void DriveOrReturn(TakeoverJournal journal)
     {
         var steps = new TakeoverSteps(context, hosts, journal, request);
+        try
+        {
+            Drive(journal, steps);
+        }
+        catch (CommandFailure failure) when (IsFaultOfStack(failure))
+        {
+            if (!NeedsReturn(journal, steps)) throw;
+            foreach (var report in failure.Reports) context.Emit(report);
+            throw Return(journal);
+        }
+    }
+
+    private bool NeedsReturn(TakeoverJournal journal, TakeoverSteps steps)
+    {
+        // A return has nowhere to return to.
+        if (journal.Latest is not { ReversedAt: null } record || record.Target != request.Target) return false;
+        try
+        {
+            // A node that has rebooted has lost the claim, and would refuse every change.
+            return hosts.Nodes.All(hosts.IsClaimed) && steps.HasLeftNoManager();
+        }
+        catch (CommandFailure)
+        {
+            // A node that cannot be asked may run a manager. The first failure is the one to report.
+            return false;
+        }
+    }
+
+    /// <summary>Brings back the stack that ran before, and returns the failure with which the command ends.</summary>
+    private CommandFailure Return(TakeoverJournal journal)
+    {
+        var failed = journal.Current;
+        var step = TakeoverProgress.Title(failed.Step);
+        context.Emit(Report.Warning(
+            "takeover-unwatched", $"no manager of {failed.Target:stack} watches the services, so the command reverses the change"));
+
+        // The missing vote may be the very fault, and what the administrator has accepted concerns the other stack.
+        var back = request with { Target = failed.Replaced, AcceptsChanges = false, MayLackVotes = true };
+        try
+        {
+            new TakeoverDriver(context, hosts, back).Drive(journal, new TakeoverSteps(context, hosts, journal, back));
+        }
+        catch (CommandFailure failure)
+        {
+            var summary = Report.Error(
+                "takeover-return-failed",
+                $"the change to {failed.Target:stack} has failed, and the return to {back.Target:earlier} needs your help");
+            return new CommandFailure([.. failure.Reports, summary]);
+        }
+
+        return CommandFailure.Of(
+            "takeover-returned",
+            $"the change to {failed.Target:stack} has failed at step {step:step}.\n"
+            + $"The cluster has returned to {back.Target:earlier}. Remove the cause of the first error, and begin again.");
+    }
+
+    private void Drive(TakeoverJournal journal, TakeoverSteps steps)
+    {
         if (journal.Latest is { Step: not TakeoverStep.Done } unfinished)
         {
             RequireSameNodes(unfinished);
@@ -121,7 +184,9 @@ public sealed class TakeoverDriver(OperationContext context, ITakeoverHosts host
 
     private void Reverse(TakeoverJournal journal)
     {
-        var record = journal.Current with { Target = request.Target, LeftOut = request.Without };
+        // The reversal of a return is the original change again.
+        TakeoverStep? reversedAt = journal.Current.ReversedAt is null ? journal.Current.Step : null;
+        var record = journal.Current with { Target = request.Target, LeftOut = request.Without, ReversedAt = reversedAt };
         if (record.Step == TakeoverStep.Release)
         {
             throw CommandFailure.Of(

@@ -40,6 +40,12 @@ public sealed record TakeoverRecord(
     /// <summary>The dead nodes that the takeover has gone on without.</summary>
     public IReadOnlyList<string> LeftOut { get; init => field = value ?? []; } = [];
 
+    /// <summary>The step at which the change to the other stack was given up; null unless this is the return from it.</summary>
+    public TakeoverStep? ReversedAt { get; init; }
+
+    /// <summary>The stack that the target replaces.</summary>
+    internal ClusterStack Replaced => Target == ClusterStack.Mainstay ? ClusterStack.Pacemaker : ClusterStack.Mainstay;
+
     /// <summary>Reads the copy of a node.</summary>
     public static TakeoverRecord Parse(string json, string node)
     {

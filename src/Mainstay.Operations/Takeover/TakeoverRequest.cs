@@ -8,6 +8,9 @@ public sealed record TakeoverRequest(ClusterStack Target, TimeSpan Timeout)
     /// <summary>Whether a resumed takeover ends although services are missing or would be moved.</summary>
     public bool AcceptsChanges { get; init; }
 
+    /// <summary>Whether quorum is enough for the managers to start, even if a vote is missing.</summary>
+    public bool MayLackVotes { get; init; }
+
     /// <summary>Whether the node agent runs only where pcsd ran, and the nodes are not introduced to each other.</summary>
     public bool SkipsNodeAgent { get; init; }
 

@@ -18,6 +18,17 @@ internal sealed class TakeoverSteps(
 
     private bool StaysInMaintenance => CibBoolean.IsTrue(Record.MaintenanceMode);
 
+    /// <summary>
+    /// Whether the takeover has left the cluster without a manager that is of any use. Until the configuration is loaded, that
+    /// includes managers that are empty or do not answer.
+    /// </summary>
+    public bool HasLeftNoManager() => Record.Step switch
+    {
+        TakeoverStep.StopManagers or TakeoverStep.Verify => !hosts.Nodes.Any(hosts.RunsManager),
+        var step when LeavesManagersIdle(step) => !hosts.Nodes.Any(node => TryReadCib(node)?.AgentUsers.Any() == true),
+        _ => false,
+    };
+
     public void Run(TakeoverStep step)
     {
         Action work = step switch
@@ -71,6 +82,10 @@ internal sealed class TakeoverSteps(
         }
     }
 
+    // In these steps, a manager has either no configuration, or the saved one in maintenance mode. Its stop touches no service.
+    private static bool LeavesManagersIdle(TakeoverStep? step) =>
+        step is TakeoverStep.ChangePackages or TakeoverStep.StartManagers or TakeoverStep.Load;
+
     private static void RequireFrozen(TakeoverCib cib)
     {
         if (cib.IsFrozen) return;
@@ -95,9 +110,11 @@ internal sealed class TakeoverSteps(
     private void StopManagers()
     {
         foreach (var node in hosts.Nodes) hosts.BlockManagers(node);
+        var mayBeSilent = LeavesManagersIdle(Record.ReversedAt);
         foreach (var node in hosts.Nodes.Where(hosts.RunsManager))
         {
-            var cib = hosts.ReadCib(node);
+            var cib = mayBeSilent ? TryReadCib(node) : hosts.ReadCib(node);
+            if (cib is null) continue;
             RequireFrozen(cib);
             if (HasChangeToKeep(cib))
             {
@@ -106,6 +123,10 @@ internal sealed class TakeoverSteps(
 
             hosts.StopManager(node);
         }
+
+        // This ends the managers that do not answer, and those that systemd is about to start again.
+        if (Record.ReversedAt is null) return;
+        foreach (var node in hosts.Nodes) hosts.StopManager(node);
     }
 
     // A new manager may still be empty, and the manager of a rebooted node may be behind.
@@ -299,10 +320,22 @@ internal sealed class TakeoverSteps(
 
     private TakeoverCib ReadCib() => hosts.ReadCib(hosts.Nodes[0]);
 
+    private TakeoverCib? TryReadCib(string node)
+    {
+        try
+        {
+            return hosts.RunsManager(node) ? hosts.ReadCib(node) : null;
+        }
+        catch (CommandFailure failure) when (failure.Reports[0].Message.Code == "takeover-command-failed")
+        {
+            return null;
+        }
+    }
+
     // No option waives quorum, because a cluster without it stops all services when maintenance mode ends.
     private void WaitForAllVotes()
     {
-        var mayLackVotes = request.AcceptsChanges || Record.LeftOut.Count > 0;
+        var mayLackVotes = request.AcceptsChanges || request.MayLackVotes || Record.LeftOut.Count > 0;
         WaitForRings(ring => mayLackVotes ? ring.IsQuorate : ring.HasAllVotes);
     }
 

@@ -19,6 +19,14 @@ internal sealed class StrictHost(string name, ClusterStack stack)
 
     public bool RunsManager { get; set; } = true;
 
+    /// <summary>The stacks whose manager cannot start here.</summary>
+    public HashSet<ClusterStack> Unstartable { get; } = [];
+
+    /// <summary>The stack whose manager runs here, but does not answer.</summary>
+    public ClusterStack? Silent { get; set; }
+
+    public bool IsClaimed { get; set; }
+
     public bool RunsRing { get; set; } = true;
 
     /// <summary>The files in /etc/corosync.</summary>

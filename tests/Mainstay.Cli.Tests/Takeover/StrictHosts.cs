@@ -63,8 +63,15 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
             Clock = this,
         };
         var words = arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-        var code = ToolRegistry.Run(context, ["takeover", .. words]);
-        return (code, text.ToString());
+        try
+        {
+            var code = ToolRegistry.Run(context, ["takeover", .. words]);
+            return (code, text.ToString());
+        }
+        finally
+        {
+            foreach (var host in All) host.IsClaimed = false;
+        }
     }
 
     public void Configure(string delay)
@@ -79,6 +86,7 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
         host.IsDown = false;
         host.Loaded = host.Files;
         host.IsMarked = false;
+        host.IsClaimed = false;
         host.Attributes.Clear();
         host.RunsManager = host is { Installed: not null, IsBlocked: false, IsEnabled: true };
         host.RunsRing = host is { Installed: not null, IsEnabled: true };
@@ -100,11 +108,11 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
 
     public IDisposable Claim()
     {
-        foreach (var node in Nodes) Reach(node);
+        foreach (var node in Nodes) Reach(node).IsClaimed = true;
         return Stream.Null;
     }
 
-    public bool IsClaimed(string node) => false;
+    public bool IsClaimed(string node) => Reach(node).IsClaimed;
 
     public TakeoverRecord? ReadRecord(string node) =>
         Reach(node).Record is { } json ? TakeoverRecord.Parse(json, node) : null;
@@ -175,6 +183,7 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
         Assert.True(host.RunsRing);
         Assert.True(_isLoaded || !host.Stored.Contains(target), "the manager would act on an old configuration");
         host.IsBlocked = false;
+        if (host.Unstartable.Contains(target)) throw CommandFailure.Of("takeover-command-failed", "the start has failed");
         host.RunsManager = true;
     });
 
@@ -238,7 +247,9 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
 
     public TakeoverCib ReadCib(string node)
     {
-        Assert.True(Reach(node).RunsManager);
+        var host = Reach(node);
+        Assert.True(host.RunsManager);
+        if (host.Silent == host.Installed) throw CommandFailure.Of("takeover-command-failed", "the manager does not answer");
         return TakeoverCib.Parse(CibText(), GetUtcNow());
     }
 
@@ -300,10 +311,12 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
             <nodes>{string.Concat(Nodes.Select(node => $"<node id='{node[1]}' uname='{node}'/>"))}</nodes>
             <resources>{(_isLoaded ? Service : "")}{(hasRemote ? Remote : "")}</resources>
             <constraints>{(hasRemote ? Placement + RemoteConstraints : "")}</constraints></configuration>
-            <status>{string.Concat(All.Where(host => host.RunsManager && !host.IsDown).Select(StateOf))}
+            <status>{string.Concat(All.Where(IsOnline).Select(StateOf))}
             {(IsConnected ? remoteState : "")}</status></cib>
             """;
     }
+
+    private static bool IsOnline(StrictHost host) => host.RunsManager && !host.IsDown && host.Silent != host.Installed;
 
     private static string? ValueOf(TakeoverCib cib, string name) => cib.Document.Root.Descendants("nvpair")
         .FirstOrDefault(pair => pair.Attribute("name")?.Value == name)?.Attribute("value")?.Value;

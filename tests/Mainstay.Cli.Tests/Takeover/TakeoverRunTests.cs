@@ -228,14 +228,18 @@ public sealed partial class TakeoverRunTests
     }
 
     [Fact]
-    public void No_manager_starts_without_the_vote_of_the_quorum_device()
+    public void The_new_managers_start_without_the_vote_of_the_quorum_device_only_if_that_is_accepted()
     {
-        var hosts = KilledAfter("install n3");
-        hosts.HasArbiter = false;
+        var refusing = KilledAfter("install n3");
+        var accepting = KilledAfter("install n3");
+        refusing.HasArbiter = false;
+        accepting.HasArbiter = false;
 
-        Fail(hosts, "--yes", "quorum device is missing");
-        Assert.DoesNotContain(hosts.All, host => host.RunsManager);
-        Succeed(hosts, "--yes --accept-changes");
+        Fail(refusing, "--yes", "quorum device is missing");
+        Succeed(accepting, "--yes --accept-changes");
+
+        AssertWhole(refusing, ClusterStack.Pacemaker, maintenance: null);
+        AssertWhole(accepting, ClusterStack.Mainstay, maintenance: null);
     }
 
     [Theory]

@@ -55,6 +55,44 @@ public sealed class TakeoverTests
         Assert.DoesNotContain("reboot", hosts.Lab.Lab("events"));
     }
 
+    [Fact]
+    public async Task A_stack_whose_manager_cannot_start_is_replaced_by_the_one_that_ran_before()
+    {
+        LabCluster.SkipWhereImpossible("pacemakerd", "dpkg-repack", "corosync-qnetd", "ssh");
+        Assert.SkipUnless(File.Exists(SshServer), $"{SshServer} is missing (eng/install-lab-packages.sh provides it)");
+        using var hosts = PackagedHosts.BeforeInstallation(3);
+        var share = hosts.Lab.SharedPath("takeover");
+        await StartPacemakerAsync(hosts, share);
+        var services = Fingerprints(hosts);
+        var forward = $"{share}/unpacked/usr/lib/mainstay/mainstay takeover --yes --package {share}/mainstay.deb";
+
+        // The check cannot know what this script does. It fails only on n2, so the new manager of n1 runs by then.
+        hosts.Run("""
+            mkdir -p /etc/systemd/system/pacemaker.service.d
+            printf '[Service]\nExecStartPre=/bin/sh /var/tmp/gate\n' >/etc/systemd/system/pacemaker.service.d/gate.conf
+            systemctl daemon-reload
+            """, "n2");
+        AssertReturn("test ! -e /usr/sbin/mainstay-manager", forward, "Pacemaker", "pacemaker");
+
+        hosts.Run("echo true >/var/tmp/gate", "n2");
+        Finish(hosts, "n1", forward);
+        AssertReturn("test -e /usr/sbin/mainstay-manager", $"{Takeover} --yes --to-pacemaker", "Mainstay", "mainstay-manager");
+        Assert.DoesNotContain("reboot", hosts.Lab.Lab("events"));
+
+        void AssertReturn(string condition, string command, string stack, string manager)
+        {
+            hosts.Run($"echo '{condition}' >/var/tmp/gate", "n2");
+
+            var output = Finish(hosts, "n1", $"{command} 2>&1; test $? = 1");
+
+            Assert.Contains("has failed at step 4 of 7", output);
+            Assert.Contains($"The cluster has returned to {stack}.", output);
+            hosts.Run($"systemctl is-active {manager}; systemctl is-enabled {manager} | grep -x enabled", "n1,n2");
+            Assert.DoesNotMatch("FAILED|unmanaged|maintenance|OFFLINE", hosts.Run("crm_mon -1"));
+            Assert.Equal(services, Fingerprints(hosts));
+        }
+    }
+
     /// <summary>It is the part <c>takeover-remote</c> of <c>eng/acceptance.sh</c>.</summary>
     [Fact(Explicit = true)]
     public async Task A_service_on_a_remote_node_runs_on_through_a_takeover_and_back()

@@ -18,7 +18,7 @@ internal static class TakeoverDeclarations
         Flag("back", "Go from Mainstay to Pacemaker.") with { UsualName = "to-pacemaker" },
     ];
 
-    private static OwnCommand Change => new("takeover", "[--package FILE | --to-pacemaker]")
+    private static OwnCommand Change => new("takeover", "[--package FILE] [--to-pacemaker]")
     {
         Summary = "Replace Pacemaker with Mainstay while the services keep running",
         Permission = CommandPermission.LocalOnly,
@@ -32,7 +32,8 @@ internal static class TakeoverDeclarations
             introduces the nodes to each other, because `health` and drills need that.
 
             The command stops at the first unexpected result. Run it again on any node to resume, or ask for the other
-            direction to reverse what it has done.
+            direction to reverse what it has done. If the new stack does not start, the command returns to the old one by
+            itself, and exits with 1.
             """,
         Options =
         [

@@ -9,7 +9,7 @@ namespace Mainstay.Cli.Commands.Takeover;
 internal sealed class TakeoverTool : ITool
 {
     private const string Usage = """
-        Usage: mainstay takeover [--package FILE | --to-pacemaker] [--yes] [--accept-changes] [--exclude-node NODE]...
+        Usage: mainstay takeover [--package FILE] [--to-pacemaker] [--yes] [--accept-changes] [--exclude-node NODE]...
                                  [--no-node-agent]
                mainstay takeover check [--package FILE | --to-pacemaker] [--xml-file FILE]
                mainstay takeover status
