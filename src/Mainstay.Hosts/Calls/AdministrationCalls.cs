@@ -12,8 +12,7 @@ internal sealed class AdministrationCalls(LocalHost host)
     public CallKind[] All() =>
     [
         Changing(OwnCalls.Run, Full, command => HostProgram.Run("sh", ["-c", command], host.Paths, limit: ProcessRunner.NoLimit)),
-        Changing(OwnCalls.Database, Full, request =>
-            HostProgram.Run("mainstay-database", ["host"], host.Paths, input: request).OrFail("mainstay-database")),
+        Changing(OwnCalls.Database, Full, ServeDatabase),
         Changing(OwnCalls.Volume, Full, request =>
             HostProgram.Run("mainstay-volume", ["host"], host.Paths, input: request).OrFail("mainstay-volume")),
         Changing(OwnCalls.WriteFile, Full, file => HostFile.Write(Absolute(file.Path), file.Content, file.Mode))
@@ -22,6 +21,13 @@ internal sealed class AdministrationCalls(LocalHost host)
             HostFile.Read(Absolute(path)) ?? throw new HostException(Message.Of("host-file-absent", $"there is no {path:file}"))),
         Forwarding(OwnCalls.ReportPart, Full, CollectReport),
     ];
+
+    /// <summary>The program gets a session of its own. A signal of the terminal must not end it before it has started a server.</summary>
+    private string ServeDatabase(string request)
+    {
+        const string Name = "mainstay-database";
+        return HostProgram.Run("setsid", ["--wait", HostProgram.Find(Name) ?? Name, "host"], host.Paths, input: request).OrFail(Name);
+    }
 
     private string CollectReport(ReportPartRequest request)
     {

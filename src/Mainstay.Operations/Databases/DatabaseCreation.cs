@@ -12,8 +12,8 @@ using EffectiveResource = Mainstay.Cib.EffectiveResource;
 namespace Mainstay.Operations.Databases;
 
 /// <summary>
-/// Turns a running server into a replicated database. The server keeps running until the last step adds the resources, and from then
-/// on the cluster does the rest. So the command can be interrupted and repeated at any point.
+/// Turns a running server into a replicated database. The server keeps running until the last step adds the resources, and after its
+/// first promotion the cluster does the rest. An interruption between the two has to wait. The command can be repeated at any point.
 /// </summary>
 public sealed class DatabaseCreation(HostSession session, DatabaseRequest request)
 {
@@ -54,33 +54,24 @@ public sealed class DatabaseCreation(HostSession session, DatabaseRequest reques
         return plan;
     }
 
-    /// <summary>Prepares the hosts, and adds the resources.</summary>
-    public void Apply(DatabasePlan plan)
+    /// <summary>Prepares the hosts, adds the resources, and waits until the server serves again.</summary>
+    /// <param name="plan">The result of <see cref="Plan"/>.</param>
+    /// <exception cref="CommandFailure">A step has failed. If that was the first promotion, the plain server runs again.</exception>
+    public void Adopt(DatabasePlan? plan)
     {
-        var server = plan.Source.Server;
-        session.Peers.Claim([request.Source, .. plan.Standbys.Keys]);
-        var copied = plan.Standbys.Where(pair => pair.Value.Content != StandbyContent.Replica);
-        List<RebuildOrder> orders = [.. copied.Select(pair => new RebuildOrder(pair.Key, Discards: false))];
-        _record.Change(earlier =>
-        {
-            RefuseRunningRecord(earlier);
-            return DatabaseRecord.First(request.Source) with { Orders = orders };
-        });
-        _hosts.EnsurePassword();
-        _hosts.Ask(request.Source, new DatabaseHostRequest.Prepare(request.Name, server, PreparedRole.Source, Files: []));
-        _hosts.Ask([.. plan.Standbys.Keys], node => new DatabaseHostRequest.Prepare(request.Name, server, RoleOf(node), plan.Source.Files));
-        CibSource.Of(_context).Rewrite(cib => Draft(cib, plan).Cib);
+        if (plan is not null) PrepareHosts(plan);
+        else if (DatabaseFacts.Read(_context, request.Name).Record is not { IsBeingAdopted: true }) return;
 
-        PreparedRole RoleOf(string node) => orders.Exists(order => order.Node == node) ? PreparedRole.Empty : PreparedRole.Copy;
+        // The cluster stops the server as soon as it has the resources, and only this command can give the server back.
+        using var deferral = session.DeferInterruption();
+        if (plan is not null) CibSource.Of(session.Context).Rewrite(cib => Draft(cib, plan).Cib);
+        new FirstPromotion(session, request.Name).AwaitOrGiveBack();
     }
 
     /// <summary>Waits until all standbys have caught up, and the addresses run.</summary>
-    /// <param name="wait">Follows the keepers.</param>
-    /// <param name="hasAdopted">Whether this run of the command has added the resources.</param>
-    public DatabaseView Finish(DatabaseWait wait, bool hasAdopted)
+    public DatabaseView Finish(DatabaseWait wait)
     {
         var facts = DatabaseFacts.Read(_context, request.Name);
-        if (hasAdopted || facts.Record is { IsBeingAdopted: true }) new FirstPromotion(session, request.Name).AwaitOrGiveBack(wait);
         var nodes = facts.Nodes.Select(node => node.Name).ToList();
         wait.Until(nodes, (_, view) => view.Primary is not null && view.Copies.All(DatabaseWait.IsReady));
         if (request.Policy.Mode != facts.Database.Policy.Mode && request.Policy.Mode == ReplicationMode.Strict)
@@ -99,6 +90,24 @@ public sealed class DatabaseCreation(HostSession session, DatabaseRequest reques
         }
 
         return new DatabaseInquiry(_context, request.Name).OfAll().View();
+    }
+
+    private void PrepareHosts(DatabasePlan plan)
+    {
+        var server = plan.Source.Server;
+        session.Peers.Claim([request.Source, .. plan.Standbys.Keys]);
+        var copied = plan.Standbys.Where(pair => pair.Value.Content != StandbyContent.Replica);
+        List<RebuildOrder> orders = [.. copied.Select(pair => new RebuildOrder(pair.Key, Discards: false))];
+        _record.Change(earlier =>
+        {
+            RefuseRunningRecord(earlier);
+            return DatabaseRecord.First(request.Source) with { Orders = orders };
+        });
+        _hosts.EnsurePassword();
+        _hosts.Ask(request.Source, new DatabaseHostRequest.Prepare(request.Name, server, PreparedRole.Source, Files: []));
+        _hosts.Ask([.. plan.Standbys.Keys], node => new DatabaseHostRequest.Prepare(request.Name, server, RoleOf(node), plan.Source.Files));
+
+        PreparedRole RoleOf(string node) => orders.Exists(order => order.Node == node) ? PreparedRole.Empty : PreparedRole.Copy;
     }
 
     /// <summary>Strict replication begins only when the standbys are built, because all commits would wait until then.</summary>

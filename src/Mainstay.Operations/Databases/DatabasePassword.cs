@@ -34,7 +34,7 @@ public sealed class DatabasePassword(HostSession session, string name)
         new DatabaseInquiry(_context, name).OfAll();
         var steps = new RepeatableSteps(session, Message.Of(
             "database-password-unfinished", $"the new password is not in force everywhere: run the command again at once"));
-        using (session.HoldSignals())
+        using (session.DeferInterruption())
         {
             steps.Take(Message.Of("database-step-password", $"Changing the password on {primary:node}"), () =>
             {

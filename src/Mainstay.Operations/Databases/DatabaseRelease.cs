@@ -11,17 +11,17 @@ public sealed class DatabaseRelease(HostSession session, string name)
 {
     private static readonly TimeSpan s_stopLimit = TimeSpan.FromMinutes(5);
 
-    private readonly OperationContext _context = session.Context;
-
     /// <summary>Whether the release goes on although the plain server may not start.</summary>
     public bool IsForced { get; init; }
+
+    private OperationContext Context => session.Context;
 
     /// <summary>Returns the node of the plain server. This also works if somebody has deleted the resources.</summary>
     public string Run(Action<Message> confirm)
     {
-        var stored = new DatabaseRecordStore(_context, name).ReadCurrent();
+        var stored = new DatabaseRecordStore(Context, name).ReadCurrent();
         var primary = DatabaseJson.ReadRecord(stored.Value)?.Primary ?? throw ConfiguredDatabase.NotFound(name);
-        var facts = DatabaseFacts.ReadAll(_context).Find(found => found.Database.Name == name);
+        var facts = DatabaseFacts.ReadAll(Context).Find(found => found.Database.Name == name);
         if (facts is { IsUnmanaged: true })
         {
             throw CommandFailure.Of(
@@ -46,18 +46,19 @@ public sealed class DatabaseRelease(HostSession session, string name)
     /// <summary>Stops the resource, and starts the plain server on the recorded primary.</summary>
     internal void GiveBack(string primary, List<string> others, DatabaseFacts? facts)
     {
-        var store = new DatabaseRecordStore(_context, name);
-        var hosts = new DatabaseHosts(session, name);
         session.Peers.Claim([primary, .. others]);
+        using var deferral = session.DeferInterruption();
+        var store = new DatabaseRecordStore(Context, name);
+        var hosts = new DatabaseHosts(session, name);
         store.Change(record => record?.Primary == primary
             ? record with { IsReleased = true }
             : throw CommandFailure.Of("database-changing", $"the primary of {name:resource} is changing: try again afterwards"));
-        var source = CibSource.Of(_context);
-        if (facts is not null) source.Rewrite(cib => new DatabaseResources(_context, cib, name).Disable());
-        ClusterSettling.Wait(_context, s_stopLimit);
+        var source = CibSource.Of(Context);
+        if (facts is not null) source.Rewrite(cib => new DatabaseResources(Context, cib, name).Disable());
+        ClusterSettling.Wait(Context, s_stopLimit);
         hosts.Ask(primary, new DatabaseHostRequest.Release(name, facts?.Database.Server, IsPrimary: true));
         hosts.Ask(others, _ => new DatabaseHostRequest.Release(name, facts?.Database.Server, IsPrimary: false));
-        if (facts is not null) source.Rewrite(cib => new DatabaseResources(_context, cib, name).Remove());
+        if (facts is not null) source.Rewrite(cib => new DatabaseResources(Context, cib, name).Remove());
         hosts.SetPassword(null);
         if (hosts.ReadNextPassword() is not null) hosts.SetNextPassword(null);
         store.Change(_ => null);
@@ -66,7 +67,7 @@ public sealed class DatabaseRelease(HostSession session, string name)
     /// <summary>No keeper helps a plain server to start. A standby may already have failed with the primary's pending settings.</summary>
     private void RequirePlainStart(string primary)
     {
-        var facts = new DatabaseInquiry(_context, name).OfAll();
+        var facts = new DatabaseInquiry(Context, name).OfAll();
         var pending = facts.ReportOf(primary)?.Survey?.PendingSettings;
         foreach (var node in facts.Nodes.Where(node => node.Name == primary || pending is not null))
         {

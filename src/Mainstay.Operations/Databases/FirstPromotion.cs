@@ -16,11 +16,11 @@ internal sealed class FirstPromotion(HostSession session, string name)
     };
 
     /// <exception cref="CommandFailure">The server has not become the primary. It then runs as a plain server again.</exception>
-    public void AwaitOrGiveBack(DatabaseWait wait)
+    public void AwaitOrGiveBack()
     {
         var context = session.Context;
         var facts = DatabaseFacts.Read(context, name);
-        if (facts.Record?.Primary is not { } source || FindFailure(wait, source) is not { } reasons) return;
+        if (facts.Record?.Primary is not { } source || FindFailure(source) is not { } reasons) return;
 
         // The source may have served and failed meanwhile. Only the cluster can then know the best copy.
         facts = DatabaseFacts.Read(context, name);
@@ -28,7 +28,6 @@ internal sealed class FirstPromotion(HostSession session, string name)
         if (facts.Record is not { Members: [] } record || record.Primary != source) throw new CommandFailure(reasons);
         foreach (var reason in reasons) session.Emit(reason.AsWarning());
         session.Emit(Report.Info("database-giving-back", $"Giving the server back to its unit on {source:node}"));
-        using var held = session.HoldSignals();
         var others = facts.Nodes.Where(node => node.IsOnline && node.Name != source).Select(node => node.Name);
         new DatabaseRelease(session, name).GiveBack(source, [.. others], facts);
         foreach (var replica in others.Where(node => record.OrderOf(node) is null))
@@ -45,8 +44,10 @@ internal sealed class FirstPromotion(HostSession session, string name)
             + $"'journalctl -t mainstay-database-{name:_}' there has the cause: remove it, and repeat the command");
     }
 
-    private IReadOnlyList<Report>? FindFailure(DatabaseWait wait, string source)
+    private IReadOnlyList<Report>? FindFailure(string source)
     {
+        // No copy begins before the promotion, so there is no progress to show.
+        var wait = new DatabaseWait(session.Context, name, show: _ => { });
         Message? failure = null;
         try
         {

@@ -14,9 +14,10 @@ public sealed class HostSession(OperationContext context, HostOptions options) :
     private Peers? _peers;
     private RunningRoutineGuard? _routineGuard;
     private HeldSignals? _signals;
+    private HeldSignals? _deferral;
 
-    /// <summary>The caller's environment, clock and cancellation.</summary>
-    public OperationContext Context => context;
+    /// <summary>The caller's environment, clock and cancellation. It has no cancellation during <see cref="DeferInterruption"/>.</summary>
+    public OperationContext Context => _deferral is { IsDisposed: false } ? Uncancelled : context;
 
     /// <summary>The cluster of this host.</summary>
     public LocalCluster Cluster { get; } = new(context);
@@ -38,6 +39,8 @@ public sealed class HostSession(OperationContext context, HostOptions options) :
 
     /// <summary>The corosync.conf that the operation works on.</summary>
     public string RingFile => Options.RingFile ?? Paths.CorosyncConf;
+
+    private OperationContext Uncancelled => field ??= context.WithoutCancellation();
 
     /// <inheritdoc/>
     public void Emit(Report report)
@@ -61,6 +64,22 @@ public sealed class HostSession(OperationContext context, HostOptions options) :
             "host-change-goes-on",
             "the command goes on, because it has begun to change the nodes. If you kill it, run 'cluster sync' here")));
         return _signals;
+    }
+
+    /// <summary>
+    /// Like <see cref="HoldSignals"/>, for work that also waits for the cluster, and could leave a service stopped. That work has to take
+    /// its <see cref="Context"/> after this call. Ctrl-C and SIGTERM take effect once the result is disposed.
+    /// </summary>
+    /// <returns>Null if an enclosing step holds the signals already.</returns>
+    public IDisposable? DeferInterruption()
+    {
+        if (_signals is { IsDisposed: false }) return null;
+        context.Cancellation.ThrowIfCancellationRequested();
+        _deferral = new HeldSignals(() => Emit(Report.Warning(
+            "host-change-deferred",
+            "the command finishes this step first, because a service could stay stopped. If you kill it, run it again")));
+        _signals = _deferral;
+        return _deferral;
     }
 
     /// <summary>Ends the operation with an error, or only warns of it if the operation is forced.</summary>

@@ -23,7 +23,7 @@ public sealed partial class ServiceProtection
             || (member.Agent.Standard == AgentStandard.Systemd && stopped.Contains(UnitDefinition.NameOf(member.Agent.Type))));
     }
 
-    private bool IsActive(ProtectionPlan plan) => ResourceStatus.Find(ClusterFacts.ReadLive(_context, isBrief: true).State, plan.Name)
+    private bool IsActive(ProtectionPlan plan) => ResourceStatus.Find(ClusterFacts.ReadLive(Context, isBrief: true).State, plan.Name)
         .SelectMany(ResourceStatus.Primitives)
         .All(ResourceStatus.IsActive);
 
@@ -67,6 +67,9 @@ public sealed partial class ServiceProtection
         var parts = PartsToStart(plan, difference, home);
         var isPinned = parts.Count > 0 || difference.RemovedUnits.Count > 0;
 
+        // The earlier parts stop before the new ones are proven, and only this command can bring them back.
+        using var deferral = isPinned ? session.DeferInterruption() : null;
+
         // A new unit may need the port of the one that it replaces.
         if (isPinned) Edit(plan, group => group.BeginChange(home.Name, _wish, difference.RemovedUnits));
         IEnumerable<string> restarted = [];
@@ -83,7 +86,7 @@ public sealed partial class ServiceProtection
                 RequireAnswer(plan, home.Name, hasStarted ? StartingAnswerSeconds : RunningAnswerSeconds);
             }
         }
-        catch (CommandFailure) when (!_context.Cancellation.IsCancellationRequested && isPinned && !difference.Present.HasStage)
+        catch (CommandFailure) when (isPinned && !difference.Present.HasStage)
         {
             RollBack(plan, difference, home, restarted);
             throw;
@@ -96,7 +99,7 @@ public sealed partial class ServiceProtection
         if (difference is { ChangesAddress: true, Present.AddressMember.Id: { } address })
         {
             // A failed start of the new address would keep the old one away from this node.
-            ResourceCleanup.RunExactly(_context, new CleanupScope { Resource = address });
+            ResourceCleanup.RunExactly(Context, new CleanupScope { Resource = address });
         }
 
         // The new units have to give up their ports before the earlier ones start.

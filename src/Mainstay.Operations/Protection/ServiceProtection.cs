@@ -22,17 +22,18 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
     private const int RunningAnswerSeconds = 10;
     private const int StartingAnswerSeconds = 120;
 
-    private readonly OperationContext _context = session.Context;
     private ProtectionWish _wish = wish;
 
-    private CibSource Store => CibSource.Of(_context);
+    private OperationContext Context => session.Context;
+
+    private CibSource Store => CibSource.Of(Context);
 
     /// <summary>Shows the plan, and carries it out.</summary>
     public void Run()
     {
         _wish.CheckWords();
         var cib = ReadAfterMoves();
-        var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
+        var cluster = ClusterFacts.ReadLive(Context, isBrief: true);
         var inquiry = new ProtectionInquiry(session, cluster, cib);
         var data = new DataInquiry(session, cluster, cib, _wish);
         _wish = data.Complete();
@@ -87,11 +88,11 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
     private static IEnumerable<bool> RunningParts(ServiceHost host) =>
         host.Survey.Units.Select(unit => unit.IsActive).Append(host.HoldsAddressOrDisk);
 
-    private ServiceGroup Group(XDocument cib, ProtectionPlan plan) => new(_context, cib, plan.Name);
+    private ServiceGroup Group(XDocument cib, ProtectionPlan plan) => new(Context, cib, plan.Name);
 
     private void Edit(ProtectionPlan plan, Func<ServiceGroup, ServiceGroup> edit) => Store.Rewrite(cib => edit(Group(cib, plan)).Cib);
 
-    private void Settle() => ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout);
+    private void Settle() => ClusterSettling.Wait(Context, ClusterSettling.DefaultTimeout);
 
     private List<ServiceHost> Survey(IEnumerable<string> nodes, ProtectionPlan plan) =>
         ProtectionInquiry.Survey(session, nodes, plan.Wish, plan.Units);
@@ -183,7 +184,7 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
             if (plan.HasLeadingMember) AwaitGroup(plan.Name);
             if (home.Survey.Units.All(unit => unit.IsActive)) RequireAnswer(plan, home.Name, RunningAnswerSeconds);
         }
-        catch (CommandFailure) when (!_context.Cancellation.IsCancellationRequested && plan.HasLeadingMember)
+        catch (CommandFailure) when (!Context.Cancellation.IsCancellationRequested && plan.HasLeadingMember)
         {
             // Clients may use an address that the host had before, so the cluster must not stop that one.
             if (home.Survey.Address == AddressUse.Additional) new ServiceRelease(session, dialogue).Forget(plan.Name);
@@ -237,9 +238,9 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
 
     private List<ListeningSocket> FindListeners(ProtectionPlan plan, string node)
     {
-        var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
+        var cluster = ClusterFacts.ReadLive(Context, isBrief: true);
         var request = new ReadinessQuestions(cluster, cluster).For(cluster.State.FindNode(node)!, includesHost: false);
-        var sockets = Peers.Try(node, host => ReadinessSurvey.Call(_context, host, request)).Value?.Listeners ?? [];
+        var sockets = Peers.Try(node, host => ReadinessSurvey.Call(Context, host, request)).Value?.Listeners ?? [];
         return [.. sockets.Where(socket => plan.Members.Any(member => member.Id == socket.Resource))];
     }
 
@@ -258,7 +259,7 @@ public sealed partial class ServiceProtection(HostSession session, ProtectionWis
     private string AwaitGroup(string group)
     {
         Settle();
-        var state = ClusterFacts.ReadLive(_context, isBrief: true).State;
+        var state = ClusterFacts.ReadLive(Context, isBrief: true).State;
         var members = ResourceStatus.Find(state, group).SelectMany(ResourceStatus.Primitives).ToList();
         var down = members.Find(member => member is not { ActiveNodes.Count: 1, IsFailed: false, IsManaged: true });
         if (down is null && members.Count > 0) return members[0].ActiveNodes[0].Name;

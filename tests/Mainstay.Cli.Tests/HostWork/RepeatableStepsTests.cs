@@ -12,9 +12,7 @@ public sealed class RepeatableStepsTests
     public void A_failed_program_is_the_cause_only_if_no_signal_has_come(bool isSignalled, string cause)
     {
         using var signal = new CancellationTokenSource();
-        var context = new ToolContext(
-            "mainstay", TextWriter.Null, TextWriter.Null, TextReader.Null, _ => null, TerminalFacts.Plain, () => signal.Token);
-        using var session = new HostSession(context, new HostOptions());
+        using var session = SessionWith(signal);
         var steps = new RepeatableSteps(session, Message.Of("remedy", "Run the command again"));
 
         var failure = Assert.Throws<CommandFailure>(() => steps.Take(Message.Of("title", "Waiting"), () =>
@@ -24,5 +22,42 @@ public sealed class RepeatableStepsTests
         }));
 
         Assert.Equal([cause, "remedy"], failure.Reports.Select(report => report.Message.Code));
+    }
+
+    [Fact]
+    public void A_deferred_interruption_ends_the_command_only_after_the_work_that_a_service_depends_on()
+    {
+        using var signal = new CancellationTokenSource();
+        using var session = SessionWith(signal);
+        var steps = new RepeatableSteps(session, Message.Of("remedy", "Run the command again"));
+        var title = Message.Of("title", "Waiting");
+
+        using (session.DeferInterruption())
+        {
+            signal.Cancel();
+            Assert.Null(session.DeferInterruption());
+            steps.Take(title, () => Assert.False(session.Context.Cancellation.IsCancellationRequested));
+        }
+
+        var failure = Assert.Throws<CommandFailure>(() => steps.Take(title, () => { }));
+        Assert.Equal("steps-interrupted", failure.Reports[0].Message.Code);
+    }
+
+    [Fact]
+    public void Such_work_does_not_begin_after_an_interruption()
+    {
+        using var signal = new CancellationTokenSource();
+        using var session = SessionWith(signal);
+
+        signal.Cancel();
+
+        Assert.Throws<OperationCanceledException>(session.DeferInterruption);
+    }
+
+    private static HostSession SessionWith(CancellationTokenSource signal)
+    {
+        var context = new ToolContext(
+            "mainstay", TextWriter.Null, TextWriter.Null, TextReader.Null, _ => null, TerminalFacts.Plain, () => signal.Token);
+        return new HostSession(context, new HostOptions());
     }
 }

@@ -178,23 +178,22 @@ internal static class DatabaseCommands
 
     private static int RunCreation(PcsSession session, CreateDatabaseStep step)
     {
-        DatabasePlan? plan;
-
         // The copies can take hours, for which the hosts must not stay claimed.
         using (var hosts = new HostSession(session.Context, PcsHostOptions.Of(session.Options)))
         {
             var creation = new DatabaseCreation(hosts, step.Request);
-            plan = ShowPlan(session, creation);
+            var plan = ShowPlan(session, creation);
             if (session.Options.Has("dry-run")) return 0;
             if (plan is not null)
             {
                 Confirmation.Require(session, Message.Of(
                     "database-confirm-create", $"This restarts the server on {step.Request.Source:node}"));
-                creation.Apply(plan);
             }
+
+            creation.Adopt(plan);
         }
 
         var resumed = new DatabaseCreation(session.Hosts, step.Request);
-        return Follow(session, step.Request.Name, wait => resumed.Finish(wait, hasAdopted: plan is not null));
+        return Follow(session, step.Request.Name, resumed.Finish);
     }
 }
