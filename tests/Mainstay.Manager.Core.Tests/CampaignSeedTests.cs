@@ -129,6 +129,7 @@ public sealed class CampaignSeedTests
     [InlineData(2528356419409955UL, "--profile=combined --bursts=50")] // A member that has missed a deletion owns a guest.
     [InlineData(1486815562922546UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A paused node misses two withdrawals.
     [InlineData(2632595038554006UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A node pauses as a lease ends.
+    [InlineData(2618884433062111UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A machine wakes without a manager.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -98,6 +98,28 @@ public sealed class LeaseTests
         Assert.Equal([owner], _cluster.Nodes.Where(node => node.Watchdog.Device.Resets > 0));
     }
 
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(5)]
+    public void A_machine_that_resumes_without_its_manager_after_a_takeover_is_reset(int nodes)
+    {
+        Start(nodes, prepare: node => node.IsVirtualMachine = true);
+        var paused = Owner;
+        paused.KillManager();
+        paused.Pause();
+        Isolate(paused);
+        _cluster.RunUntil(() => _cluster.Where("db").Count == 2, "a takeover", 2 * Minute);
+
+        paused.Resume();
+        _cluster.Ring.Device?.CutOff.Clear();
+        _cluster.Ring.Reconfigure(_ => 0);
+        _cluster.RunFor(WaitMs);
+
+        Assert.Equal([paused], _cluster.Nodes.Where(node => node.Watchdog.Device.Resets > 0));
+        Assert.NotEqual(paused, Owner);
+    }
+
     [Fact]
     public void A_ring_that_delivers_nothing_resets_nobody_while_datagrams_pass()
     {

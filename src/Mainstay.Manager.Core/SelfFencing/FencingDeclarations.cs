@@ -33,6 +33,15 @@ internal sealed class FencingDeclarations(
         ? new DeclarationFacts(_declaredAt, _witnessed, _outlived, feeder.HasInheritedServices)
         : null;
 
+    /// <summary>
+    /// The promises with a lease of the nodes that were declared fenced, and are back on the ring without having joined. Such a node
+    /// may have woken with its services and without a manager that could reset it. Renewals would keep it up for ever.
+    /// </summary>
+    public IEnumerable<WatchdogPromise> ReturnedLeases => replica is { State: not null, RingQuorum: { IsQuorate: true } quorum }
+        ? promises.All.Where(promise =>
+            promise.Lease is not null && _declaredFenced.ContainsKey(promise.NodeId) && quorum.Members.Contains(promise.NodeId))
+        : [];
+
     private uint Self => replica.Identity.NodeId;
 
     private bool HasArmedNode => promises.All.Any(promise => promise.Status == WatchdogStatus.Armed);

@@ -296,15 +296,15 @@ internal sealed class SelfFencer
         Declarations.Keep(checkpoint);
     }
 
-    /// <summary>The ring daemon asks the voters of this node's present and next lease, and those of the awaited ones.</summary>
+    /// <summary>The ring daemon asks the voters of this node's present and next lease, and those of the leases that must end.</summary>
     private LeaseOrder DescribeLeaseOrder()
     {
-        var awaited = _waits.AwaitedLeases;
-        if (!_choice.IsAsked && _promises.Lease is null && awaited.Count == 0) return s_noLeases;
-        var voters = awaited.SelectMany(promise => promise.Lease!.Terms.Voters)
+        List<WatchdogPromise> ending = [.. _waits.AwaitedLeases, .. Declarations.ReturnedLeases];
+        if (!_choice.IsAsked && _promises.Lease is null && ending.Count == 0) return s_noLeases;
+        var voters = ending.SelectMany(promise => promise.Lease!.Terms.Voters)
             .Concat(_promises.Lease?.Voters ?? [])
             .Concat(_choice.Voters(Timings));
-        var refused = awaited.Select(promise => promise.NodeId).Where(id => id != _replica.Identity.NodeId);
+        var refused = ending.Select(promise => promise.NodeId).Where(id => id != _replica.Identity.NodeId);
         return new LeaseOrder([.. voters.Distinct().Order().Take(LeaseOrder.NodesMax)], [.. refused.Distinct().Order()]);
     }
 
