@@ -115,8 +115,9 @@ internal sealed class SimLeases(SimCluster cluster)
     {
         if (to == LeaseOrder.Arbiter)
         {
-            List<uint> holders = [.. cluster.Nodes.Where(cluster.Ring.HasDeviceVote).Select(node => node.Id)];
-            _arbiter.SetRing(holders, isQuorate: holders.Count > 0);
+            var holders = cluster.Nodes.FindAll(cluster.Ring.HasDeviceVote);
+            var members = holders.SelectMany(holder => cluster.Ring.InstalledOn(holder).Members).Distinct();
+            _arbiter.SetRing(members, isQuorate: holders.Count > 0);
             _arbiter.HandleDatagram(TimeSpan.FromMilliseconds(cluster.Now), from, datagram, _outbox);
             Send(to);
         }
