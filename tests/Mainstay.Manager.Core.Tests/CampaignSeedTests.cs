@@ -131,6 +131,7 @@ public sealed class CampaignSeedTests
     [InlineData(2632595038554006UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A node pauses as a lease ends.
     [InlineData(2618884433062111UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A machine wakes without a manager.
     [InlineData(2618884433059518UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A paused node keeps the vote.
+    [InlineData(2618884433054935UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // The witnesses end after a waking.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -10,7 +10,7 @@ internal sealed class WokenNodeChecker : ManagerChecker
 {
     private readonly Dictionary<uint, int> _runAtPause = [];
 
-    /// <summary>The paused machines whose fencing no member with unbroken quorum can witness.</summary>
+    /// <summary>The paused or woken machines whose fencing no member with unbroken quorum can witness.</summary>
     private readonly HashSet<SimNode> _withoutWitness = [];
 
     public override void Paused(SimNode node)
@@ -24,8 +24,9 @@ internal sealed class WokenNodeChecker : ManagerChecker
 
     public override void ConditionChanged()
     {
-        var hasWitness = Cluster.Nodes.Exists(node => node is { IsRunning: true, IsPaused: false } && Cluster.Ring.IsQuorate(node));
-        if (!hasWitness) _withoutWitness.UnionWith(Cluster.Nodes.Where(node => node.IsPaused));
+        var witnesses = Cluster.Nodes.FindAll(node => node is { IsRunning: true, IsPaused: false } && Cluster.Ring.IsQuorate(node));
+        var absent = Cluster.Nodes.Where(node => node.IsPaused || node.HasLostTime);
+        _withoutWitness.UnionWith(absent.Where(node => !witnesses.Exists(witness => witness != node)));
     }
 
     /// <summary>A cluster that has let the node in finds the two copies and stops them.</summary>
