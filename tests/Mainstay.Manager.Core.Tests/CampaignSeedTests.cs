@@ -132,6 +132,7 @@ public sealed class CampaignSeedTests
     [InlineData(2618884433062111UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A machine wakes without a manager.
     [InlineData(2618884433059518UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A paused node keeps the vote.
     [InlineData(2618884433054935UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // The witnesses end after a waking.
+    [InlineData(2618884433060729UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A stop fails without fencing.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

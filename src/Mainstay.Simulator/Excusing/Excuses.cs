@@ -224,8 +224,9 @@ internal static class Excuses
 
     public static Excuse RecoveryWithReboot { get; } = Define(
         "recovery-with-reboot", "cluster", "LIVE-1",
-        "The simulated administrator reboots a host whose manager has ended with an error.",
-        new StatedReason("The manager refuses to run on. Such a run does not show a recovery without a human."));
+        "The simulated administrator reboots a host whose manager has ended with an error. "
+        + "Or a stop has failed in its shutdown, and it has neither a fence device nor a watchdog.",
+        new StatedReason("The manager cannot go on safely. Such a run does not show a recovery without a human."));
 
     public static Excuse ReusedRingId { get; } = Define(
         "reused-ring-id", "ring", "I4, I10",

@@ -262,6 +262,7 @@ public sealed class ManagerSimulation
             Restart();
             if (_cluster.Now - since > InquiryAfterMs) _operator.ReadForks();
             if (_cluster.Now - since > InquiryAfterMs) _faults.Remote?.ConfirmUnfenceable();
+            if (_cluster.Now - since > InquiryAfterMs) RebootUnfenceable();
             if (!_operator.IsContent) _operator.Restore();
             else if (!cleaned && _cluster.Now - since > 5000) cleaned = Clean(since);
             _cluster.RunFor(PollMs);
@@ -295,6 +296,19 @@ public sealed class ManagerSimulation
         var actions = _rest.ActionCount;
         _cluster.RunFor((_plans.MonitorSeconds * 1000) + SettleMs);
         return _rest.ActionCount == actions && WhatIsWrong() is null;
+    }
+
+    /// <summary>A cleanup skips a node that is shutting down. If a stop has failed there and nothing can fence it, people must.</summary>
+    private void RebootUnfenceable()
+    {
+        foreach (var node in _cluster.Nodes.Where(node => node.IsRunning && node.Core.GetShutdownProgress().HasFailedStop))
+        {
+            if (node.Core.State is not { } state || state.FindNode(node.Name) is not { IsShuttingDown: true }) continue;
+            var trouble = state.Data.FencingTroubles.GetValueOrDefault(FencingBackOff.Key(node.Name, "reboot"));
+            if (trouble is not { Devices.Count: 0 } || node.Watchdog.Device.Works) continue;
+            _cluster.LetPass(Excuses.RecoveryWithReboot, $"{node.Name} cannot finish its shutdown, and cannot be fenced");
+            node.PowerOff();
+        }
     }
 
     /// <summary>People start what has been shut down, and reboot a host whose manager refuses to run on.</summary>
