@@ -1,6 +1,11 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization.Metadata;
+using Mainstay.Databases.Agent;
 using Mainstay.Databases.Core.Hosting;
 using Mainstay.Databases.Local;
+using Mainstay.Databases.Servers.MySql;
+using Mainstay.Databases.Servers.PostgreSql;
 using Mainstay.Databases.Storage;
 using Mainstay.Testing;
 
@@ -67,5 +72,86 @@ public sealed class StoredSampleTests
         Assert.Equal((DatabaseEngine.PostgreSQL, "postgres", 5432), (server.Engine, server.User, server.Port));
         Assert.Equal(("/usr/lib/postgresql/15/bin/postgres", "/var/lib/postgresql/15/main"), (server.Program, server.DataFolder));
         Assert.Equal(("/etc/postgresql/15/main/postgresql.conf", "postgresql@15-main.service"), (server.Configuration, server.Unit));
+    }
+
+    [Fact]
+    public void A_record_opens_with_every_field()
+    {
+        var record = OpenWhole("0.5.0/keepers/database/record.json", DatabaseJson.Default.DatabaseRecord);
+
+        Assert.Equal((DatabaseRecord.CurrentFormat, 1001L, true), (record.Format, record.Seal, record.IsRestored));
+    }
+
+    [Fact]
+    public void The_notes_of_a_host_open_with_every_field()
+    {
+        var copy = OpenWhole("0.5.0/keepers/database/shop.json", LocalJson.Default.CopyNote);
+        var seal = OpenWhole("0.5.0/keepers/database/shop.seal", LocalJson.Default.SealNote);
+        var events = OpenWhole("0.5.0/keepers/database/shop.events", MySqlJson.Default.EventNote);
+        var promotions = OpenWhole("0.5.0/keepers/database/run/shop.promotions", LocalJson.Default.FailedPromotions);
+
+        Assert.Equal((CopyNote.CurrentFormat, CopyStage.Diverged), (copy.Format, copy.Stage));
+        Assert.True(new DataSeal(DatabaseWith("0.5.0/keepers/database/data/mainstay.seal")).Fits(seal));
+        Assert.Equal([ScheduledEvents.KeyOf("shop", "purge")], events.Schedule.Disabled);
+        Assert.Equal((2, true), (promotions.Count, promotions.IsOfServer));
+    }
+
+    [Fact]
+    public void A_server_that_was_started_by_an_earlier_release_needs_a_restart_only_for_other_parameters()
+    {
+        var server = OpenWhole("0.5.0/keepers/database/run/shop/keeper/started", LocalJson.Default.ServerInstallation);
+        var started = new StartedSettings(new KeeperFiles(StoredSample.PathOf("0.5.0/keepers/database/run"), "shop"));
+
+        Assert.Null(started.Outdated(server));
+        Assert.Equal(3306, started.Outdated(server with { Port = 3307 })?.Port);
+    }
+
+    [Theory]
+    [InlineData('a', 0)]
+    [InlineData('b', 1)]
+    public void The_note_about_the_newest_log_tells_that_file_from_another_of_its_name(char content, int resets)
+    {
+        using var sample = new StoredSample("0.5.0/keepers/database/run/shop/keeper/newest-log");
+        File.WriteAllBytes($"{sample.Folder}/bin.000007", [0xFE, .. Enumerable.Repeat((byte)content, 200)]);
+        File.WriteAllText($"{sample.Folder}/bin.index", "./bin.000007\n");
+
+        Assert.Equal(resets, new BinaryLogWatch(sample.Folder, $"{sample.Folder}/newest-log").Count("bin.index"));
+    }
+
+    [Fact]
+    [Suite(Suite.Host)]
+    public void The_notes_in_a_data_folder_open()
+    {
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "needs root");
+
+        var seen = new SeenVariables(DatabaseWith("0.5.0/keepers/database/data/mainstay-persisted.seen"));
+        var uncopied = new UncopiedTables(DatabaseWith("0.5.0/keepers/database/data/mainstay-uncopied-tables"));
+        var relayLog = new RelayLogPlace(DatabaseWith("0.5.0/keepers/database/data/mainstay-relay-place"));
+        var unarchived = new DataNote(DatabaseWith("0.5.0/keepers/database/data/mainstay-unarchived"), ArchiveHandover.Note);
+        var proven = new DataNote(DatabaseWith("0.5.0/keepers/database/data/mainstay-started"), PostgreSqlStart.Proven);
+
+        Assert.Equal(["long_query_time", "max_connections"], seen.On("n1"));
+        Assert.Contains("shop.log", uncopied.Concern()?.Text.Text, StringComparison.Ordinal);
+        Assert.True(relayLog.IsLost());
+        Assert.Equal(["83886080"], unarchived.ReadLines());
+        Assert.Equal(["max_connections=100", "ssl=on"], proven.ReadLines());
+    }
+
+    /// <summary>A field that the reader has dropped would be missing from the second text.</summary>
+    private static T OpenWhole<T>(string sample, JsonTypeInfo<T> type)
+        where T : class
+    {
+        var text = File.ReadAllText(StoredSample.PathOf(sample));
+        var value = KeeperJson.TryRead(text, type);
+        Assert.NotNull(value);
+        Assert.Equal(text, JsonSerializer.Serialize(value, type));
+        return value;
+    }
+
+    /// <summary>A database whose data folder has a sample.</summary>
+    private static LocalDatabase DatabaseWith(string sample)
+    {
+        var data = Path.GetDirectoryName(StoredSample.PathOf(sample))!;
+        return new LocalDatabase("shop", new ServerInstallation(DatabaseEngine.MariaDB, "/p", data, "root", 3306, "/s"), password: "");
     }
 }
