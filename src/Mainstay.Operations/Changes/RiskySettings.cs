@@ -17,6 +17,7 @@ internal static class RiskySettings
         .. FindHarmfulClones(before.Cib.Xml, after.Cib.Xml).Select(risk => Risk("error", risk)),
         .. OfProperties(after).Except(OfProperties(before)).Select(risk => Risk("warning", risk)),
         .. LoosenedConstraints(before.Cib.Xml, after.Cib.Xml).Select(risk => Risk("warning", risk)),
+        .. UnblockedStops(before, after).Select(risk => Risk("warning", risk)),
     ];
 
     /// <summary>The addresses and local file systems that a change lets run on several nodes at once.</summary>
@@ -75,6 +76,21 @@ internal static class RiskySettings
             yield return Message.Of(
                 "safety-no-startup-fencing", "A starting cluster would assume that an unseen node runs nothing.");
         }
+    }
+
+    private static IEnumerable<Message> UnblockedStops(ClusterFacts before, ClusterFacts after)
+    {
+        if (!after.Means.IsEnabled) return [];
+        var blocking = Primitives(before).Where(primitive => OnFailOfStop(primitive) == "block").Select(primitive => primitive.Id);
+        var fencing = Primitives(after).Where(primitive => OnFailOfStop(primitive) is null).Select(primitive => primitive.Id);
+        return blocking.Intersect(fencing, StringComparer.Ordinal).Select(id => Message.Of(
+            "safety-stop-unblocked", $"The stop of {id:resource} will lose on-fail=block, so its failure can get the node fenced."));
+
+        static IEnumerable<EffectiveResource> Primitives(ClusterFacts cluster) =>
+            EffectiveResource.Primitives(cluster.Cib.Section("resources"));
+
+        static string? OnFailOfStop(EffectiveResource primitive) =>
+            primitive.Operations.FirstOrDefault(operation => operation.Text("name") == "stop")?.Text("on-fail");
     }
 
     private static IEnumerable<Message> LoosenedConstraints(XDocument before, XDocument after)

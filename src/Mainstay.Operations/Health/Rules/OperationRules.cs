@@ -80,14 +80,34 @@ internal static class OperationRules
                 "health-timeout-tight",
                 $"{OperationName.Of(task):operation} of {id:resource} has taken {FailoverBudget.Seconds(tookMs):took} s, "
                 + $"but its timeout is only {FailoverBudget.Seconds(timeoutMs.Value):timeout} s.");
-            var interval = intervalMs > 0 ? $" interval={intervalMs}ms" : "";
             yield return new HealthFinding("timeout-too-short", Warning, HealthArea.Service, summary)
             {
                 Resource = id,
                 Subject = task,
-                Command = $"{HealthRules.Command("mainstay resource update", id, "op", task)}{interval} timeout={Ample(tookMs)}s",
+                Command = CommandToSetTimeout(cluster, id, task, intervalMs, $"{Ample(tookMs)}s"),
             };
         }
+    }
+
+    // 'resource update' replaces a whole operation. A stop would lose its on-fail=block, and its failure would then fence the node.
+    private static string CommandToSetTimeout(ClusterFacts cluster, string id, string task, uint intervalMs, string timeout)
+    {
+        var definition = EffectiveResource.Primitives(cluster.Cib.Section("resources")).FirstOrDefault(primitive => primitive.Id == id);
+        var named = definition?.Operations.Where(operation => operation.Text("name") == task).ToList() ?? [];
+        var governing = named.Find(operation => IntervalOf(operation) == intervalMs);
+
+        // A probe has the timeout of the most frequent monitor.
+        if (task == "monitor" && intervalMs == 0) governing ??= named.MinBy(IntervalOf);
+        if (governing is null)
+        {
+            var interval = intervalMs > 0 ? $" interval={intervalMs}ms" : "";
+            return $"{HealthRules.Command("mainstay resource update", id, "op", task)}{interval} timeout={timeout}";
+        }
+
+        var path = named.Count == 1 ? $"{id}.{task}" : $"{id}.{task}.{IntervalOf(governing)}ms";
+        return HealthRules.Command("mainstay crm configure set", $"{path}.timeout", timeout);
+
+        static long IntervalOf(XElement operation) => Interval.Parse(operation.Text("interval") ?? "0", fallbackMs: -1);
     }
 
     /// <summary>A timeout in seconds that leaves room for a measured duration.</summary>

@@ -184,6 +184,7 @@ internal static class ResourceDeclarations
             resource and those that depend on it, unless the agent can reload that parameter.
 
             `op` replaces the operation of that name and role as a whole, so repeat the options that you want to keep.
+            `crm configure set ID.ACTION.OPTION VALUE` changes one option, and keeps the others.
             """,
         Options =
         [
