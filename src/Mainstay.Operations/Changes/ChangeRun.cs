@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Xml.Linq;
 using Mainstay.Api;
 using Mainstay.Cib;
@@ -168,6 +169,11 @@ public sealed class ChangeRun(ApiSession session, ChangeRequest request)
     {
         // From the write on, a signal must not end the process before the change is taken back.
         var signal = request.TakeBackAfter is null ? CancellationToken.None : process.Cancellation;
+
+        // Neither must the loss of the terminal, which the change may well cause. That ends the input, and with it the trial.
+        using var hangUp = request.TakeBackAfter is null
+            ? null
+            : PosixSignalRegistration.Create(PosixSignal.SIGHUP, arrived => arrived.Cancel = true);
         var edit = WriteAfterStops(steps, isLast);
         _task.Version = edit.Trial?.Version ?? VersionAfter(edit.Before, edit.After);
         if (edit.Defined is { } names)

@@ -13,7 +13,6 @@ namespace Mainstay.Operations.Changes;
 internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocument after)
 {
     private const int PollMs = 500;
-    private static readonly TimeSpan s_stopLimit = TimeSpan.FromMinutes(30);
     private readonly long _begun = session.Now;
     private string _checkedVersion = "";
 
@@ -28,7 +27,7 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
     public ApiReport? AwaitVerdict(TextReader input, long deadline, CancellationToken signal)
     {
         var line = Task.Factory.StartNew(
-            input.ReadLine, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+            () => ReadVerdict(input), CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
         var known = Failures(CibDocument.FromRoot(new XElement(before.Root!))).Select(Key).ToHashSet();
         while (!line.Wait(PollMs, CancellationToken.None) && !signal.IsCancellationRequested)
         {
@@ -57,26 +56,21 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
     public void TakeBack()
     {
         var made = StopBeforeRemoval.ToStop(after, before);
-        if (made.Count > 0 && session.Source.IsLive)
-        {
-            // Once its definition is gone, nobody would know the parameters to stop a resource with.
-            Write(present =>
-            {
-                _ = Undone(present);
-                return StopBeforeRemoval.Disabled(present, made);
-            });
-            _ = LocalManager.Ask(session.Context, (client, token) => client.WaitIdleAsync(s_stopLimit, token));
-            var left = ClusterViews.At(session, moment: null).Resources
-                .FirstOrDefault(resource => resource.Nodes.Count > 0 && made.Contains(resource.Id));
-            if (left is not null)
-            {
-                throw GiveUp(Message.Of(
-                    "take-back-resource-runs",
-                    $"{left.Id:id} did not stop: the change was not rolled back, and the resource is disabled"));
-            }
-        }
-
+        if (made.Count > 0 && StopBeforeRemoval.IsRunningCluster(session)) Stop(made);
         Write(Undone);
+    }
+
+    private static string? ReadVerdict(TextReader input)
+    {
+        try
+        {
+            return input.ReadLine();
+        }
+        catch (IOException)
+        {
+            // The terminal is gone, perhaps because of the change.
+            return null;
+        }
     }
 
     private static ApiReport NotKept(Message message) => ApiReport.Of("warning", "not-kept", message);
@@ -108,6 +102,41 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
         return state.FailedOperations.Where(failure => !failure.IsMaskableProbe);
     }
 
+    // Once its definition is gone, nobody would know the parameters to stop a resource with.
+    private void Stop(List<string> made)
+    {
+        Write(present =>
+        {
+            _ = Undone(present);
+            return StopBeforeRemoval.Disabled(present, made);
+        });
+        new StopBeforeRemoval(session, isForced: false).Wait();
+        var cluster = ClusterViews.At(session, moment: null);
+        var left = cluster.Resources.FirstOrDefault(resource => resource.Nodes.Count > 0 && made.Contains(resource.Id));
+        if (left is null) return;
+
+        // A manager is idle while it pauses between attempts to fence. The record stays, so that the managers try again.
+        var unclean = cluster.Nodes.Where(node => node.State == "unclean").Select(node => node.Name);
+        if (Record is not null && unclean.Intersect(left.Nodes, StringComparer.Ordinal).Any())
+        {
+            throw new ApiException("take-back-failed", Message.Of(
+                "take-back-awaits-fencing",
+                $"{left.Id:id} is on a node that must be fenced: the cluster rolls the change back after that"));
+        }
+
+        throw GiveUp(Message.Of(
+            "take-back-resource-runs", $"{left.Id:id} did not stop: the change was not rolled back, and the resource is disabled"));
+    }
+
+    // The obstacle may be a later change that is on trial too. The record then stays, so that the managers try again.
+    private ApiException GiveUpUnlessLaterTrial(Message reason)
+    {
+        var fromOwn = TrialRecord.All(session.Source.Read().Root!).SkipWhile(other => other.Id != Record?.Id);
+        if (!fromOwn.Skip(1).Any()) return GiveUp(reason);
+        return new ApiException("take-back-failed", Message.Of(
+            "take-back-awaits-trial", $"{reason:reason}; the cluster tries again, because a later change is unconfirmed too"));
+    }
+
     // A rollback that is reported as impossible must not happen by surprise when its obstacle is gone.
     private ApiException GiveUp(Message reason)
     {
@@ -129,7 +158,7 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
         var changed = HidesObjects
             ? Message.Of("take-back-hidden-part", "a part of it")
             : Message.Join(ListStyle.Commas, reversal.Conflicts);
-        throw GiveUp(Message.Of(
+        throw GiveUpUnlessLaterTrial(Message.Of(
             "take-back-conflict", $"the change was not rolled back, because {changed:objects} was changed again meanwhile"));
     }
 
@@ -143,7 +172,7 @@ internal sealed class ChangeTrial(ApiSession session, XDocument before, XDocumen
         {
             var cause = Message.Join(ListStyle.Clauses, failure.Reports.Select(report => report.Message));
             var reason = Message.Of("take-back-refused", $"the change was not rolled back: {cause:cause}");
-            if (failure.ExitCode == NativeExit.Configuration) throw GiveUp(reason);
+            if (failure.ExitCode == NativeExit.Configuration) throw GiveUpUnlessLaterTrial(reason);
 
             // The record stays, so a partition with quorum rolls the change back after the deadline.
             throw new ApiException("take-back-failed", reason);

@@ -23,7 +23,7 @@ internal sealed class BusyCluster(ApiConsole api) : CibSource, IRunningCluster, 
     public string? DuringWait { get; init; }
 
     /// <summary>Whether the cluster fails to carry out its plan.</summary>
-    public bool IsStuck { get; init; }
+    public bool IsStuck { get; set; }
 
     /// <summary>An operation that fails, as <c>RESOURCE_TASK_INTERVAL@NODE=RESULT</c>.</summary>
     public string? Failing { get; init; }

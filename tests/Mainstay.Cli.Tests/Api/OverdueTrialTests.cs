@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Mainstay.Api;
 using Mainstay.Cib;
 
 namespace Mainstay.Cli.Tests.Api;
@@ -100,11 +101,55 @@ public sealed class OverdueTrialTests : IDisposable
         RollBack(exitCode: 1, limit: 4, keepsRecord: false);
     }
 
+    [Theory]
+    [InlineData(3, 0, 9)]
+    [InlineData(4, 1, 4)]
+    public void A_conflict_is_final_only_when_a_later_trial_has_ended(int limitAfterLater, int exitCode, int limit)
+    {
+        var later = new TrialRecord(TrialRecord.Prefix + "0.4", Deadline: long.MaxValue);
+        Write(later);
+        _api.Do("property", "set", "batch-limit=4");
+        RollBack(exitCode: 1, limit: 4, keepsRecord: true);
+        Assert.Contains("tries again", _api.Error);
+
+        _api.Do("property", "set", $"batch-limit={limitAfterLater}");
+        _api.Do("crm", "configure", "delete", later.Id);
+        RollBack(exitCode, limit, keepsRecord: false);
+    }
+
+    [Fact]
+    public void A_rollback_waits_for_the_fencing_of_a_node_that_has_a_created_resource()
+    {
+        var creation = s_record with { Id = TrialRecord.Prefix + "0.4" };
+        Write(creation);
+        _api.Do("resource", "create", "c", "Dummy");
+        _cluster.Writes[^1].Root!.SetAttributeValue("update-client", "mainstay" + creation.ClientSuffix);
+        _cluster.WaitUntilIdle();
+        Lose(_api.Get<ResourceView>("resource", ("name", "c")).Nodes.Single());
+
+        _cluster.IsStuck = true;
+        RollBack(exitCode: 1, limit: 9, keepsRecord: true);
+        Assert.Contains("must be fenced", _api.Error);
+
+        _cluster.IsStuck = false;
+        RollBack(exitCode: 0, limit: 9, keepsRecord: false);
+        Assert.DoesNotContain("primitive c ", _api.Text);
+    }
+
     [Fact]
     public void A_node_without_the_revisions_leaves_the_record_to_the_others()
     {
         _cluster.Writes.RemoveAt(0);
         RollBack(exitCode: 1, limit: 3, keepsRecord: true);
+    }
+
+    private void Lose(string node)
+    {
+        var cib = _cluster.Read();
+        var state = cib.Descendants("node_state").Single(element => element.Text("uname") == node);
+        state.SetAttributeValue("in_ccm", "false");
+        state.SetAttributeValue("crmd", "offline");
+        cib.Save(_api.CibPath);
     }
 
     private void Write(TrialRecord record)

@@ -140,6 +140,14 @@ public sealed class TaskTests : IDisposable
     }
 
     [Fact]
+    public void A_trial_is_rolled_back_when_its_terminal_is_lost()
+    {
+        var before = _api.Text;
+        var task = _api.Start(Change("node standby n2") with { TakeBackAfter = 3600 }, () => throw new IOException("Input/output error"));
+        Assert.Equal((TaskStates.TakenBack, before), (task.State, _api.Text));
+    }
+
+    [Fact]
     public void A_trial_ends_at_its_deadline()
     {
         var never = new TaskCompletionSource<string>();
