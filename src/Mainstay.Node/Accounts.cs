@@ -21,6 +21,9 @@ internal sealed class Accounts(IAccounts system, Auditor auditor, TimeProvider c
     /// <inheritdoc cref="IAccounts.GroupsOf"/>
     public IReadOnlyCollection<string> GroupsOf(string user) => system.GroupsOf(user);
 
+    /// <inheritdoc cref="IAccounts.PasswordStampOf"/>
+    public string? PasswordStampOf(string user) => system.PasswordStampOf(user);
+
     /// <summary>Whether the host has such a user. The C library would read a name only up to a NUL.</summary>
     public bool Exists(string user) => !user.Contains('\0', StringComparison.Ordinal) && GroupsOf(user).Count > 0;
 

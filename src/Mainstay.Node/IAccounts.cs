@@ -48,4 +48,7 @@ internal interface IAccounts
 
     /// <summary>A user's name as the host spells it; null for an unknown user.</summary>
     string? NameOf(string user);
+
+    /// <summary>A text that changes with a user's password; null if the host has no hash of it, as for a user of a directory.</summary>
+    string? PasswordStampOf(string user);
 }

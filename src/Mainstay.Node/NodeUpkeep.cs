@@ -10,7 +10,7 @@ internal static class NodeUpkeep
     /// <summary>
     /// Starts the enabled services that systemd does not manage, then keeps the shared files up to date.
     /// </summary>
-    public static async Task RunAsync(LocalHost host, TextWriter log)
+    public static async Task RunAsync(LocalHost host, IAccounts accounts, TextWriter log)
     {
         // This runs once per boot, so that a restarted agent does not start a cluster that was stopped on purpose.
         var mark = Path.Combine(host.Paths.RunDir, "node.booted");
@@ -28,9 +28,11 @@ internal static class NodeUpkeep
         _ = new FileUpkeep(host, TimeProvider.System, log).RunAsync();
         const int CatchUpMinutes = 10;
         var book = new AccessBook(host.Paths, TimeProvider.System);
+        var passwords = new SessionPasswords(host.Paths, TimeProvider.System, accounts.PasswordStampOf);
         for (var (minutes, hasHeard) = (1, false); ; minutes++)
         {
             await Task.Delay(TimeSpan.FromMinutes(1));
+            Try(passwords.EndOutdated, log);
             if (book.IsUsed) Try(() => book.Share(), log);
             if (hasHeard && minutes < CatchUpMinutes) continue;
             minutes = 0;

@@ -30,10 +30,11 @@ try
 {
     var host = new LocalHost(HostPaths.Of(Environment.GetEnvironmentVariable));
     var settings = new AgentSettings(host.Paths, Environment.GetEnvironmentVariable);
-    await using var server = new NodeServer(host, settings, new SystemAccounts(), TimeProvider.System, Console.Error);
+    var accounts = new SystemAccounts();
+    await using var server = new NodeServer(host, settings, accounts, TimeProvider.System, Console.Error);
     await server.StartAsync();
     using var trimmer = new MemoryTrimmer(TimeProvider.System);
-    _ = Task.Run(() => NodeUpkeep.RunAsync(host, Console.Error));
+    _ = Task.Run(() => NodeUpkeep.RunAsync(host, accounts, Console.Error));
     await server.WaitForSignalAsync();
     return 0;
 }

@@ -1,4 +1,6 @@
 using System.Runtime.InteropServices;
+using System.Security.Cryptography;
+using System.Text;
 using Mainstay.Hosts;
 using Mainstay.Reports;
 
@@ -21,6 +23,19 @@ internal sealed unsafe partial class SystemAccounts : IAccounts
 
     /// <inheritdoc/>
     public string? NameOf(string user) => HostUsers.NameOf(user);
+
+    /// <inheritdoc/>
+    public string? PasswordStampOf(string user)
+    {
+        lock (_gate)
+        {
+            var entry = FindShadowEntry(user);
+            if (entry == null || Marshal.PtrToStringUTF8(entry->Hash) is not { } hash) return null;
+
+            // A lock changes no password. The digest hides the salt, so nobody can test guesses against it.
+            return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(hash.TrimStart('!'))));
+        }
+    }
 
     /// <inheritdoc/>
     public AccountVerdict Authenticate(string user, string password, string source) =>

@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Mainstay.Api;
 using Mainstay.Hosts;
+using Mainstay.Hosts.Trust;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Mainstay.Node.Tests;
@@ -13,6 +14,7 @@ public sealed class ApiAccessTests : IAsyncLifetime, IAccounts
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("api-");
     private readonly FakeTimeProvider _clock = new();
     private readonly Dictionary<string, string[]> _groups = new() { ["hacluster"] = ["haclient"], ["ann"] = ["haclient", "ops"], ["bob"] = ["users"] };
+    private readonly Dictionary<string, string> _stamps = new() { ["hacluster"] = "first", ["ann"] = "first" };
     private readonly TestNode _a;
     private readonly TestNode _b;
     private bool _isDirectoryDown;
@@ -43,6 +45,25 @@ public sealed class ApiAccessTests : IAsyncLifetime, IAccounts
         _isDirectoryDown ? throw new TimeoutException() : _groups.GetValueOrDefault(user.ToLowerInvariant(), []);
 
     string? IAccounts.NameOf(string user) => user.ToLowerInvariant();
+
+    string? IAccounts.PasswordStampOf(string user) => _stamps.GetValueOrDefault(user);
+
+    [Fact]
+    public async Task A_new_password_ends_the_earlier_sessions_of_its_user_on_all_nodes()
+    {
+        var (old, other) = (await SignInAsync("ann"), await SignInAsync("hacluster"));
+        var token = new Credentials(_a.Paths, _clock).AddToken(new TokenRequest("ci", "viewer"), "ann", ApiScopes.All).Secret!;
+
+        _stamps["ann"] = "second";
+        var fresh = await SignInAsync("ann");
+        Assert.Equal(ApiCodes.NotSignedIn, await RefusalAsync(_a, old));
+
+        new SessionPasswords(_a.Paths, _clock, _stamps.GetValueOrDefault).EndOutdated();
+        new SessionPasswords(_b.Paths, _clock, _ => "another salt").EndOutdated();
+        new AccessBook(_a.Paths, _clock).Share();
+        Assert.Equal(ApiCodes.NotSignedIn, await RefusalAsync(_b, old));
+        foreach (var secret in new[] { fresh, other, token }) await _b.AskAsync<SessionView>(secret, "GET", "/session");
+    }
 
     [Fact]
     public async Task Every_operation_but_two_needs_a_caller_and_is_in_the_document()

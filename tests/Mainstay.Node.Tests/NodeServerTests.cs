@@ -44,6 +44,8 @@ public sealed class NodeServerTests : IAsyncLifetime, IAccounts
 
     string? IAccounts.NameOf(string user) => user.ToLowerInvariant();
 
+    string? IAccounts.PasswordStampOf(string user) => null;
+
     [Fact]
     public void A_login_takes_the_password_and_the_group_and_ends_with_the_membership()
     {

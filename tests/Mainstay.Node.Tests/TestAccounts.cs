@@ -23,4 +23,6 @@ internal sealed class TestAccounts : IAccounts
     public IReadOnlyCollection<string> GroupsOf(string user) => ["haclient"];
 
     public string? NameOf(string user) => user;
+
+    public string? PasswordStampOf(string user) => null;
 }

@@ -39,6 +39,9 @@ public sealed class Credentials(HostPaths paths, TimeProvider clock)
     public IReadOnlyList<RoleView> Roles =>
         [.. Book.All(Given).Select(one => new RoleView(one.Name, one.Value.TextAt()!)).OrderBy(one => one.Holder, StringComparer.Ordinal)];
 
+    /// <summary>The open sessions.</summary>
+    internal List<Credential> Sessions => [.. All().Where(one => one.IsSession)];
+
     /// <summary>Refuses a name that could not stand in an address or a log.</summary>
     public static void CheckName(string name)
     {

@@ -20,6 +20,7 @@ internal sealed class Callers(
 {
     private const int UsualSessionSeconds = 12 * 3600;
     private readonly Credentials _credentials = new(paths, clock);
+    private readonly SessionPasswords _passwords = new(paths, clock, accounts.PasswordStampOf);
 
     /// <summary>
     /// Completes after the first synchronization with the other members. Before that, a token revoked while this node
@@ -50,7 +51,7 @@ internal sealed class Callers(
     public Caller? Find(HttpContext context)
     {
         if ((Bearer(context) ?? context.Request.Cookies[ApiOperation.Cookie]) is not { } secret) return null;
-        if (_credentials.Find(secret) is not { } credential) return null;
+        if (_credentials.Find(secret) is not { } credential || _passwords.IsOutdated(credential)) return null;
         var source = NodeRoutes.Source(context)?.ToString() ?? credential.Source ?? "local";
         if (credential.Vouched is { } vouched)
         {
@@ -79,6 +80,9 @@ internal sealed class Callers(
             "sign-in-throttled", "too many failures from this address: try again in a minute"));
         await Task.WhenAll(CaughtUp, Task.Delay(wait, clock, context.RequestAborted));
         var token = request.Method == "token" ? _credentials.Find(request.Token?.Trim() ?? "") : null;
+
+        // The stamp is read first, so that a password that changes during its check still ends the session.
+        var stamp = request.Method == "password" ? await Background.RunAsync(() => accounts.PasswordStampOf(request.User ?? "")) : null;
         var (grant, verdict) = await AuthenticateAsync(request, token, $"{source}");
         if (grant is null || WithCurrentRights(grant) is not { } view)
         {
@@ -89,6 +93,7 @@ internal sealed class Callers(
         throttle.Succeeded(source);
         var end = Math.Min(grant.Expires ?? long.MaxValue, SessionEnd());
         var session = _credentials.AddSession(grant with { Expires = end }, token, $"{source}");
+        if (stamp is not null) _passwords.Note(session.Secret!, stamp);
         auditor.Add(view.Name, $"{source}", $"sign in by {request.Method}", TaskStates.Succeeded);
         await Background.RunAsync(_credentials.Book.Share);
         return view with { Expires = end, Secret = session.Secret };
