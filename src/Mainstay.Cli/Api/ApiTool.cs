@@ -13,8 +13,8 @@ internal sealed class ApiTool(Toolbox toolbox) : ITool
     private const string Usage = """
         Usage: mainstay api token create NAME viewer|operator|admin [scopes=SCOPE,...] [days=N] [user=USER]
                mainstay api token list | delete NAME
-               mainstay api role set user:NAME|group:NAME viewer|operator|admin
-               mainstay api role list | delete user:NAME|group:NAME
+               mainstay api role set user:NAME|group:NAME|openid:GROUP viewer|operator|admin
+               mainstay api role list | delete user:NAME|group:NAME|openid:GROUP
                mainstay api openid forget NAME   frees a user's name for another account at the provider
                mainstay api run COMMAND...       any command, also of crm or cibadmin, as a task there; files are that node's
                mainstay api preview COMMAND...   what it would do

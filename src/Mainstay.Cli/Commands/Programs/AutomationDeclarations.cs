@@ -94,7 +94,7 @@ internal static class AutomationDeclarations
         Examples = [new("api token delete monitoring")],
     };
 
-    private static OwnCommand ApiRoleSet => new("api role set", "user:NAME|group:NAME viewer|operator|admin")
+    private static OwnCommand ApiRoleSet => new("api role set", "user:NAME|group:NAME|openid:GROUP viewer|operator|admin")
     {
         Summary = "Give a user or a group a role in the API",
         Permission = CommandPermission.LocalOnly,
@@ -103,6 +103,8 @@ internal static class AutomationDeclarations
             A viewer reads the state. An operator also starts, stops and moves services. An admin may do everything,
             which is as much as root. Roles do not apply to commands that users run locally on a node; restrict those
             with `acl`.
+
+            `openid:GROUP` is a group at the OpenID Connect provider. A user of the provider needs a group with a role.
             """,
         Examples = [new("api role set group:support operator")],
     };
@@ -118,7 +120,7 @@ internal static class AutomationDeclarations
         Examples = [new("api role list")],
     };
 
-    private static OwnCommand ApiRoleDelete => new("api role delete", "user:NAME|group:NAME")
+    private static OwnCommand ApiRoleDelete => new("api role delete", "user:NAME|group:NAME|openid:GROUP")
     {
         Summary = "Remove the role of a user or a group in the API",
         Permission = CommandPermission.LocalOnly,
