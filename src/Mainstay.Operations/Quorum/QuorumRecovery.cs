@@ -68,7 +68,7 @@ public sealed class QuorumRecovery(HostSession session)
             throw CommandFailure.Of(
                 "quorum-not-waiting",
                 "cluster is not waiting for nodes to establish quorum; if it lacks the votes of nodes that are off and will stay off, "
-                + "run 'mainstay quorum expected-votes' with the number of votes present");
+                + "run 'mainstay quorum expected-votes --switch-off' with the number of votes present");
         }
 
         RefuseBesideOtherSide(partition);
