@@ -123,7 +123,12 @@ public sealed record NodeFencingView(
     [property: Description("The node.")] string Node,
     [property: Description("Null if that is unknown.")] bool? CanBeFenced,
     [property: Description("The ids of the devices, or 'watchdog'.")] IReadOnlyList<string> Means,
-    [property: Description("The last real fencing, in milliseconds since 1970.")] long? ProvenAt);
+    [property: Description("The last real fencing, in milliseconds since 1970.")] long? ProvenAt)
+{
+    /// <summary>The devices that this fencing has proven; null if they are unknown.</summary>
+    [Description("The devices that the last real fencing has proven, or 'watchdog'. It is absent if they are unknown.")]
+    public IReadOnlyList<string>? ProvenBy { get; init; }
+}
 
 /// <summary>The health of a cluster.</summary>
 public sealed record HealthReport(

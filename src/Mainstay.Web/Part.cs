@@ -80,6 +80,14 @@ public abstract class Part : ComponentBase, IDisposable
 
     protected string Time(long time) => time <= 0 ? "" : $"{Visitor.Local(time):yyyy-MM-dd HH:mm:ss}";
 
+    /// <summary>When a drill has last fenced a node, and with which devices.</summary>
+    protected string ProofOf(NodeFencingView fencing) => fencing switch
+    {
+        { ProvenAt: { } time, ProvenBy: { } devices } => $"{Time(time)} ({string.Join(", ", devices)})",
+        { ProvenAt: { } time } => Time(time),
+        _ => T("not proven"),
+    };
+
     /// <summary>A time, without the date if it is of the day of the state.</summary>
     protected string ShortTime(long time) =>
         Visitor.Local(time).Date == Visitor.Local(State.Time).Date ? $"{Visitor.Local(time):HH:mm:ss}" : Time(time);

@@ -70,6 +70,16 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
                 continue;
             }
 
+            var proven = FencingProof.Read(cluster.Cib, cluster.Means, node).Scope?.Proven;
+            if (proven is not null && coverage.MeansOf(node).Except(proven, StringComparer.Ordinal).Any())
+            {
+                session.Emit(Report.Info(
+                    "fencing-node-partly-proven",
+                    $"The fencing of {node:node} uses {means:means}. "
+                    + $"A drill has proven only {Message.Join(ListStyle.And, proven):proven}."));
+                continue;
+            }
+
             session.Emit(unproven.Contains(node)
                 ? Report.Info("fencing-node-unproven", $"The fencing of {node:node} uses {means:means}. No drill has proven that yet.")
                 : Report.Info("fencing-node-proven", $"The fencing of {node:node} uses {means:means}. A drill has proven that."));

@@ -17,6 +17,9 @@ namespace Mainstay.Operations.Health;
 /// <param name="LacksSettings">Whether release 0.3.0 has recorded the drill, which did not record the settings.</param>
 internal sealed record FencingProof(long? PassedAt, long? UnfinishedSince, bool IsOutdated, bool LacksSettings)
 {
+    /// <summary>What the drill of <see cref="PassedAt"/> has proven. Releases before 0.5.0 have not recorded that.</summary>
+    public DrillScope? Scope { get; private init; }
+
     public static FencingProof Read(CibDocument cib, FencingMeans means, string node)
     {
         var entry = cib.Section("nodes")?.Elements("node").FirstOrDefault(element => element.Text("uname") == node);
@@ -26,15 +29,19 @@ internal sealed record FencingProof(long? PassedAt, long? UnfinishedSince, bool 
         // A fence device may still point at the machine that the node ran on before it was reinstalled.
         if (passed <= Time(ReservedRecords.ReinstalledAttribute) || unfinished is not null) passed = null;
 
-        // The time ties the settings to one drill, because an earlier release would renew only the proof.
-        var settings = Text(ReservedRecords.ProofSettingsAttribute)?.Split('-') is [var time, var digest] && time == $"{passed}"
-            ? digest
-            : null;
+        var settings = OfLastDrill(ReservedRecords.ProofSettingsAttribute);
         var isOutdated = settings is not null && settings != DigestOf(cib, means, node);
-        return new FencingProof(isOutdated ? null : passed, unfinished, isOutdated, passed is not null && settings is null);
+        var device = isOutdated ? null : OfLastDrill(ReservedRecords.ProofDeviceAttribute);
+        return new FencingProof(isOutdated ? null : passed, unfinished, isOutdated, passed is not null && settings is null)
+        {
+            Scope = device is null ? null : DrillScope.Of(cib, means, node, device),
+        };
 
         string? Text(string name) => entry is null ? null : NvSetEditor.Value(entry, "instance_attributes", name);
         long? Time(string name) => uint.TryParse(Text(name), out var seconds) ? seconds : null;
+
+        // The time ties a value to one drill, because an earlier release would renew only the proof.
+        string? OfLastDrill(string name) => Text(name)?.Split('-', 2) is [var time, var value] && time == $"{passed}" ? value : null;
     }
 
     public static FencingProof Read(XDocument cib, string node, long now)
@@ -56,14 +63,15 @@ internal sealed record FencingProof(long? PassedAt, long? UnfinishedSince, bool 
         RoutineEdits.SetAttribute(cib, node, ReservedRecords.UnprovenAttribute, $"{now}");
     }
 
-    /// <summary>Records that the drill has passed with the settings that it had begun with.</summary>
-    public static void Pass(XDocument cib, string node, long now)
+    /// <summary>Records that the drill has passed with the settings that it had begun with, and which device has fenced.</summary>
+    public static void Pass(XDocument cib, string node, long now, string? device = null)
     {
         var entry = CibTree.Nodes(cib).FirstOrDefault(element => element.Text("uname") == node);
         var begun = entry is null ? null : NvSetEditor.Value(entry, "instance_attributes", ReservedRecords.ProofSettingsAttribute);
         var settings = begun?.Split('-') is [_, var digest] ? $"{now}-{digest}" : "";
         RoutineEdits.SetAttribute(cib, node, ReservedRecords.ProofAttribute, $"{now}");
         RoutineEdits.SetAttribute(cib, node, ReservedRecords.ProofSettingsAttribute, settings);
+        RoutineEdits.SetAttribute(cib, node, ReservedRecords.ProofDeviceAttribute, device is null ? "" : $"{now}-{device}");
         RoutineEdits.SetAttribute(cib, node, ReservedRecords.UnprovenAttribute, "");
     }
 

@@ -27,6 +27,9 @@ internal static class ReservedRecords
     /// <summary>The node attribute with the time of that drill, a dash, and a digest of the node's fence devices.</summary>
     public const string ProofSettingsAttribute = "mainstay-fence-settings";
 
+    /// <summary>The node attribute with the time of that drill, a dash, and the device that has fenced the node.</summary>
+    public const string ProofDeviceAttribute = "mainstay-fence-device";
+
     /// <summary>The node attribute that a drill sets before it fences, and removes when it has passed.</summary>
     public const string UnprovenAttribute = "mainstay-drill-not-passed";
 
@@ -54,7 +57,7 @@ internal static class ReservedRecords
 
     /// <summary>The attributes in which drills have recorded a fencing of some nodes.</summary>
     public static IEnumerable<XElement> Proofs(IEnumerable<XElement> nodes) =>
-        nodes.Descendants("nvpair").Where(pair => pair.Text("name") is ProofAttribute or ProofSettingsAttribute);
+        nodes.Descendants("nvpair").Where(pair => pair.Text("name") is ProofAttribute or ProofSettingsAttribute or ProofDeviceAttribute);
 
     /// <summary>Whether a change has touched the routine, the schedule or the temporary constraints.</summary>
     public static bool AreRoutinesTouched(XDocument before, XDocument after) =>

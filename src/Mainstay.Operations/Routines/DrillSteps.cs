@@ -46,7 +46,7 @@ internal sealed class DrillSteps(RoutineSession session)
 
         // A device that also hits another node has not passed.
         session.Refuse(RoutineGuards.LostMembers(session.Record, session.Cluster.View()));
-        if (session.Record.Kind == RoutineKind.Drill) session.Edit(cib => FencingProof.Pass(cib, Node, Now));
+        if (session.Record.Kind == RoutineKind.Drill) RecordProof();
         else TryRemove(ReservedRecords.UnprovenAttribute);
     }
 
@@ -81,6 +81,18 @@ internal sealed class DrillSteps(RoutineSession session)
                 if (!hasHitOthers) TryRemove(ReservedRecords.UnprovenAttribute);
             }
         }
+    }
+
+    private void RecordProof()
+    {
+        var device = session.Record.Results.FirstOrDefault(result => result.Node == Node)?.Device;
+        DrillScope? scope = null;
+        session.Edit(cib =>
+        {
+            FencingProof.Pass(cib, Node, Now, device);
+            scope = FencingProof.Read(cib, Node, Now).Scope;
+        });
+        if (scope?.DescribeGap(Node) is { } gap) session.Context.Emit(new Report(ReportSeverity.Warning, gap));
     }
 
     /// <summary>Causes a fault unless an earlier attempt has.</summary>

@@ -17,7 +17,7 @@ public sealed class Drills(OperationContext context)
     {
         // Somebody may be working on a node in standby.
         var node = _view.Nodes.Where(node => node is { IsOnline: true, IsStandby: false })
-            .MinBy(node => ProvenAt(node.Name))
+            .MinBy(node => ProofOf(node.Name).PassedAt ?? 0)
             ?? throw CommandFailure.Of("drill-no-node", "no node is online and out of standby: name the node to fence");
         return new RoutineRequest(RoutineKind.Drill, [node.Name]);
     }
@@ -43,7 +43,8 @@ public sealed class Drills(OperationContext context)
     /// <summary>Refuses to fence a node under a service unless the node has passed a drill.</summary>
     internal void RequireProof(string node, string service)
     {
-        if (ProvenAt(node) != 0) return;
+        // A device that the drill has passed over may work by now, and switch the wrong plug.
+        if (ProofOf(node) is { PassedAt: not null, Scope: null or { PassedOver.Count: 0 } }) return;
         throw CommandFailure.Of(
             "drill-fencing-unproven",
             $"a faulty fence device would let {service:resource} run twice: first run 'mainstay drill {node:node}'");
@@ -59,5 +60,5 @@ public sealed class Drills(OperationContext context)
             + $"name that resource. 'mainstay explain {service:_}' shows what holds it");
     }
 
-    private long ProvenAt(string node) => FencingProof.Read(_cib, node, context.Now.ToUnixTimeSeconds()).PassedAt ?? 0;
+    private FencingProof ProofOf(string node) => FencingProof.Read(_cib, node, context.Now.ToUnixTimeSeconds());
 }

@@ -40,6 +40,32 @@ public sealed class FencingEvidenceTests
     }
 
     [Theory]
+    [InlineData("", "power", "power", "")]
+    [InlineData("", "watchdog", "watchdog", "power spare-pdu")]
+    [InlineData("power spare-pdu", "power", "power", "")]
+    [InlineData("power spare-pdu", "spare-pdu", "spare-pdu", "power")]
+    [InlineData("power,spare-pdu", "spare-pdu", "power spare-pdu", "")]
+    [InlineData("power,spare-pdu spare-pdu", "spare-pdu", "spare-pdu", "")]
+    [InlineData("dump power", "power", "power", "")]
+    public void A_drill_proves_only_the_level_that_has_fenced(string levels, string device, string proven, string passedOver)
+    {
+        _cluster.Find("power").AddAfterSelf(
+            XElement.Parse("<primitive id='spare-pdu' class='stonith' type='fence_test'/>"),
+            XElement.Parse("<primitive id='dump' class='stonith' type='fence_kdump'/>"));
+        var entries = levels.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select((devices, index) =>
+            XElement.Parse($"<fencing-level id='level-{index}' target='n3' index='{index + 1}' devices='{devices}'/>"));
+        _cluster.Cib.Element("configuration")!.Add(new XElement("fencing-topology", entries));
+
+        FencingProof.Begin(_cib, "n3", 100);
+        FencingProof.Pass(_cib, "n3", 200, device);
+
+        var report = _cluster.Check();
+        Assert.Equal(proven.Split(' '), report.Fencing[2].ProvenBy!);
+        Assert.Equal(passedOver, string.Join(' ', FencingProof.Read(_cib, "n3", 200).Scope!.PassedOver));
+        Assert.Equal(passedOver.Length > 0, report.Findings.Any(finding => finding.Key == "fencing-unproven/n3//"));
+    }
+
+    [Theory]
     [InlineData("fence_kdump")]
     [InlineData("fence_heuristics_ping")]
     public void An_agent_that_switches_nothing_is_no_means(string agent)

@@ -24,6 +24,21 @@ public sealed class DrillTests
     }
 
     [Fact]
+    public void A_device_that_the_watchdog_stands_in_for_is_not_proven()
+    {
+        _cluster.Store.Edit(cib =>
+            cib.Descendants("resources").Single().Add(XElement.Parse("<primitive id='power' class='stonith' type='fence_test'/>")));
+        _cluster.FencingDevice = "watchdog";
+
+        _cluster.Expect(0, "drill n2 --yes --return", "has proven only watchdog. The cluster tries power first");
+        _cluster.Expect(1, "drill failover web --fence --yes", "first run 'mainstay drill n2'");
+
+        _cluster.FencingDevice = "power";
+        _cluster.Expect(0, "drill n2 --yes --return");
+        _cluster.Expect(0, "drill failover web --fence --yes");
+    }
+
+    [Fact]
     public void Drills_without_a_name_take_the_oldest_proof()
     {
         _cluster.Expect(0, "drill n2 --yes");

@@ -50,6 +50,8 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
 
     public string? CommandFailsOn { get; set; }
 
+    public string FencingDevice { get; set; } = "power";
+
     /// <summary>What was done to the hosts.</summary>
     public List<string> Deeds { get; } = [];
 
@@ -149,7 +151,7 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
         Boots[node]++;
         Pause(TimeSpan.FromSeconds(4));
         Did($"fence {node}");
-        return "power";
+        return FencingDevice;
     }
 
     public void Pause(TimeSpan time) => _elapsed += time;

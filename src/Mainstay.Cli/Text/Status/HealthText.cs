@@ -178,6 +178,9 @@ internal static class HealthText
         var means = string.Join(", ", node.Means);
         var path = node.CanBeFenced == true ? $"by {means}" : $"unknown, would try {means}";
         var proof = node.ProvenAt is { } time ? $"last proven {LocalTime.Text(time / 1000)}" : "not proven";
-        return $"{path}; {proof}";
+        var scope = node.ProvenBy is { } proven && node.Means.Except(proven, StringComparer.Ordinal).Any()
+            ? $", only for {string.Join(", ", proven)}"
+            : "";
+        return $"{path}; {proof}{scope}";
     }
 }

@@ -90,7 +90,10 @@ internal sealed class FencingRules
     {
         var isKnown = !path.CanBeFenced || (_isInspected && path.Doubts.Count == 0 && UnansweredFailure(node, path) is null);
         var proof = FencingProof.Read(_cluster.Cib, _cluster.Means, node.Name);
-        return new NodeFencingView(node.Name, isKnown ? path.CanBeFenced : null, path.Means, proof.PassedAt * 1000);
+        return new NodeFencingView(node.Name, isKnown ? path.CanBeFenced : null, path.Means, proof.PassedAt * 1000)
+        {
+            ProvenBy = proof.Scope?.Proven,
+        };
     }
 
     private IEnumerable<HealthFinding> FailedFencing()

@@ -41,6 +41,12 @@ internal static class ProofRules
             yield return Finding("fencing-unproven", Notice, summary, outdated[0]) with { Subject = "changed" };
         }
 
+        foreach (var (node, proof) in proofs)
+        {
+            if (proof.Scope?.DescribeGap(node) is not { } gap) continue;
+            yield return Finding("fencing-unproven", Notice, gap, node) with { Node = node };
+        }
+
         if (Names(proof => proof.LacksSettings) is [_, ..] old)
         {
             var summary = Message.Of(
