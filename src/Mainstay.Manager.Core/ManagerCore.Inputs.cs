@@ -31,7 +31,7 @@ public sealed partial class ManagerCore
             case WatchdogInput watchdog: HandleWatchdog(now, watchdog.Facts, outbox); break;
             case RingTimingsInput ring: HandleRingTimings(now, ring.Timings, outbox); break;
             case PromisesLoadedInput loaded: HandlePromisesLoaded(now, loaded.Promises, outbox); break;
-            case PromisesStoredInput written: HandlePromisesStored(now, written.Ticket, written.Error, outbox); break;
+            case PromisesStoredInput written: HandlePromisesStored(now, written, outbox); break;
             case LeaseReportInput leases: HandleLeaseReport(now, leases.Report, outbox); break;
             case RemoteInput remote: HandleRemote(now, remote, outbox); break;
             case RequestInput request: HandleRequest(now, request.Request, outbox); break;

@@ -44,10 +44,10 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>Handles the result of writing the promises to disk.</summary>
-    public void HandlePromisesStored(CoreTime now, long ticket, string? error, CoreOutbox outbox)
+    public void HandlePromisesStored(CoreTime now, PromisesStoredInput result, CoreOutbox outbox)
     {
         Advance(now);
-        _selfFencer.EndWrite(ticket, isSuccess: error is null);
+        _selfFencer.EndWrite(result);
         Settle(now, outbox);
     }
 

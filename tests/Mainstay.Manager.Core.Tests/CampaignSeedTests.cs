@@ -133,6 +133,7 @@ public sealed class CampaignSeedTests
     [InlineData(2618884433059518UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A paused node keeps the vote.
     [InlineData(2618884433054935UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // The witnesses end after a waking.
     [InlineData(2618884433060729UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A stop fails without fencing.
+    [InlineData(476392117376169UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A full disk loses the lease.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

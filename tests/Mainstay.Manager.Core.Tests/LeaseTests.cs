@@ -249,6 +249,34 @@ public sealed class LeaseTests
     }
 
     [Fact]
+    public void A_node_whose_disk_refuses_the_lease_outlasts_a_restart_of_its_manager_on_a_silent_ring()
+    {
+        Start(3, outage: "0");
+        var owner = Owner;
+        owner.IsDiskFull = true;
+        SetOutage("12s");
+        _cluster.RunFor(5000);
+
+        _cluster.Nodes.ForEach(node => node.IsRingSilent = true);
+        owner.KillManager();
+        owner.StartManager();
+        _cluster.RunFor(10_200);
+        Assert.Equal(0, owner.Watchdog.Device.Resets);
+    }
+
+    [Fact]
+    public void A_lease_is_stored_when_the_disk_has_room_again()
+    {
+        Start(3, outage: "0");
+        Owner.IsDiskFull = true;
+        SetOutage("12s");
+        _cluster.RunFor(5000);
+        Owner.IsDiskFull = false;
+        _cluster.RunFor(10_000);
+        Assert.NotNull(Owner.Watchdog.Disk?.Lease);
+    }
+
+    [Fact]
     public void The_promise_names_a_lease_until_the_disk_has_lost_it()
     {
         Start(3);

@@ -193,7 +193,12 @@ public sealed record PromisesLoadedInput(StoredPromises Promises) : CoreInput;
 /// <summary>The answer to <see cref="StorePromises"/>.</summary>
 /// <param name="Ticket">The write.</param>
 /// <param name="Error">Null if the disk no longer holds older promises; otherwise the reason why it still may.</param>
-public sealed record PromisesStoredInput(long Ticket, string? Error) : CoreInput;
+public sealed record PromisesStoredInput(long Ticket, string? Error) : CoreInput
+{
+    /// <summary>Whether the disk has refused the write, so that it holds no promises at all.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsRemoved { get; init; }
+}
 
 /// <summary>
 /// Feed the watchdog until the given time and no longer, opening the device if necessary. This replaces the previous

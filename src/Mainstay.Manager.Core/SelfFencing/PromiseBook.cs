@@ -24,12 +24,14 @@ internal sealed class PromiseBook(uint self)
     private LeaseTerms? _lease;
     private LeaseTerms? _leaseWriting;
     private LeaseTerms? _leaseOnDisk;
+    private bool _isLeaseStored;
     private bool _isBroken;
     private bool _isUntold;
     private long _ticket;
     private bool _isChanged;
     private bool _isWriting;
     private long _writeAtMs;
+    private long _leaseRetryAtMs;
 
     /// <summary>The shortest promise of this node that another node may still count on; 0 for none.</summary>
     public int OwedMs => _bindingMs;
@@ -42,6 +44,9 @@ internal sealed class PromiseBook(uint self)
 
     /// <summary>The same, or the lease that a restarted manager could still find on the disk. The promise must name it.</summary>
     public LeaseTerms? PossibleLease => _lease ?? _leaseWriting ?? _leaseOnDisk;
+
+    /// <summary>The lease that a restarted manager is sure to find on the disk; null for none.</summary>
+    public LeaseTerms? StoredLease => _isLeaseStored ? _leaseOnDisk : null;
 
     /// <summary>Whether this node's watchdog cannot keep the promise that the node owes.</summary>
     public bool IsBroken { get => _isBroken; set => _isBroken = value; }
@@ -56,7 +61,15 @@ internal sealed class PromiseBook(uint self)
     public IReadOnlyCollection<WatchdogPromise> All => _promises.Values;
 
     /// <summary>When <see cref="TryBeginWrite"/> is due; the maximum for never.</summary>
-    public long NextWriteMs => _isChanged && !_isWriting ? _writeAtMs : long.MaxValue;
+    public long NextWriteMs
+    {
+        get
+        {
+            if (_isWriting) return long.MaxValue;
+            if (_isChanged) return _writeAtMs;
+            return _lease == StoredLease ? long.MaxValue : _leaseRetryAtMs;
+        }
+    }
 
     /// <summary>Whether the disk lacks a change.</summary>
     public bool IsUnwritten => _isChanged || _isWriting;
@@ -73,6 +86,7 @@ internal sealed class PromiseBook(uint self)
         _bindingMs = stored.BindingMs;
         _lease = stored.Lease;
         _leaseOnDisk = stored.Lease;
+        _isLeaseStored = stored.Lease is not null;
         foreach (var promise in stored.Nodes)
         {
             _promises[promise.NodeId] = promise;
@@ -182,14 +196,17 @@ internal sealed class PromiseBook(uint self)
     }
 
     /// <summary>The write has ended. A failed one is repeated later.</summary>
-    public void EndWrite(long ticket, bool isSuccess, long nowMs)
+    public void EndWrite(PromisesStoredInput result, long nowMs)
     {
-        if (ticket != _ticket) return;
+        if (result.Ticket != _ticket) return;
+        var isSuccess = result.Error is null;
         _isWriting = false;
+        _isLeaseStored = isSuccess && !result.IsRemoved && _leaseWriting is not null;
 
         // After a failure, either file may be on the disk.
         _leaseOnDisk = isSuccess ? _leaseWriting : _leaseWriting ?? _leaseOnDisk;
         _leaseWriting = null;
+        _leaseRetryAtMs = nowMs + RetryMs;
         if (!isSuccess)
         {
             _isChanged = true;
@@ -217,6 +234,8 @@ internal sealed class PromiseBook(uint self)
         checkpoint.Keep(ref _isChanged);
         checkpoint.Keep(ref _isWriting);
         checkpoint.Keep(ref _writeAtMs);
+        checkpoint.Keep(ref _isLeaseStored);
+        checkpoint.Keep(ref _leaseRetryAtMs);
     }
 
     /// <summary>A node that has lost its disk can use a generation twice. Then the weaker promise is the safe one.</summary>

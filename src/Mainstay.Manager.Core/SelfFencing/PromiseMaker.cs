@@ -185,7 +185,9 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
         var wanted = choice.Wanted(watchdog, _timings, _watchdogOption);
         SwitchLease(wanted, watchdog, pulsesAloneMs);
         if ((promises.PossibleLease ?? wanted) is not { } terms) return promise with { DownWithinMs = pulsesAloneMs };
-        var reliesOnLease = wanted is not null && promises.Lease == wanted;
+
+        // A manager that restarts without the lease on its disk has only the pulses.
+        var reliesOnLease = wanted is not null && promises.Lease == wanted && promises.StoredLease == wanted;
         var afterPulseMs = reliesOnLease ? SelfFencingBounds.PromiseMs(watchdog, ringPauseMs: 0, _watchdogOption) : pulsesAloneMs;
         return promise with { DownWithinMs = WatchdogPromise.NeverMs, Lease = new PromisedLease(afterPulseMs, terms) };
     }

@@ -127,9 +127,9 @@ internal sealed class SelfFencer
     public void ReadOption(ReplicatedState state) => _maker.ReadOption(state);
 
     /// <summary>A write of the promises has ended. The others learn of it from the next pulse.</summary>
-    public void EndWrite(long ticket, bool isSuccess)
+    public void EndWrite(PromisesStoredInput result)
     {
-        _promises.EndWrite(ticket, isSuccess, _replica.Now.MonotonicMs);
+        _promises.EndWrite(result, _replica.Now.MonotonicMs);
 
         // A node without a watchdog reports too, because a peer keeps a shorter promise until it hears of the write.
         // That includes a peer that has just changed its promise to none.

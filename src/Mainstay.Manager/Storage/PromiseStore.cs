@@ -50,7 +50,8 @@ internal sealed class PromiseStore(string stateDirectory, ILogger logger)
         {
             await foreach (var order in _waiting.Reader.ReadAllAsync(stopping).ConfigureAwait(false))
             {
-                answer(new PromisesStoredInput(order.Ticket, Write(order.Promises)));
+                var error = Write(order.Promises);
+                answer(new PromisesStoredInput(order.Ticket, error) { IsRemoved = !File.Exists(_path) });
             }
         }
         finally

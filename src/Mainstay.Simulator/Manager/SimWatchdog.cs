@@ -117,7 +117,7 @@ internal sealed class SimWatchdog(SimCluster cluster, SimNode node)
         {
             if (!node.IsRunning || node.Run != run) return;
             Disk = node.IsDiskFull ? null : store.Promises;
-            node.Input(run, new PromisesStoredInput(store.Ticket, Error: null));
+            node.Input(run, new PromisesStoredInput(store.Ticket, Error: null) { IsRemoved = Disk is null });
         });
     }
 
