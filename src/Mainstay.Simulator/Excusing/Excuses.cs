@@ -14,7 +14,7 @@ internal static class Excuses
     public static Excuse PausedWithWatchdog { get; } = Define(
         "paused-with-watchdog", "cluster", "RES-1, RES-2, RES-3",
         "A service starts beside a machine that was paused together with its watchdog."
-        + " Or that machine rejoins with a new manager after the others have lost quorum.",
+        + " Or that machine rejoins after the others have lost quorum, with a new manager or after fencing one of them.",
         new KnownFaultRow("paused-with-watchdog"));
 
     public static Excuse WatchdogWaitUnchecked { get; } = Define(

@@ -13,14 +13,22 @@ internal sealed class WokenNodeChecker : ManagerChecker
     /// <summary>The paused or woken machines whose fencing no member with unbroken quorum can witness.</summary>
     private readonly HashSet<SimNode> _withoutWitness = [];
 
+    /// <summary>Who has seen whom fenced since the cluster was last whole.</summary>
+    private readonly HashSet<(string By, string Target)> _fencings = [];
+
     public override void Paused(SimNode node)
     {
         _runAtPause[node.Id] = node.Run;
         _withoutWitness.Remove(node);
     }
 
-    public override void FencingReported(SimNode by, Mainstay.Manager.Core.FencingEntry entry) =>
+    public override void FencingReported(SimNode by, Mainstay.Manager.Core.FencingEntry entry)
+    {
         _withoutWitness.RemoveWhere(node => node.Name == entry.Target);
+        _fencings.Add((by.Name, entry.Target));
+    }
+
+    public override void Recovered() => _fencings.Clear();
 
     public override void ConditionChanged()
     {
@@ -40,15 +48,19 @@ internal sealed class WokenNodeChecker : ManagerChecker
             var successor = owners.Find(node => node != woken && AreMembers(node, woken) && AreMembers(woken, node));
             if (successor is null) continue;
             var harm = $"{woken.Name} has rejoined with {resource}, which runs on {successor.Name}";
-            if (IsUnrecognizable(woken) || IsUnrecognizable(successor)) LetPass(Excuses.PausedWithWatchdog, harm);
+            if (IsUnrecognizable(woken, successor) || IsUnrecognizable(successor, woken)) LetPass(Excuses.PausedWithWatchdog, harm);
             else Report("RES-3", harm);
         }
     }
 
     private static bool AreMembers(SimNode judge, SimNode other) => judge.IsRunning && judge.Core.State?.IsMember(other.Id) == true;
 
-    /// <summary>Without a witness, a declaration counts only against the manager that it names.</summary>
-    private bool IsUnrecognizable(SimNode node) => node.HasLostTime && _withoutWitness.Contains(node) && !HasPausedManager(node);
+    /// <summary>Without a witness, a declaration counts only against the manager that it names, unless that has fenced the judge.</summary>
+    private bool IsUnrecognizable(SimNode node, SimNode judge)
+    {
+        if (!node.HasLostTime || !_withoutWitness.Contains(node)) return false;
+        return !HasPausedManager(node) || _fencings.Contains((node.Name, judge.Name));
+    }
 
     private bool HasPausedManager(SimNode node) => _runAtPause.GetValueOrDefault(node.Id) == node.Run;
 }
