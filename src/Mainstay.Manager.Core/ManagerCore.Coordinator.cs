@@ -214,7 +214,7 @@ public sealed partial class ManagerCore
     /// </summary>
     private void Bootstrap(ReplicatedState state, CoreOutbox outbox)
     {
-        if (!state.MayWrite || state.Data.Durability is not { IsActive: true, Prepared: null, Queue.Count: 0 }) return;
+        if (!state.MayWrite || state.Data.Durability is not { IsActive: true, Uncommitted: null, Queue.Count: 0 }) return;
         var hasWatchdog = SelfFencing.HasWatchdog(state);
         var mark = $"{state.Version.AdminEpoch}.{state.Version.Epoch} {string.Join(' ', state.Data.MemberOrder)} {hasWatchdog}"
             + string.Concat(StartState.Wishing(state).Select(node => $" {node.Incarnation}{node.Remote?.UpAt}"));

@@ -323,6 +323,21 @@ public sealed partial class ManagerCore
             "event-state-given-up",
             $"This node's state gives way to that of {choice.Donor.NodeName:donor}; a transfer is under way");
         outbox.Add(new Trace(TraceTopic.Replication, text, _identity.NodeName) { Level = TraceLevel.Warning });
+        WarnOfOutdatedAnswers(choice.Donor, outbox);
+    }
+
+    /// <summary>A command that finds nothing to change stores nothing, so no fork shows that its result is gone.</summary>
+    private void WarnOfOutdatedAnswers(HelloCommand donor, CoreOutbox outbox)
+    {
+        if (Protocol < HelloCommand.Release5Protocol || _state is not { Data.Durability.IsActive: true } state) return;
+        var served = state.Version with { NumUpdates = 0 };
+        var adopted = new CibVersion(donor.AdminEpoch, donor.Epoch, 0);
+        if (served == adopted) return;
+        var text = Message.Of(
+            "event-answers-outdated",
+            $"This node has accepted commands for configuration {served:before}, but {donor.NodeName:donor} has {adopted:after}. "
+            + $"Repeat any command that has found nothing to change");
+        outbox.Add(new Trace(TraceTopic.Replication, text, _identity.NodeName) { Level = TraceLevel.Warning });
     }
 
     /// <summary>
@@ -436,16 +451,15 @@ public sealed partial class ManagerCore
         var waiting = new SortedSet<string>(StringComparer.Ordinal);
         var durability = _state?.Data.Durability ?? new DurabilityState();
         foreach (var command in durability.Queue) waiting.Add(command.Request);
-        foreach (var request in durability.Prepared?.Requests ?? []) waiting.Add(request.Request);
+        foreach (var request in durability.Uncommitted?.Requests ?? []) waiting.Add(request.Request);
+        foreach (var request in durability.Unnoted ?? []) waiting.Add(request.Request);
         foreach (var operation in _state?.Data.Fencing.Values ?? Enumerable.Empty<FencingOperation>())
         {
             foreach (var request in operation.Waiting) waiting.Add(request);
         }
 
-        var refusal = new Refused(AnswerCodes.Disconnected, Message.Of(
-            "request-partition-changed",
-            "The node joined another partition meanwhile; whether the request took effect is not known."));
-        foreach (var key in _requests.Keys.Where(key => !waiting.Contains(key)).ToList()) AnswerRequest(key, refusal, outbox);
+        var orphaned = _requests.Keys.Where(key => !waiting.Contains(key)).ToList();
+        foreach (var key in orphaned) AnswerRequest(key, ChangeRefusals.PartitionChanged, outbox);
     }
 
     private void AnswerAll(Refused refusal, CoreOutbox outbox)

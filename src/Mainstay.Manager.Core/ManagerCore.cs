@@ -369,6 +369,9 @@ public sealed partial class ManagerCore : IManagerViews, IReplicaContext
             case ChangesConfirmed:
                 AnswerWithheld(outbox);
                 break;
+            case ChangeProposed proposed:
+                Send(new SeenCommand(proposed.Position) { Time = _now.WallMs }, outbox);
+                break;
             case GoalChanged:
                 StoreGoal(outbox);
                 break;

@@ -39,10 +39,11 @@ public sealed class FencingRaceTests
     {
         var cluster = Start(firstProtocol: winnersProtocol);
         cluster[1].FencingQueryMs = 1000;
-        cluster[1].HangManager(200);
+        cluster[1].DiskDelayMs = 10_000_000;
         Change(cluster[2], name);
         cluster.RunFor(50);
         Assert.NotNull(cluster[2].Core.State!.Data.Durability.Prepared);
+        cluster[1].DiskDelayMs = 3;
         Split(cluster);
         cluster.RunFor(3000);
 

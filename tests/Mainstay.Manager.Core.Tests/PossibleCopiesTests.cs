@@ -421,6 +421,9 @@ public sealed class PossibleCopiesTests
         var cluster = Start(new SimCluster(3, plans.ToXml(3)));
         cluster.SetProperty(cluster[2], "maintenance-mode", "true");
         cluster.StopManager(cluster[1]);
+
+        // A power cut at this very moment could take the leave to shut down with it.
+        cluster.RunFor(100);
         cluster[1].PowerOff();
         foreach (var node in cluster.Nodes.Where(node => nodes.Contains(node.Id))) node.Agents.Service("db").Life = ServiceLife.Up;
         cluster.SetDefault(cluster[2], "rsc_defaults", "resource-stickiness", "100");

@@ -47,6 +47,20 @@ public sealed class LostRevisionTests : IDisposable
     }
 
     [Fact]
+    public void A_revision_that_only_adds_the_commit_is_stored_as_a_note_and_fails_with_it()
+    {
+        var file = File.ReadAllBytes(Newest);
+        Directory.CreateDirectory(_folder["cib/committed.tmp"]);
+        Assert.NotNull(_store.Write(Revision(s_own.Commit())));
+        Directory.Delete(_folder["cib/committed.tmp"]);
+
+        Assert.Null(_store.Write(Revision(s_own.Commit())));
+
+        Assert.Equal(file, File.ReadAllBytes(Newest));
+        Assert.Equal(s_own.Newest, Restart().Ancestry?.Committed);
+    }
+
+    [Fact]
     public void A_change_that_never_took_effect_leaves_the_history_without_a_fork()
     {
         Assert.Null(_store.Write(Revision(s_common.Add(Mark("bb", 3)))));

@@ -2,20 +2,20 @@
  * Terms and the exchange of revisions. README.md says what this model checks, assumes and leaves out.
  * The inlines have the names of the methods that they follow in ReplicatedState, ManagerCore and ConfigurationStore.
  *
- * holds  | three                 | -DLAYOUT=THREE
+ * holds  | three                 | -DLAYOUT=THREE -DQUICK_NOTES
  * holds  | three-full-disks      | -DLAYOUT=THREE -DFAULTS=1 -DFULL_DISKS=1 -DREPEATS=1
  * holds  | three-few-managers    | -DLAYOUT=THREE -DFAULTS=1 -DFEW_MANAGERS
- * holds  | arbiter               | -DLAYOUT=ARBITER -DLOST_NOTES
+ * holds  | arbiter               | -DLAYOUT=ARBITER
  * holds  | arbiter-emptied       | -DLAYOUT=ARBITER -DEMPTIED_DISK
  * holds  | arbiter-moving-vote   | -DLAYOUT=ARBITER -DFAULTS=1 -DFULL_DISKS=1 -DREPEATS=2
- * holds  | pair                  | -DLAYOUT=PAIR -DFAULTS=1 -DLOST_NOTES
+ * holds  | pair                  | -DLAYOUT=PAIR -DFAULTS=1
  * holds  | pair-late-reports     | -DLAYOUT=PAIR -DFAULTS=1 -DCHANGES=1 -DLATE_REPORTS
  * holds  | arbiter-late-reports  | -DLAYOUT=ARBITER -DFAULTS=1 -DREPEATS=1 -DLATE_REPORTS
- * large  | pair-repeated-report  | -DLAYOUT=PAIR -DFAULTS=1 -DREPEATS=1
- * large  | pair-without-lead     | -DLAYOUT=PAIR -DFAULTS=1 -DREPEATS=1 -DLEAD=0 -DANY_WINNER
- * large  | pair-two-faults       | -DLAYOUT=PAIR
- * large  | arbiter-full-disks    | -DLAYOUT=ARBITER -DFULL_DISKS=1 -DREPEATS=1
- * large  | three-all-faults      | -DLAYOUT=THREE -DFULL_DISKS=1
+ * large  | pair-repeated-report  | -DLAYOUT=PAIR -DFAULTS=1 -DREPEATS=1 -DQUICK_NOTES
+ * large  | pair-without-lead     | -DLAYOUT=PAIR -DFAULTS=1 -DREPEATS=1 -DLEAD=0 -DANY_WINNER -DQUICK_NOTES
+ * large  | pair-two-faults       | -DLAYOUT=PAIR -DQUICK_NOTES
+ * large  | arbiter-full-disks    | -DLAYOUT=ARBITER -DFULL_DISKS=1 -DREPEATS=1 -DQUICK_NOTES
+ * large  | three-all-faults      | -DLAYOUT=THREE -DFULL_DISKS=1 -DQUICK_NOTES
  * mutant | rank-by-version       | -DLAYOUT=THREE -DRANK_BY_VERSION
  * mutant | no-promise            | -DLAYOUT=THREE -DNO_PROMISE
  * mutant | commit-after-hello    | -DLAYOUT=THREE -DFAULTS=1 -DCOMMIT_AFTER_HELLO
@@ -23,14 +23,14 @@
  * mutant | lead-uncounted        | -DLAYOUT=PAIR -DFAULTS=1 -DCHANGES=1 -DLATE_REPORTS -DLEAD_UNCOUNTED
  * mutant | inherited-given-up    | -DLAYOUT=THREE -DFAULTS=1 -DFULL_DISKS=1 -DINHERITED_GIVEN_UP
  * mutant | stays-active          | -DLAYOUT=ARBITER -DFAULTS=1 -DREPEATS=2 -DSTAYS_ACTIVE
- * mutant | lone-change-unmarked  | -DLAYOUT=ARBITER -DFAULTS=1 -DLOST_NOTES -DLONE_CHANGE_UNMARKED
+ * mutant | lone-change-unmarked  | -DLAYOUT=ARBITER -DFAULTS=1 -DLONE_CHANGE_UNMARKED
  * mutant | emptied-takes-term    | -DLAYOUT=ARBITER -DEMPTIED_DISK -DEMPTIED_TAKES_TERM
  * mutant | rival-takes-term      | -DLAYOUT=PAIR -DFAULTS=1 -DRIVAL_TAKES_TERM
  * mutant | no-lead               | -DLAYOUT=PAIR -DFAULTS=1 -DREPEATS=1 -DLEAD=0
  * mutant | no-late-lead          | -DLAYOUT=PAIR -DFAULTS=1 -DNO_LATE_LEAD
  * mutant | mark-without-term     | -DLAYOUT=ARBITER -DFAULTS=1 -DFULL_DISKS=1 -DMARK_WITHOUT_TERM
- * limit  | commit-unnoted        | -DLAYOUT=THREE -DFAULTS=1 -DFEW_MANAGERS -DLOST_NOTES -DWANTS_EVERY_REPORT
- * limit  | gaps                  | -DLAYOUT=THREE -DFAULTS=1 -DGAPS
+ * mutant | answer-before-note    | -DLAYOUT=THREE -DFAULTS=1 -DFEW_MANAGERS -DANSWER_BEFORE_NOTE
+ * mutant | no-proposal           | -DLAYOUT=THREE -DFAULTS=1 -DNO_PROPOSAL
  */
 
 #define THREE   1   /* Three nodes. */
@@ -83,6 +83,7 @@ typedef Partition {
     byte configurationTerm;
     byte changes;
     byte committed;
+    byte proposed;      /* Enough members have sent a SeenCommand for it. */
     byte prepared;
     byte receipts;      /* The nodes that have sent a StoredCommand for the goal. */
     mtype race;
@@ -93,7 +94,7 @@ typedef Partition {
     bool isCurrent;
     bool isQuorate;
     bool lacksManagers; /* Nodes vote whose managers are no members. */
-    bool isBehind;      /* It has missed a change that the other side of a split has still delivered. */
+    bool isNoting;      /* DurabilityState.Unnoted */
     bool isContested;
     bool isUrgent;      /* The prepared change is an agent's. */
     bool hasUrgentChange;
@@ -144,6 +145,7 @@ hidden byte isKeptOrReported, isForkNeeded, hasAllAcknowledged, isFoundingKept, 
 #endif
 #define IS_PROVISIONAL(s) (IS_NEW(s) && IS_ALONE(s))
 #define MAY_WRITE(s)      (s.isCurrent && (s.isQuorate || IS_PROVISIONAL(s)))
+#define TAKES_STORED(s)   (MAY_WRITE(s) || s.isActive && s.isNoting && !s.prepared)
 #define VOTES_NEEDED(s)   (IS_ALONE(s) -> 1 : 2)
 
 /* The ranking of ExchangeChoice and NewCluster. The model takes any of equal ranks, so it covers all rules for ties. */
@@ -156,8 +158,8 @@ hidden byte isKeptOrReported, isForkNeeded, hasAllAcknowledged, isFoundingKept, 
 /* Any two sets of disks that have sufficed share a node. That is always so if they were majorities. */
 #define DISKS_OVERLAP ((loners & bypassed) == 0 && !wasEmptied)
 
-/* Without that overlap, three nodes can report a change only if one of their disks has learnt of its commit. */
-#if (defined(FEW_MANAGERS) && NODES == 3 || defined(EMPTIED_DISK)) && !defined(WANTS_EVERY_REPORT)
+/* Nobody can report a change whose only note was on a disk that has been emptied. */
+#ifdef EMPTIED_DISK
 #define OWES_ONLY_NOTED 1
 #else
 #define OWES_ONLY_NOTED 0
@@ -170,7 +172,8 @@ inline CopyState(to, from) {
     to.race = from.race; to.isPromised = from.isPromised; to.isActive = from.isActive; to.isDeferred = from.isDeferred;
     to.isStoring = from.isStoring; to.isCurrent = from.isCurrent; to.isQuorate = from.isQuorate;
     to.lacksManagers = from.lacksManagers; to.isContested = from.isContested; to.isUrgent = from.isUrgent;
-    to.hasUrgentChange = from.hasUrgentChange; to.hasOwnChange = from.hasOwnChange; to.isBehind = from.isBehind
+    to.hasUrgentChange = from.hasUrgentChange; to.hasOwnChange = from.hasOwnChange; to.isNoting = from.isNoting;
+    to.proposed = from.proposed
 }
 
 inline ClearQueue(n) {
@@ -251,14 +254,14 @@ inline Write() {
     fi;
     ClearQueue(_pid);
     other = slot[_pid];
-    state[other].receipts = state[other].receipts | (state[other].isStoring && MAY_WRITE(state[other]) -> BIT(_pid) : 0)
+    state[other].receipts = state[other].receipts | (state[other].isStoring && TAKES_STORED(state[other]) -> BIT(_pid) : 0)
 }
 
-inline NoteCommitted() {
-#ifndef LOST_NOTES
+/* The largest searches leave out the writes of the notes, which would multiply their states. */
+inline NoteAtOnce() {
     for (item : 0 .. NODES - 1) {
         if
-        :: (S.nodes & BIT(item)) && disk[item].changes == S.changes -> disk[item].committed = S.changes; NoteOnDisk(item)
+        :: (S.nodes & BIT(item)) && disk[item].changes == S.changes -> disk[item].committed = S.changes
         :: else
         fi;
         if
@@ -266,8 +269,8 @@ inline NoteCommitted() {
         :: else
         fi
     }
-#endif
-    skip
+    acknowledged = acknowledged | S.changes;
+    S.isNoting = false
 }
 
 /* ---- The replicated state ---- */
@@ -286,6 +289,7 @@ inline NewGoal() {
 inline NewTerm() {
     S.isActive = false;
     S.isDeferred = false;
+    S.proposed = 0;
     S.term++;
 #ifdef NO_PROMISE
     S.isPromised = true;
@@ -311,6 +315,7 @@ inline BeginTerm() {
     :: else ->
         S.isActive = false;
         S.isDeferred = true;
+        S.proposed = 0;
         S.isStoring = false;
         S.receipts = 0;
         if
@@ -349,9 +354,9 @@ inline Report() {
 #endif
     if
     :: !MAY_WRITE(S) ->
-        S.receipts = 0;
+        S.receipts = (TAKES_STORED(S) -> S.receipts : 0);
 #ifndef STAYS_ACTIVE
-        S.isActive = S.isActive && !S.prepared;
+        S.isActive = S.isActive && !S.prepared && !S.proposed;
 #endif
         S.isActive = S.isActive && !isOver
     :: else
@@ -368,27 +373,34 @@ inline Report() {
     CHECK(canFinish, !(MAY_WRITE(S) && S.isStoring) || COUNT(other) >= VOTES_NEEDED(S))
 }
 
-inline PrepareNext() {
-    printf("nodes %d prepare change %d, urgent %d\n", S.nodes, changesMade, S.isUrgent);
-    S.prepared = BIT(changesMade);
-    urgent = urgent | (S.isUrgent -> S.prepared : 0);
-    S.hasOwnChange = LAYOUT == PAIR;
+/* A proposal that outlives its term gets a new mark, so the model drops it and lets a further change stand for it. */
+inline Propose() {
+    printf("nodes %d propose change %d\n", S.nodes, changesMade);
+    S.proposed = BIT(changesMade);
     runOf[_pid] = (runOf[_pid] -> runOf[_pid] : changesMade);
     markRun[changesMade] = runOf[_pid];
-    markVersion[changesMade] = COUNT(GOAL(S));
-    runOf[_pid] = (changesMade < CHANGES -> runOf[_pid] : 0);
-#ifndef GAPS
-    for (item : 0 .. NODES - 1) {
-        state[item].isBehind = state[item].isBehind || item != _pid && (state[item].members & S.nodes) && S.nodes != S.members
-    }
-#endif
+    markVersion[changesMade] = COUNT(S.changes) + 1;
+    runOf[_pid] = (changesMade < CHANGES -> runOf[_pid] : 0)
+}
+
+inline Prepare() {
+    printf("nodes %d prepare changes %d, urgent %d\n", S.nodes, S.proposed, S.isUrgent);
+    S.prepared = S.proposed;
+    S.proposed = 0;
+    urgent = urgent | (S.isUrgent -> S.prepared : 0);
+    S.hasOwnChange = LAYOUT == PAIR;
     NewGoal()
 }
 
-/* Everything in a committed configuration counts as acknowledged, whoever has asked for it. */
+/* Everything in a committed configuration counts as acknowledged once it is noted, whoever has asked for it. */
 inline Commit() {
     printf("nodes %d commit changes %d in term %d, contested %d\n", S.nodes, GOAL(S), S.configurationTerm, S.isContested);
-    acknowledged = acknowledged | (!S.isContested || S.isUrgent -> GOAL(S) : 0);
+    acknowledged = acknowledged | (S.isNoting -> S.committed : 0);
+    S.isNoting = !IS_ALONE(S) && !S.isContested && GOAL(S) != S.committed;
+#ifdef ANSWER_BEFORE_NOTE
+    acknowledged = acknowledged | (S.isNoting -> GOAL(S) : 0);
+#endif
+    acknowledged = acknowledged | (!S.isNoting && (!S.isContested || S.isUrgent) -> GOAL(S) : 0);
     S.changes = GOAL(S);
     S.prepared = 0;
     S.isUrgent = false;
@@ -396,13 +408,20 @@ inline Commit() {
     :: !S.isContested ->
         CHECK(hasAllAcknowledged, !DISKS_OVERLAP || S.nodes != S.members || (acknowledged & ~S.changes) == 0);
         S.hasOwnChange = S.hasOwnChange && IS_ALONE(S);
-        S.committed = S.changes;
-        NoteCommitted()
+        S.committed = S.changes
     :: else
     fi;
     S.isActive = true;
     S.isStoring = false;
-    S.receipts = 0
+    S.receipts = 0;
+    if
+#ifdef QUICK_NOTES
+    :: S.isNoting -> NoteAtOnce()
+#else
+    :: S.isNoting -> NewGoal()
+#endif
+    :: else
+    fi
 }
 
 /* The receipt that completes the goal. The earlier ones change nothing else. */
@@ -440,7 +459,7 @@ inline GiveUp() {
 
 inline ForgetQuorum(s) {
     s.isCurrent = false; s.isQuorate = false; s.lacksManagers = false;
-    s.isDeferred = false; s.isActive = false; s.isStoring = false; s.receipts = 0; s.isBehind = false
+    s.isDeferred = false; s.isActive = false; s.isStoring = false; s.receipts = 0; s.proposed = 0
 }
 
 /* ---- Exchanges ---- */
@@ -553,7 +572,16 @@ inline EmptyDisk() {
 #define NEEDS_REPORTS true
 #endif
 #define MAY_REPORT (S.nodes && S.nodes == S.members && NEEDS_REPORTS && TAKES_REPORTS)
-#define MAY_TAKE_RECEIPT (S.isStoring && TAKES_RECEIPTS && MAY_WRITE(S) && COUNT(S.receipts) >= VOTES_NEEDED(S))
+#define MAY_TAKE_RECEIPT (S.isStoring && TAKES_RECEIPTS && TAKES_STORED(S) && COUNT(S.receipts) >= VOTES_NEEDED(S))
+
+/* A side that has not noticed a split yet can propose a change too, but only its own nodes see that. */
+#ifdef NO_PROPOSAL
+#define IS_SEEN true
+#else
+#define IS_SEEN (COUNT(S.nodes) >= VOTES_NEEDED(S))
+#endif
+#define MAY_PROPOSE \
+    (TAKES_RECEIPTS && S.isActive && MAY_WRITE(S) && !S.proposed && !S.prepared && (!S.isStoring || S.isNoting) && changesMade < CHANGES)
 
 active [NODES] proctype Node() provided (hasBegun) {
 end:
@@ -582,14 +610,21 @@ end:
     }
     :: d_step { !isAgreeing && S.isDeferred && MAY_WRITE(S) -> printf("a request begins a term at nodes %d\n", S.nodes); NewTerm() }
     :: atomic {
-        TAKES_RECEIPTS && S.isActive && MAY_WRITE(S) && !S.prepared && !S.isStoring && !S.isBehind && changesMade < CHANGES ->
+        MAY_PROPOSE && IS_SEEN || S.proposed && TAKES_RECEIPTS && MAY_WRITE(S) ->
         if
         :: skip
         :: LAYOUT == PAIR -> S.isUrgent = true
         fi;
-        changesMade++;
-        d_step { PrepareNext() }
+        d_step {
+            /* If nothing comes between a proposal and its receipts, one step does for both. */
+            if
+            :: !S.proposed -> changesMade++; Propose()
+            :: else
+            fi;
+            Prepare()
+        }
     }
+    :: d_step { !IS_ALONE(S) && MAY_PROPOSE && IS_SEEN && (faults < FAULTS || repeats < REPEATS) -> changesMade++; Propose() }
 #if FULL_DISKS
     :: d_step {
         !isAgreeing && fullDisks < FULL_DISKS && S.prepared && S.isStoring && MAY_WRITE(S) &&

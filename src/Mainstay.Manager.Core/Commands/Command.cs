@@ -12,6 +12,7 @@ namespace Mainstay.Manager.Core;
 [JsonDerivedType(typeof(SnapshotCommand), "snap")]
 [JsonDerivedType(typeof(QuorumCommand), "quorum")]
 [JsonDerivedType(typeof(ConfigureCommand), "cib")]
+[JsonDerivedType(typeof(SeenCommand), "seen")]
 [JsonDerivedType(typeof(StoredCommand), "stored")]
 [JsonDerivedType(typeof(TransitionCommand), "trans")]
 [JsonDerivedType(typeof(DispatchCommand), "run")]
@@ -258,6 +259,9 @@ internal sealed record ConfigureCommand(string Request, string Origin, List<CibC
     /// <summary>The changes may add remote and guest nodes. Null while a member of an earlier release would refuse them.</summary>
     public bool? AllowsRemoteNodes { get; init; }
 }
+
+/// <summary>Reports that the sender has the <see cref="Proposal"/> of this position.</summary>
+internal sealed record SeenCommand(long Position) : Command;
 
 /// <summary>Reports that a member has stored the requested revision, or has failed to store it.</summary>
 internal sealed record StoredCommand(uint NodeId, long Goal, long Term, string? Error) : Command

@@ -149,6 +149,16 @@ internal sealed class DurabilityState
     /// <summary>The changes that are being stored as one revision; null if there are none.</summary>
     public PreparedChange? Prepared { get; set; }
 
+    /// <summary>The changes that are prepared next; null if there are none, and while others are prepared.</summary>
+    public Proposal? Proposal { get; set; }
+
+    /// <summary>The revision that is prepared or proposed; null if there is none.</summary>
+    [JsonIgnore]
+    public PreparedChange? Uncommitted => Prepared ?? Proposal?.Change;
+
+    /// <summary>The requests that wait until enough disks have noted the newest commit; null if no note is due.</summary>
+    public List<PreparedRequest>? Unnoted { get; set; }
+
     /// <summary>Changes that wait for the disk.</summary>
     public List<ConfigureCommand> Queue { get; set; } = [];
 
@@ -174,6 +184,13 @@ internal sealed class PreparedChange
     /// <summary>The ancestry of this revision; null while a member of an earlier release takes part.</summary>
     public Ancestry? Ancestry { get; set; }
 }
+
+/// <summary>A revision that no member may store or offer in an exchange, until enough members have seen it.</summary>
+/// <param name="Change">The revision. It gets its ancestry when it is prepared.</param>
+/// <param name="Term">The term of the proposal. A later term proposes the revision again.</param>
+/// <param name="Position">Its position in the agreed order.</param>
+/// <param name="Seen">The members that have seen it, ascending.</param>
+internal sealed record Proposal(PreparedChange Change, long Term, long Position, List<uint> Seen);
 
 /// <summary>A request within a prepared revision.</summary>
 internal sealed record PreparedRequest(string Request, string Origin, string Version, bool IsChanged);

@@ -17,7 +17,7 @@ internal sealed partial class ReplicatedState
     /// </summary>
     public PossibleCopy AsClaim(PossibleCopy copy)
     {
-        if (copy.Fate != CopyFate.Configured || Data.Durability.Prepared is not null) return copy;
+        if (copy.Fate != CopyFate.Configured || HasUncommittedChange) return copy;
         return MayStop(Managed, copy.Resource, Data.Nodes[copy.NodeId]) ? copy with { Fate = CopyFate.Deleted } : copy;
     }
 

@@ -40,11 +40,7 @@ public sealed partial class ManagerCore
     private void AbandonWithheld(ReplicatedState state, CoreOutbox outbox)
     {
         if (_withheld.Count == 0 || !state.CannotConfirm) return;
-        var refusal = new Refused(AnswerCodes.Disconnected, Message.Of(
-            "change-not-confirmed",
-            "The change is in force here, but quorum, managers or disks are missing to confirm it, so its outcome is unknown. "
-            + "Check the configuration when the other nodes are back."));
-        foreach (var request in _withheld.Keys) AnswerRequest(request, refusal, outbox);
+        foreach (var request in _withheld.Keys) AnswerRequest(request, ChangeRefusals.NotConfirmed, outbox);
         _withheld.Clear();
     }
 

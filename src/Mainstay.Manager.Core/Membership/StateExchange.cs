@@ -228,6 +228,9 @@ internal sealed class StateExchange(IReplicaContext replica, RollCall rollCall)
                 // The donor is chosen by the hellos, which would not show a change that is acknowledged now. The next term stores
                 // it again.
                 return CommandRoute.Withhold;
+            case SeenCommand:
+                // The sender may mean the proposal of another state. The next term proposes the change again.
+                return CommandRoute.Withhold;
             case QuorumCommand or StoredCommand { Error: not null } when _round is not null:
                 _round.LateTerms++;
                 if (command is QuorumCommand { HasWonRace: true } or QuorumCommand { HasWonLate: true }) _round.LateLeads++;

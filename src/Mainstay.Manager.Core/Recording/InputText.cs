@@ -106,6 +106,7 @@ public sealed class InputText
         SnapshotCommand snapshot => new($"the cluster's state at position {Number(snapshot.State.Position)}", IsNews: false),
         QuorumCommand quorum => new($"{(quorum.IsQuorate ? "quorum" : "no quorum")} with {List(quorum.RingMembers)}", IsNews: true),
         ConfigureCommand configure => new($"change the configuration: {Describe(configure.Changes)}", IsNews: true),
+        SeenCommand => new("has seen the next change", IsNews: false),
         StoredCommand { Error: null } stored => new($"has stored revision {Number(stored.Goal)}", IsNews: false),
         StoredCommand stored => new($"cannot store revision {Number(stored.Goal)}: {stored.Error}", IsNews: true),
         TransitionCommand { IsRunning: true } transition => new(

@@ -1,6 +1,6 @@
 namespace Mainstay.Manager.Core;
 
-/// <summary>Why a partition stores no change, and what the administrator can do about it.</summary>
+/// <summary>Why a partition stores or acknowledges no change, and what the administrator can do about it.</summary>
 internal static class ChangeRefusals
 {
     public static Refused NoQuorum { get; } = new(AnswerCodes.NoQuorum, Message.Of(
@@ -12,6 +12,15 @@ internal static class ChangeRefusals
         "change-lacks-managers",
         "Too few managers are present to store the change, although the ring has quorum; "
         + "start them on its other nodes with 'mainstay cluster start --all'."));
+
+    public static Refused NotConfirmed { get; } = new(AnswerCodes.Disconnected, Message.Of(
+        "change-not-confirmed",
+        "The change is in force here, but quorum, managers or disks are missing to confirm it, so its outcome is unknown. "
+        + "Check the configuration when the other nodes are back."));
+
+    public static Refused PartitionChanged { get; } = new(AnswerCodes.Disconnected, Message.Of(
+        "request-partition-changed",
+        "The node joined another partition meanwhile; whether the request took effect is not known."));
 
     public static Refused LostRevisions(IEnumerable<string> nodes) => new(AnswerCodes.NoQuorum, Message.Of(
         "change-lacks-sound-disk",

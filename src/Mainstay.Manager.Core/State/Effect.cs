@@ -12,10 +12,13 @@ internal sealed record ChangeStored(string Request, CibChanged Answer, bool IsCo
 /// <summary>The configuration is on enough disks, and no <see cref="FencingRace"/> is open.</summary>
 internal sealed record ChangesConfirmed : Effect;
 
+/// <summary>Every member tells the others that it has seen a <see cref="Proposal"/>.</summary>
+internal sealed record ChangeProposed(long Position) : Effect;
+
 /// <summary>Every member stores a revision.</summary>
 internal sealed record GoalChanged : Effect;
 
-/// <summary>A requested change has taken effect, which every member notes on its disk.</summary>
+/// <summary>A requested change has taken effect. Every member notes that on its disk, and no answer waits for the note.</summary>
 internal sealed record ChangeCommitted(ChangeMark Change) : Effect;
 
 /// <summary>The committed configuration has changed.</summary>

@@ -6,7 +6,7 @@ namespace Mainstay.Manager.Core;
 
 /// <content>
 /// Makes configuration changes durable before they are acknowledged. A change is evaluated (prepared) and stored by
-/// every member. It is committed, takes effect and is acknowledged when the members that have stored it hold enough
+/// every member. It is committed and takes effect when the members that have stored it hold enough
 /// votes. Every membership that may write begins a new term. First, enough members promise the term durably. Two
 /// memberships with enough votes share a member, so they never use the same term. The members then store the
 /// configuration again in this term, after which changes may be prepared. A revision is newer if its (term, version) is
@@ -89,7 +89,9 @@ internal sealed partial class ReplicatedState
     private void PrepareNext(List<Effect> effects)
     {
         var durability = Data.Durability;
-        if (!durability.IsActive || durability.Prepared is not null || durability.Queue.Count == 0) return;
+        if (!durability.IsActive) return;
+        if (durability.Proposal is { } earlier && earlier.Term != durability.Term) Propose(earlier.Change, effects);
+        if (HasUncommittedChange || durability.Queue.Count == 0) return;
         var document = _configuration;
         var version = Version;
         var requests = new List<PreparedRequest>();
@@ -119,21 +121,16 @@ internal sealed partial class ReplicatedState
             return;
         }
 
-        durability.Prepared = new PreparedChange
-        {
-            Configuration = document.ToXml(CibPrintStyle.Compact),
-            Requests = requests,
-            Ancestry = NextAncestry(version, requests),
-        };
-        _lastPrepared = (durability.Prepared, document);
-        NewGoal(effects);
+        var change = new PreparedChange { Configuration = document.ToXml(CibPrintStyle.Compact), Requests = requests };
+        _lastPrepared = (change, document);
+        Propose(change, effects);
     }
 
     private void ApplyStored(StoredCommand command, List<Effect> effects)
     {
         var durability = Data.Durability;
-        if (command.Goal != durability.Goal || command.Term != durability.Term || !IsMember(command.NodeId) || !MayWrite) return;
-        if (durability.IsTermDeferred) return;
+        if (command.Goal != durability.Goal || command.Term != durability.Term || !IsMember(command.NodeId)) return;
+        if (durability.IsTermDeferred || !(MayWrite || IsOnlyNoting)) return;
         if (command.HasUrgentChange == true && IsContested && durability.IsPromised && durability.ConfigurationTerm != durability.Term)
         {
             // In the old term, the change would lose against a rival that has merely waited for the end of its race.
@@ -194,8 +191,12 @@ internal sealed partial class ReplicatedState
     {
         var durability = Data.Durability;
         durability.Damaged = null;
+        var areWithheldNoted = !NeedsNote(durability.Ancestry);
+        var needsNote = NeedsNote(GoalAncestry);
+        AcknowledgeNoted(effects);
         CommitAncestry(effects);
-        if (!IsContested) effects.Add(new ChangesConfirmed());
+        if (!IsContested && areWithheldNoted) effects.Add(new ChangesConfirmed());
+        if (needsNote) durability.Unnoted = [];
         if (durability.Prepared is { } prepared)
         {
             durability.Prepared = null;
@@ -218,6 +219,7 @@ internal sealed partial class ReplicatedState
         }
 
         durability.IsActive = true;
+        if (needsNote) NewGoal(effects);
         PrepareNext(effects);
     }
 
@@ -232,15 +234,20 @@ internal sealed partial class ReplicatedState
             "change-lacks-disks",
             "Too few members could write the change to disk (see the storage error of their status)");
         var durability = Data.Durability;
-        if (durability.Prepared is { } prepared)
+        if (durability.Uncommitted is { } change)
         {
             durability.Prepared = null;
+            durability.Proposal = null;
             var answer = new Refused(AnswerCodes.InputOutput, Message.Of(
                 "change-perhaps-kept",
                 $"{cause:reason}. It is not in force, but a node that comes back may have kept it: "
                 + $"look at the configuration before you repeat it."));
-            foreach (var request in prepared.Requests) Answer(request.Request, answer, effects);
+            foreach (var request in change.Requests) Answer(request.Request, answer, effects);
             NewTerm(effects);
+        }
+        else
+        {
+            AbandonUnnoted(effects);
         }
 
         var refusal = Message.Of("change-not-stored", $"{cause:reason}; it is refused.");
@@ -260,11 +267,12 @@ internal sealed partial class ReplicatedState
 
     private void Acknowledge(List<PreparedRequest> requests, List<Effect> effects)
     {
-        foreach (var request in requests)
-        {
-            effects.Add(new ChangeStored(request.Request, new CibChanged(request.Version, request.IsChanged), IsContested));
-        }
+        if (Data.Durability.Unnoted is { } unnoted) unnoted.AddRange(requests.Where(request => request.Request.Length > 0));
+        else effects.AddRange(requests.Select(request => StoredEffect(request, IsContested)));
     }
+
+    private static ChangeStored StoredEffect(PreparedRequest request, bool isContested) =>
+        new(request.Request, new CibChanged(request.Version, request.IsChanged), isContested);
 
     private static void Answer(string request, RequestAnswer answer, List<Effect> effects)
     {

@@ -54,7 +54,7 @@ internal sealed partial class ReplicatedState
         Data.Lineage = round.Nonce;
         var spokeRelease5 = Data.AllSpeakRelease5;
         Data.AllSpeakRelease5 = hellos.TrueForAll(hello => hello.Protocol >= HelloCommand.Release5Protocol);
-        if (!Data.AllSpeakRelease5) ForgetWhatRelease4Lacks();
+        if (!Data.AllSpeakRelease5) ForgetWhatRelease4Lacks(effects);
         Data.Quorum.IsCurrent = false;
         Data.Durability.IsActive = false;
         ResetTerm(hellos, round);
@@ -240,8 +240,9 @@ internal sealed partial class ReplicatedState
     }
 
     /// <summary>A member of 0.4.0 drops the fields that it does not know, and the digests would differ.</summary>
-    private void ForgetWhatRelease4Lacks()
+    private void ForgetWhatRelease4Lacks(List<Effect> effects)
     {
+        EndRounds(effects);
         foreach (var node in Data.Nodes.Values)
         {
             node.IsRival = null;

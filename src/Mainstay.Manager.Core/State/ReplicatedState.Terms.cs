@@ -125,7 +125,7 @@ internal sealed partial class ReplicatedState
 
         var hasEnoughDisks = VotesOf(SoundMembers) >= VotesWanted();
         var isEntitled = Data.Quorum.IsQuorate || IgnoresQuorum;
-        var hasChange = durability.Queue.Count > 0 || durability.Prepared is not null;
+        var hasChange = durability.Queue.Count > 0 || HasUncommittedChange || HasUnnotedRequests;
         var isDue = hasEnoughDisks ? isEntitled || hasChange : hasChange && Data.Quorum.AwaitsManagers != true;
         if (isDue) NewTerm(effects);
     }
@@ -143,7 +143,7 @@ internal sealed partial class ReplicatedState
         if (hasWon) durability.Term += WinnersLead;
 
         // Receipts do not count without quorum. A prepared change therefore needs a new term, in which the members store it again.
-        var missesReceipts = isOver || (Data.AllSpeakRelease5 && durability.Prepared is not null);
+        var missesReceipts = isOver || (Data.AllSpeakRelease5 && HasUncommittedChange);
         if (missesReceipts && !MayWrite) durability.IsActive = false;
         if (durability.IsActive && hasWon) NewTerm(effects);
         else if (durability.IsActive && isOver) StoreInOwnTerm(effects);
@@ -215,6 +215,6 @@ internal sealed partial class ReplicatedState
         }
 
         Data.Durability.Ancestry = ancestry.Commit() with { IsOnMinority = ancestry.IsOnMinority && IsMinority };
-        if (ancestry.Newest is { } change && change != ancestry.Committed) effects.Add(new ChangeCommitted(change));
+        if (!UsesRounds && ancestry.Newest is { } change && change != ancestry.Committed) effects.Add(new ChangeCommitted(change));
     }
 }

@@ -83,7 +83,8 @@ internal sealed partial class ReplicatedState
         && Data.Transition.Base >= Data.LastTrigger
         && Data.InFlight.Count == 0
         && !HasFencingUnderWay
-        && Data.Durability is { Prepared: null, Queue.Count: 0 };
+        && !HasUnnotedRequests
+        && Data.Durability is { Uncommitted: null, Queue.Count: 0 };
 
     /// <summary>Restores a state from another member's snapshot; null if it cannot be read.</summary>
     public static ReplicatedState? TryRestore(StateSnapshot data, SortedDictionary<uint, ListedNode> directory)
@@ -141,6 +142,8 @@ internal sealed partial class ReplicatedState
     /// <summary>Applies the next command of the agreed order.</summary>
     public void Apply(uint sender, Command command, List<Effect> effects)
     {
+        // A member of 0.4.0 cannot read this command, and so does not count it.
+        if (command is SeenCommand && !Data.AllSpeakRelease5) return;
         Data.Position++;
         if (command.Lineage is { } lineage && !string.Equals(lineage, Data.Lineage, StringComparison.Ordinal)) return;
         if (command.Lineage is not null && sender != Coordinator) return;
@@ -148,6 +151,7 @@ internal sealed partial class ReplicatedState
         {
             case QuorumCommand quorum: ApplyQuorum(quorum, effects); break;
             case ConfigureCommand configure: ApplyConfigure(configure, effects); break;
+            case SeenCommand seen: ApplySeen(sender, seen, effects); break;
             case StoredCommand stored: ApplyStored(stored, effects); break;
             case TransitionCommand transition: ApplyTransition(transition, effects); break;
             case PlanFailedCommand failed: ApplyPlanFailed(failed, sender, effects); break;

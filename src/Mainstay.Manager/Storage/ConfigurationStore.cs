@@ -128,6 +128,12 @@ internal sealed class ConfigurationStore
             // A write whose last flush has failed leaves its file behind, which the next start would take for the newest.
             if (isSame) DurableFile.Delete(PathOf(_nextNumber));
             else KeepDroppedChanges(revision);
+            if (number == _latestNumber && OnlyNewCommit(revision) is { } change)
+            {
+                WriteNote(change);
+                return null;
+            }
+
             DurableFile.Write(PathOf(number), revision.ToBytes());
             _latest = revision;
             _latestNumber = number;
@@ -148,10 +154,9 @@ internal sealed class ConfigurationStore
     {
         if (_latest is null || AncestryOf(_latest) is not { } ancestry) return;
         if (ancestry.Newest != change || ancestry.Committed == change) return;
-        _committed = change;
         try
         {
-            DurableFile.Write(CommittedPath, Encoding.ASCII.GetBytes(change.ToString()));
+            WriteNote(change);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
@@ -220,6 +225,21 @@ internal sealed class ConfigurationStore
         {
             _logger.Degraded("storage", $"The configuration is stored, but its copy {PacemakerPath} is outdated: {exception.Message}");
         }
+    }
+
+    /// <summary>The committed change, if nothing else tells a revision from the newest. A note then spares the large write.</summary>
+    private ChangeMark? OnlyNewCommit(RevisionFile revision)
+    {
+        if (_latest is not { } latest || Ancestry.TryParse(latest.Ancestry) is not { } ancestry) return null;
+        if (ancestry.Newest == ancestry.Committed) return null;
+        var noted = latest with { Ancestry = ancestry.Commit().ToString() };
+        return revision == noted ? ancestry.Newest : null;
+    }
+
+    private void WriteNote(ChangeMark change)
+    {
+        _committed = change;
+        DurableFile.Write(CommittedPath, Encoding.ASCII.GetBytes(change.ToString()));
     }
 
     private Ancestry? AncestryOf(RevisionFile revision) => WithCommit(Ancestry.TryParse(revision.Ancestry));

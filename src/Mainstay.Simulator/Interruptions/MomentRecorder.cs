@@ -85,6 +85,7 @@ internal sealed class MomentRecorder : ManagerChecker
     private static string NameOf(Command? command) => command switch
     {
         ConfigureCommand => "change",
+        SeenCommand => "seen",
         StoredCommand => "stored",
         TransitionCommand transition => transition.IsRunning ? "plan" : "plan-over",
         DispatchCommand { Actions: [var first, ..] } dispatch => $"order-{(FindStep(dispatch) ?? first).Task}",

@@ -22,7 +22,7 @@ internal sealed record SimMessage(long Order, uint Sender, byte[] Payload) : Sim
 
     private static bool IsReadOnly(Command? command) => command
         is PulseCommand or DigestCommand or DigestReportCommand or TransitionCommand or DispatchCommand or ResultCommand or ResultsCommand
-        or ConnectionResultCommand or AttributeCommand or StoredCommand or PresentCommand;
+        or ConnectionResultCommand or AttributeCommand or SeenCommand or StoredCommand or PresentCommand;
 }
 
 /// <summary>The group has changed.</summary>
