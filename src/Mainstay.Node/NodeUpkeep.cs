@@ -26,6 +26,7 @@ internal static class NodeUpkeep
         _ = RefreshHealthAsync(host, log);
         _ = new NotificationUpkeep(host, TimeProvider.System, log).RunAsync();
         _ = new FileUpkeep(host, TimeProvider.System, log).RunAsync();
+        _ = new RoutineUpkeep(host, TimeProvider.System, log).RunAsync();
         const int CatchUpMinutes = 10;
         var book = new AccessBook(host.Paths, TimeProvider.System);
         var passwords = new SessionPasswords(host.Paths, TimeProvider.System, accounts.PasswordStampOf);

@@ -20,6 +20,8 @@ EXCUSES = {
         "sbd needs a real watchdog driver and shared disks, so the fixtures on virtual machines play it.",
     "crm cluster geo_*, mainstay dr *":
         "They need a second cluster.",
+    "mainstay cluster rolling rescue":
+        "The node agent runs it by itself, when a fault has hit the node that directs rolling work.",
     "mainstay drill schedule trigger":
         "A timer runs it, and it chooses its victim itself. The judges must know a victim beforehand.",
     "mainstay qdevice net-client *, corosync-qdevice-net-certutil, corosync-qnetd-certutil, corosync-keygen":

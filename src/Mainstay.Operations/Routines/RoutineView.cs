@@ -16,6 +16,9 @@ public sealed record RoutineNode(string Name, bool IsOnline, bool IsStandby, IRe
 
     /// <summary>Whether it is online, and has been asked to stop.</summary>
     public bool IsStopping { get; init; }
+
+    /// <summary>Whether it is lost, and still has to be fenced.</summary>
+    public bool IsUnclean { get; init; }
 }
 
 /// <summary>The cluster at one moment, as a routine sees it.</summary>
@@ -49,6 +52,7 @@ public sealed record RoutineView(IReadOnlyList<RoutineNode> Nodes, IReadOnlyList
         return new RoutineNode(node.Name, isOnline, node.Standby, [.. node.ActiveResources.Select(ResourceStatus.Name)])
         {
             IsStopping = isOnline && node.ShuttingDown,
+            IsUnclean = node.Unclean,
             Unmanaged = [.. unmanaged.Select(ResourceStatus.Name)],
         };
     }

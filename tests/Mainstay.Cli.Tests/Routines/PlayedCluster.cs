@@ -48,6 +48,8 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
 
     public string? Stopping { get; set; }
 
+    public string? Unclean { get; set; }
+
     public string? CommandFailsOn { get; set; }
 
     public string FencingDevice { get; set; } = "power";
@@ -160,5 +162,9 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
         Constraints.FirstOrDefault(rule => rule.Text("node") == node)?.Text("score");
 
     private RoutineNode NodeOf(string node) =>
-        new(node, Online.Contains(node), Attribute(node, "standby") == "on", node == Web ? ["web"] : []) { IsStopping = node == Stopping };
+        new(node, Online.Contains(node), Attribute(node, "standby") == "on", node == Web ? ["web"] : [])
+        {
+            IsStopping = node == Stopping,
+            IsUnclean = node == Unclean,
+        };
 }

@@ -47,6 +47,15 @@ internal static class RollingCommands
         return 0;
     }
 
+    /// <summary><c>cluster rolling rescue</c>.</summary>
+    public static int Rescue(PcsSession session, IReadOnlyList<string> args)
+    {
+        if (args.Count > 0) throw new UsageFailure();
+        session.RequireLive();
+        new RoutineRescue(session.Context, session.Hosts).Run();
+        return 0;
+    }
+
     /// <summary><c>cluster rolling status</c>.</summary>
     public static int Status(PcsSession session, IReadOnlyList<string> args)
     {

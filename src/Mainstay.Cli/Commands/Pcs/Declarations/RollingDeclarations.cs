@@ -108,6 +108,18 @@ internal static class RollingDeclarations
         Examples = [new("cluster rolling abort")],
     };
 
+    private static PcsCommand Rescue => new("cluster rolling rescue", "", RollingCommands.Rescue)
+    {
+        Summary = "End the standby of a drained node after the loss of the directing node",
+        Permission = CommandPermission.LocalOnly,
+        Effect = CommandEffect.ActsOnCluster,
+        Description = """
+            The node agent runs this by itself. It acts only if the node that directs the work is down, a service runs
+            nowhere, and the drained node cannot be half upgraded. The work then stops, and you can resume it later.
+            """,
+        Examples = [new("cluster rolling rescue")],
+    };
+
     /// <summary>The commands, in the order of the manual.</summary>
-    public static PcsCommand[] All() => [Restart, Reboot, Run, Status, Resume, Abort];
+    public static PcsCommand[] All() => [Restart, Reboot, Run, Status, Resume, Abort, Rescue];
 }
