@@ -327,6 +327,7 @@ public sealed partial class TotemRing
         {
             Rule(TotemRule.SenderFailsThisNode);
             _failSet.Add(join.Sender);
+            GiveUpRingOfAccuser();
         }
         else if (FindQuarrel(join.Sender) is { } accused)
         {

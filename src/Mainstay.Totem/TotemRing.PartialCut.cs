@@ -8,6 +8,9 @@ namespace Mainstay.Totem;
 /// </content>
 public sealed partial class TotemRing
 {
+    /// <summary>Whether this node has installed a ring with others since its start.</summary>
+    private bool _hasHadCompany;
+
     /// <summary>The visits without progress, beyond those before a request, after which all holders answer.</summary>
     private const int VisitsBeforeRelay = 5;
 
@@ -76,6 +79,19 @@ public sealed partial class TotemRing
             if (HasJoinedWithin(node, patience)) continue;
             Rule(TotemRule.SilentStrangerGivenUp);
             _failSet.Add(node);
+        }
+    }
+
+    /// <summary>
+    /// A node that is refused just after its start gives up all who stay with its accuser. One of them may have missed the
+    /// restart. It would believe this node as a member, and drop the healthy accuser.
+    /// </summary>
+    private void GiveUpRingOfAccuser()
+    {
+        if (_hasHadCompany) return;
+        foreach (var node in _joinProcessors.Nodes)
+        {
+            if (!_joinFailed.Contains(node)) _failSet.Add(node);
         }
     }
 

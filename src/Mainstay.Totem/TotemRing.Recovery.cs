@@ -219,6 +219,7 @@ public sealed partial class TotemRing
         BeginRespite();
         NoteDisturbers();
         _members.SetTo(_newMembers);
+        _hasHadCompany |= _members.Count > 1;
         Membership = installed;
         InstalledRing = _ring;
         _allInstalled = false;

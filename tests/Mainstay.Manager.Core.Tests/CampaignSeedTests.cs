@@ -135,6 +135,7 @@ public sealed class CampaignSeedTests
     [InlineData(2618884433060729UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A stop fails without fencing.
     [InlineData(476392117376169UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A full disk loses the lease.
     [InlineData(476392117375546UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // Two paused nodes have fenced each other.
+    [InlineData(1212700989645068UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A member misses a hold-out.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -251,6 +251,31 @@ public sealed class DetectionTests
         Assert.False(IsHeldOut(cluster, 1, 2));
     }
 
+    [Fact]
+    public void A_member_that_has_missed_a_restart_does_not_side_with_the_node_that_is_held_out()
+    {
+        var cluster = Form(3, isUniform: true);
+        for (var round = 1; round <= 2; round++)
+        {
+            Restart(cluster, 2, after: 200);
+            cluster.RunUntil(() => HaveRing(cluster, 1, 2, 3), "a ring of all", milliseconds: 200);
+            cluster.Run(TimeSpan.FromMilliseconds(300));
+        }
+
+        cluster.Cut(source: 1, target: 3);
+        cluster.Cut(source: 2, target: 3);
+        Restart(cluster, 2, after: 200);
+        cluster.Run(TimeSpan.FromMilliseconds(120));
+
+        // The third node hears the restarted one first.
+        cluster.Heal();
+        cluster.Cut(source: 1, target: 3);
+        cluster.Run(TimeSpan.FromMilliseconds(120));
+        cluster.Heal();
+
+        cluster.RunUntil(() => HaveRing(cluster, 1, 3), "a ring of the healthy nodes", milliseconds: 500);
+    }
+
     /// <summary>
     /// It is back before it is missed. Without looking at that it was held out and a member all the same, and each restart a new ring.
     /// </summary>
