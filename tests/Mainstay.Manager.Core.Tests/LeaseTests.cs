@@ -117,7 +117,7 @@ public sealed class LeaseTests
         _cluster.RunFor(WaitMs);
 
         Assert.Equal([paused], _cluster.Nodes.Where(node => node.Watchdog.Device.Resets > 0));
-        Assert.NotEqual(paused, Owner);
+        Assert.Single(_cluster.Where("db"));
     }
 
     [Fact]
