@@ -71,4 +71,10 @@ internal readonly record struct ManagerDeviations(bool IsOn)
 
     /// <summary>Whether a promoted copy that cannot be demoted keeps others from taking its role.</summary>
     public bool CountsStuckPrimaries => IsOn;
+
+    /// <summary>
+    /// Whether a DRBD disk needs a score of its agent to be promoted. Pacemaker also takes that of a constraint, and so can promote
+    /// a disk that has missed writes.
+    /// </summary>
+    public bool HeedsUnscoredDisks => IsOn;
 }

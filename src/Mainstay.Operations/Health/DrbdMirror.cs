@@ -16,7 +16,7 @@ namespace Mainstay.Operations.Health;
 /// <param name="Lacking">The nodes on which it runs with a lower score.</param>
 internal sealed record DrbdMirror(string Id, string Name, List<string> Sound, List<string> Lacking)
 {
-    private const string UsualScores = "5 10 1000 10000";
+    private const string UsualScores = "0 10 1000 10000";
 
     /// <summary>Whether a second node has all data.</summary>
     public FactState State => Sound.Count > 1 ? FactState.Holds : Lacking.Count > 0 ? FactState.Fails : FactState.Missing;

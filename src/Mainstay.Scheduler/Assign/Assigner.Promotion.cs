@@ -184,10 +184,11 @@ internal sealed partial class Assigner
         instance.Placement.PromotionPriority = instance.Priority;
         if (instance.AssignedLocation() is not { } node) return;
         var next = instance.State(false);
+        bool isUnscored = false;
         if (next is Role.Started or Role.Unknown)
         {
-            int score = PromotionScore(instance, node, out bool isDefault);
-            instance.Priority = isDefault ? -1 : score;
+            int score = PromotionScore(instance, node, out isUnscored);
+            instance.Priority = isUnscored ? -1 : score;
         }
         else if (next is Role.Unpromoted or Role.Stopped)
         {
@@ -195,6 +196,12 @@ internal sealed partial class Assigner
         }
 
         state.Reasons?.PromotionBegins(instance, node);
+        if (isUnscored && NeedsScoreOfAgent(instance, node))
+        {
+            instance.Placement.PromotionPriority = instance.Priority;
+            return;
+        }
+
         AddPromotedLocations(instance, instance, node);
         AddPromotedLocations(clone, instance, node);
         foreach (var constraint in Colocations.ThisWith(instance))
@@ -206,6 +213,14 @@ internal sealed partial class Assigner
 
         instance.Placement.PromotionPriority = next == Role.Promoted ? Scores.Infinity : instance.Priority;
     }
+
+    /// <summary>A disk without a score may have missed writes. A primary may merely have lost its score with a manager.</summary>
+    private bool NeedsScoreOfAgent(ClusterResource instance, ClusterNode node) =>
+        state.Deviations.HeedsUnscoredDisks
+        && instance.Primitives().Any(disk => disk.Settings.ScoresSoundDisks && !IsPrimaryOn(disk, node));
+
+    private static bool IsPrimaryOn(ClusterResource primitive, ClusterNode node) =>
+        primitive.CurrentRole == Role.Promoted && primitive.Active.Contains(node);
 
     private void AddPromotedLocations(ClusterResource owner, ClusterResource instance, ClusterNode node)
     {

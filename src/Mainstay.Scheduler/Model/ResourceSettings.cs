@@ -35,6 +35,9 @@ internal sealed class ResourceSettings
 
     public bool IsFenceDevice { get; set; }
 
+    /// <summary>Whether the agent gives a promotion score to each disk that is known to be up to date.</summary>
+    public bool ScoresSoundDisks { get; set; }
+
     public bool AllowsUnhealthyNodes { get; set; }
 
     public bool IsColocatedGroup { get; set; }

@@ -67,6 +67,7 @@ internal sealed partial class ResourcesPass
         }
 
         resource.Settings.IsFenceDevice = resource.AgentClass == "stonith";
+        resource.Settings.ScoresSoundDisks = ScoresSoundDisks(resource);
         resource.IsRemoteConnection = IsAgent(resource.AgentClass, "ocf") && IsAgent(resource.Provider, "pacemaker")
             && IsAgent(resource.AgentType, "remote");
         resource.Settings.AllowsMigration = CibBoolean.Parse(meta["allow-migrate"])
@@ -135,5 +136,16 @@ internal sealed partial class ResourcesPass
         if (ConfigReader.ParseRole(resource.Meta["target-role"]) is not { } role || role == Role.Started) return null;
         if (role == Role.Stopped) return Role.Stopped;
         return role == Role.Unpromoted && resource.Top.IsPromotable ? Role.Unpromoted : null;
+    }
+
+    /// <summary>
+    /// The third score of LINBIT's agent is that of an up-to-date disk whose primary is lost: ocf_linbit_drbd(7). An administrator
+    /// who sets it to 0 leaves the choice to constraints.
+    /// </summary>
+    private bool ScoresSoundDisks(ClusterResource resource)
+    {
+        if (resource is not { Provider: "linbit", AgentType: "drbd" }) return false;
+        string[]? scores = config.Parameters(resource, null)["adjust_master_score"]?.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        return scores is not [_, _, var third, _] || Score.Parse(third).Value > 0;
     }
 }

@@ -1,17 +1,17 @@
 using System.Xml.Linq;
 using Mainstay.Api;
-using Mainstay.Testing;
+using Mainstay.Scheduler;
+using CibDocument = Mainstay.Cib.CibDocument;
 
 namespace Mainstay.Cli.Tests.Health;
 
 /// <summary>The verdict about a DRBD mirror under LINBIT's agent, whose primary is n1.</summary>
 public sealed class MirrorVerdictTests
 {
-    // The agent's default scores, from ocf_linbit_drbd(7).
+    // The agent's default scores, from ocf_linbit_drbd(7). A disk of unknown age gets none.
     private const int WithSoundDisk = 10_000;
     private const int WithOnlyThePeersDisk = 10;
     private const int WithoutPeer = 1000;
-    private const int WithDiskOfUnknownAge = 5;
 
     private readonly SampleCluster _cluster = new(size: 2);
 
@@ -32,9 +32,9 @@ public sealed class MirrorVerdictTests
 
     [Theory]
     [InlineData(WithOnlyThePeersDisk, false)]
-    [InlineData(WithDiskOfUnknownAge, false)]
+    [InlineData(null, false)]
     [InlineData(WithSoundDisk, true)]
-    public void A_ban_is_called_a_leftover_only_when_its_disk_is_up_to_date(int second, bool isLeftover)
+    public void A_ban_is_called_a_leftover_only_when_its_disk_is_up_to_date(int? second, bool isLeftover)
     {
         _cluster.Cib.Descendants("constraints").Single().Add(XElement.Parse("""
             <rsc_location id="cli-ban-mirror-on-n2" rsc="mirror" role="Promoted" node="n2" score="-INFINITY"/>
@@ -45,13 +45,40 @@ public sealed class MirrorVerdictTests
         Assert.Equal(isLeftover, report.Findings.Any(finding => finding.Code == "move-constraint"));
     }
 
-    [Fact]
-    public void A_disk_of_unknown_age_is_not_promoted()
+    [Theory]
+    [InlineData(null, null, false, false)]
+    [InlineData(null, null, true, false)]
+    [InlineData(null, "0 10 20 30", true, false)]
+    [InlineData(WithoutPeer, null, true, true)]
+    [InlineData(5, "5 10 1000 10000", false, true)]
+    [InlineData(null, "0 0 0 0", true, true)]
+    public void A_disk_of_unknown_age_is_promoted_only_if_the_agents_scores_allow_that(
+        int? second, string? scores, bool isPreferred, bool isPromoted)
     {
-        var facts = Check(WithSoundDisk, WithDiskOfUnknownAge, scores: null).Services.Single().Survives.Facts;
+        if (isPreferred) Prefer("n2");
+
+        var facts = Check(WithSoundDisk, second, scores).Services.Single().Survives.Facts;
 
         var recovery = facts.Single(fact => fact is { Kind: FactKind.Recovery, Node: "n1" });
-        KnownFault.Expect("drbd-failed-disk-unnoticed", () => Assert.Equal(FactState.Fails, recovery.State));
+        Assert.Equal(isPromoted, recovery.State != FactState.Fails);
+    }
+
+    [Theory]
+    [InlineData(true, "n2", "n1")]
+    [InlineData(false, "n2", "n2")]
+    [InlineData(true, "n1", "n1")]
+    public void A_preference_keeps_a_primary_without_a_score_and_makes_a_new_one_only_in_Pacemaker(
+        bool isManager, string preferred, string primary)
+    {
+        Prefer(preferred, "INFINITY");
+        Check(first: preferred == "n1" ? null : WithSoundDisk, second: null, scores: null);
+        var options = new PlannerOptions { Now = 1_700_000_000 };
+
+        var plan = Planner.Plan(CibDocument.FromRoot(_cluster.Cib), isManager ? options.AsManager() : options);
+
+        // The history has no digests, so the plan restarts both instances and shows the primary by a promotion.
+        var actions = plan.Graph.Synapses.SelectMany(synapse => synapse.Actions);
+        Assert.Equal(primary, Assert.Single(actions, action => action is { Task: "promote", NodeName: not null }).NodeName);
     }
 
     [Theory]
@@ -86,7 +113,11 @@ public sealed class MirrorVerdictTests
         Assert.Equal(isLast, facts.Any(fact => fact is { Summary.Code: "fact-members-cut", State: FactState.Missing }));
     }
 
-    private HealthReport Check(int first, int second, string? scores)
+    private void Prefer(string node, string score = "100") => _cluster.Cib.Descendants("constraints").Single().Add(XElement.Parse($"""
+        <rsc_location id="preference" rsc="mirror" role="Promoted" node="{node}" score="{score}"/>
+        """));
+
+    private HealthReport Check(int? first, int? second, string? scores)
     {
         _cluster.Find("web").ReplaceWith(XElement.Parse("""
             <clone id="mirror">
@@ -107,9 +138,9 @@ public sealed class MirrorVerdictTests
         return _cluster.Check();
     }
 
-    private void Record(string node, string operation, int promotionScore)
+    private void Record(string node, string operation, int? promotionScore)
     {
-        _cluster.Set($"{node}-set", "master-disk", $"{promotionScore}");
+        if (promotionScore is not null) _cluster.Set($"{node}-set", "master-disk", $"{promotionScore}");
         var (interval, result) = operation == "promote" ? (10_000, 8) : (20_000, 0);
         var state = _cluster.Cib.Descendants("node_state").Single(element => (string?)element.Attribute("id") == node);
         state.Descendants("lrm_resources").Single().ReplaceNodes(XElement.Parse($"""
