@@ -54,6 +54,15 @@ public sealed class RoutineRescue(OperationContext context, HostSession session)
         // A node that is not fenced yet may be alive beyond a split, and may go on with the work.
         var isDriverDown = view.Nodes.Any(node => node.Name == driver.Node && node is { IsOnline: false, IsUnclean: false });
         var isReady = view.Nodes.Any(node => node.Name == record.Node && node is { IsOnline: true, IsStopping: false });
-        return isDriverDown && isReady && record.Places.Any(place => view.Service(place.Id)?.ServesLike(place) != true);
+        if (view.IsFencingOff || !isDriverDown || !isReady) return false;
+        var isServiceDown = record.Places.Any(place => view.Service(place.Id)?.ServesLike(place) != true);
+        return isServiceDown && !WouldHarmOthers(record, view);
+    }
+
+    /// <summary>The node has not passed its check yet. A service that prefers it would stop on a third node, and fail here.</summary>
+    private bool WouldHarmOthers(RoutineRecord record, RoutineView view)
+    {
+        var hasThirdNode = view.Nodes.Any(node => node.IsOnline && node.Name != record.Node);
+        return record.Step == RoutineStep.Start && hasThirdNode && _cluster.Health().Any(surprise => surprise.UnfitNode == record.Node);
     }
 }

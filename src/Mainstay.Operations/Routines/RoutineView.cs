@@ -33,7 +33,13 @@ public sealed record RoutineView(IReadOnlyList<RoutineNode> Nodes, IReadOnlyList
     public static RoutineView Of(ClusterState state) => new(
         [.. state.Nodes.Where(node => !node.IsRemoteOrGuest).Select(NodeOf)],
         [.. state.Resources.Where(resource => !resource.IsImplicit).Select(resource => PlaceOf(state, resource))
-            .Where(place => place.Primitives > 0)]);
+            .Where(place => place.Primitives > 0)])
+    {
+        IsFencingOff = !state.Options.FencingEnabled,
+    };
+
+    /// <summary>Whether a lost node counts as down without any proof.</summary>
+    public bool IsFencingOff { get; init; }
 
     internal bool IsOnline(string name) => Nodes.Any(node => node.Name == name && node.IsOnline);
 

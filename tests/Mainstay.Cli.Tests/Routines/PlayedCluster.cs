@@ -50,6 +50,8 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
 
     public string? Unclean { get; set; }
 
+    public bool IsFencingOff { get; set; }
+
     public string? CommandFailsOn { get; set; }
 
     public string FencingDevice { get; set; } = "power";
@@ -125,7 +127,10 @@ internal sealed class PlayedCluster : TimeProvider, IRoutineCluster
             .OrderByDescending(node => ScoreOn(node) == "INFINITY")
             .ThenByDescending(node => node == Web)
             .FirstOrDefault();
-        return new RoutineView([.. s_nodes.Select(NodeOf)], Web is null ? [] : [new ServicePlace("web", 1, [Web], [])]);
+        return new RoutineView([.. s_nodes.Select(NodeOf)], Web is null ? [] : [new ServicePlace("web", 1, [Web], [])])
+        {
+            IsFencingOff = IsFencingOff,
+        };
     }
 
     public bool IsSettled() => View() is not null;

@@ -1,4 +1,5 @@
 using Mainstay.Operations.Records;
+using Mainstay.Operations.Routines;
 
 namespace Mainstay.Cli.Tests.Routines;
 
@@ -40,6 +41,7 @@ public sealed class RescueTests
 
     [Theory]
     [InlineData("the driver is not fenced yet")]
+    [InlineData("fencing is off")]
     [InlineData("the driver's node is back")]
     [InlineData("a third node runs the service")]
     [InlineData("the node is stopping")]
@@ -48,10 +50,20 @@ public sealed class RescueTests
     {
         LoseDriverIn(RoutineStep.Drain);
         if (situation == "the driver is not fenced yet") _cluster.Unclean = "n1";
+        if (situation == "fencing is off") _cluster.IsFencingOff = true;
         if (situation == "the driver's node is back") _cluster.Online.Add("n1");
         if (situation == "a third node runs the service") _cluster.WebCanRunOn.Add("n3");
         if (situation == "the node is stopping") _cluster.Stopping = "n2";
         if (situation == "the node has no key") _cluster.Keys.Clear();
+
+        AssertNothingHappens();
+    }
+
+    [Fact]
+    public void A_node_that_has_returned_unfit_stays_in_standby_beside_a_third_node()
+    {
+        LoseDriverIn(RoutineStep.Start);
+        _cluster.Findings.Add(new Surprise("agent-missing/n2", Message.Verbatim("n2 lacks an agent")) { UnfitNode = "n2" });
 
         AssertNothingHappens();
     }
