@@ -138,14 +138,14 @@ public sealed partial class ManagerCore
     }
 
     /// <summary>
-    /// Whether this node waits for another member's part of an exchange, a plan, a quorum report or an action result.
+    /// Whether this node waits for another member's part of an exchange, a change, a plan, a quorum report or an action result.
     /// A remote node with a watchdog always waits for its owner's answers.
     /// </summary>
     private bool IsWaitingForOthers()
     {
         if (_exchange.IsUnderWay || _exchange.IsReceiving) return true;
         if (SharedState is not { Data: var data } state) return Mode == ReplicaMode.Joining;
-        if (data.InFlight.Count > 0 || state.HasFencingUnderWay) return true;
+        if (data.InFlight.Count > 0 || state.HasFencingUnderWay || state.AwaitsRound) return true;
         if (RemoteResets.DependsOnOthers(state, _identity.NodeId)) return true;
         return !data.Quorum.IsCurrent || data.Transition.IsRunning || data.Transition.Base < data.LastTrigger;
     }

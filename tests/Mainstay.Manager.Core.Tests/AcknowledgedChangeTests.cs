@@ -215,6 +215,32 @@ public sealed class AcknowledgedChangeTests
         Assert.Empty(cluster.Violations);
     }
 
+    [Fact]
+    public void A_node_that_loses_quorum_before_the_note_says_that_the_outcome_is_unknown()
+    {
+        var cluster = StartWithoutFencing(3);
+        var request = RunUntilUnnoted(cluster);
+
+        cluster.Isolate(cluster[1]);
+        cluster.RunFor(5000);
+
+        var refusal = Assert.IsType<Refused>(cluster[1].Answers.GetValueOrDefault(request));
+        Assert.Equal(AnswerCodes.Disconnected, refusal.Code);
+    }
+
+    [Fact]
+    public void A_change_does_not_wait_for_ever_for_a_manager_that_hangs()
+    {
+        var cluster = StartWithoutFencing(2);
+        cluster.RunFor(5000);
+        cluster[2].HangManager();
+
+        var request = Request(cluster[1], "colour");
+        cluster.RunFor(60_000);
+
+        Assert.True(cluster[1].Answers.ContainsKey(request), cluster.Tail());
+    }
+
     private static SimCluster StartWithoutFencing(int nodes) =>
         Start(new SimCluster(nodes, Configurations.Standard(nodes, Pair("stonith-enabled", "false"))) { IsTwoNode = nodes == 2 });
 

@@ -18,6 +18,9 @@ internal sealed partial class ReplicatedState
     /// <summary>Whether a change is evaluated, but not in force yet.</summary>
     public bool HasUncommittedChange => Data.Durability.Uncommitted is not null;
 
+    /// <summary>Whether a change needs further answers of the members.</summary>
+    public bool AwaitsRound => UsesRounds && MayWrite && (HasUncommittedChange || HasUnnotedRequests);
+
     private bool UsesRounds => Data.AllSpeakRelease5 && Data.MemberOrder.Count > 1;
 
     private bool HasUnnotedRequests => Data.Durability.Unnoted is { Count: > 0 };

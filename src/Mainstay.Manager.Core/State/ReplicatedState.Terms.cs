@@ -120,6 +120,7 @@ internal sealed partial class ReplicatedState
         if (WhyNotWritable() is { } refusal)
         {
             RefuseQueue(refusal, effects);
+            AbandonUnnoted(effects);
             return;
         }
 
