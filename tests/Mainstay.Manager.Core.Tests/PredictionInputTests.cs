@@ -59,7 +59,7 @@ public sealed class PredictionInputTests
         var cluster = StartWithDevice(plans, nodes: 3);
         cluster.SetProperty(cluster[1], "transition-delay", "20s");
         cluster.RunFor(30_000);
-        cluster.Refresh(cluster[1], "db");
+        cluster.Refresh(cluster[3], "db");
 
         var cib = cluster[3].Core.GetPredictionCib();
         Assert.Single(cib.Root.Descendants(CopyMark.ListElement).Elements());

@@ -27,6 +27,9 @@ public sealed class WaitTests
 
         cluster.RunUntilIdle();
         cluster.AssertRunsOn("db", "node1");
+
+        // The coordinator's last announcement can still be under way.
+        cluster.RunFor(100);
         Assert.All(cluster.Nodes, node => Assert.Empty(Waits(node)));
     }
 

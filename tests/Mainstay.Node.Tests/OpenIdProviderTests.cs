@@ -106,10 +106,10 @@ public sealed class OpenIdProviderTests : IDisposable
         using var client = new OpenIdClient(_provider, _clock, new HttpClient(new Provider(token, _isSecretExpired)));
         var user = await client.RedeemAsync("code", attempt, "https://a.invalid", CancellationToken.None);
 
-        // A user of the provider has no account on the host.
         var settings = new AgentSettings(_paths, _ => null);
         var auditor = new Auditor(_paths, _clock, TextWriter.Null);
-        var callers = new Callers(_paths, settings, accounts: null!, new LoginThrottle(_clock), auditor, _clock);
+        var accounts = new Accounts(new TestAccounts(), auditor, _clock);
+        var callers = new Callers(_paths, settings, accounts, new LoginThrottle(_clock), auditor, _clock);
         return await callers.SignInAsync(user, "127.0.0.1");
     }
 
