@@ -301,11 +301,10 @@ public sealed class ManagerSimulation
     /// <summary>A cleanup skips a node that is shutting down. If a stop has failed there and nothing can fence it, people must.</summary>
     private void RebootUnfenceable()
     {
+        if (_scenario.SelfFencing is not { HasFenceDevice: false }) return;
         foreach (var node in _cluster.Nodes.Where(node => node.IsRunning && node.Core.GetShutdownProgress().HasFailedStop))
         {
-            if (node.Core.State is not { } state || state.FindNode(node.Name) is not { IsShuttingDown: true }) continue;
-            var trouble = state.Data.FencingTroubles.GetValueOrDefault(FencingBackOff.Key(node.Name, "reboot"));
-            if (trouble is not { Devices.Count: 0 } || node.Watchdog.Device.Works) continue;
+            if (node.Watchdog.Device.Works || node.Core.State?.FindNode(node.Name) is not { IsShuttingDown: true }) continue;
             _cluster.LetPass(Excuses.RecoveryWithReboot, $"{node.Name} cannot finish its shutdown, and cannot be fenced");
             node.PowerOff();
         }

@@ -20,12 +20,15 @@ internal sealed class WokenNodeChecker : ManagerChecker
     {
         _runAtPause[node.Id] = node.Run;
         _withoutWitness.Remove(node);
+
+        // The declaration of a node ends when that node joins.
+        _fencings.RemoveWhere(fencing => fencing.By == node.Name && IsMember(node, fencing.Target));
     }
 
     public override void FencingReported(SimNode by, Mainstay.Manager.Core.FencingEntry entry)
     {
         _withoutWitness.RemoveWhere(node => node.Name == entry.Target);
-        _fencings.Add((by.Name, entry.Target));
+        if (entry is { State: "success", Action: not "on" }) _fencings.Add((by.Name, entry.Target));
     }
 
     public override void Recovered() => _fencings.Clear();
@@ -52,6 +55,8 @@ internal sealed class WokenNodeChecker : ManagerChecker
             else Report("RES-3", harm);
         }
     }
+
+    private static bool IsMember(SimNode judge, string name) => judge.IsRunning && judge.Core.State?.FindNode(name)?.IsMember == true;
 
     private static bool AreMembers(SimNode judge, SimNode other) => judge.IsRunning && judge.Core.State?.IsMember(other.Id) == true;
 
