@@ -1,13 +1,10 @@
 """An upgrade by hand under a client, with power cuts while the nodes run different releases."""
-import select
 import shlex
-import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
-from labkit import ROOT, evidence, expect, expect_text, status, wait_for
-from labkit.checks import WAIT_SECONDS
+from labkit import client, evidence, expect, expect_text, status, wait_for
 
 from .cluster import ADDRESS, HOSTS, Command, expect_whole, fencing_events, lab, wait_for_agent, web_hosts
 from .upgrade import expect_installed_daemons
@@ -71,7 +68,7 @@ def _step(name: str, moves: int, fenced: str | None = None) -> Iterator[None]:
     """Fails unless the client sees one gap for each move, no other node is reset, and the cluster ends whole."""
     print(f"\n-- {name}", flush=True)
     earlier_events = len(fencing_events())
-    with _client() as gaps:
+    with client.gaps_of(lab, ADDRESS) as gaps:
         yield
         for host in HOSTS:
             wait_for(f"{host} to see all nodes", lambda: status.online_nodes(lab, host) == set(HOSTS), pause=1)
@@ -85,25 +82,6 @@ def _step(name: str, moves: int, fenced: str | None = None) -> Iterator[None]:
     expect(all(f"fence reboot {fenced}" in event for event in events), f"a healthy node was reset: {events}")
     expect("fail-count-" not in lab.run("n1", "cibadmin --query --scope status"), "a resource has failed")
     print(f"passed: the client saw gaps of {gaps} s", flush=True)
-
-
-@contextmanager
-def _client() -> Iterator[list[float]]:
-    """Asks for the web page during the block. Afterwards, the list has the lengths of the gaps."""
-    gaps: list[float] = []
-    with lab.start("sw", ROOT / "lab" / "vipprobe.py", ADDRESS, "--timeout", 2000, capture=True) as client:
-        assert client.stdout is not None
-        try:
-            has_printed, _, _ = select.select([client.stdout], [], [], WAIT_SECONDS)
-            expect(bool(has_printed), "the client gets no first answer")
-            yield gaps
-
-            # The client reports a gap only at its next answer, and its present request may still have to time out.
-            time.sleep(3)
-            expect(client.poll() is None, "the client has ended early")
-        finally:
-            client.terminate()
-        gaps += [float(line.split()[2]) for line in client.stdout if line.startswith("down ")]
 
 
 def _manager_of(host: str) -> str:
