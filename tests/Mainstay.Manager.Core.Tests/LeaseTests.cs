@@ -341,6 +341,28 @@ public sealed class LeaseTests
     }
 
     [Fact]
+    public void Lowered_votes_do_not_vouch_for_a_voter_that_leaves_later()
+    {
+        Start(4);
+        var owner = Owner;
+        var others = _cluster.Nodes.Where(node => node != owner).ToList();
+        others[2].RestartsAfterFencing = false;
+        others[2].PowerOff();
+        _cluster.RunFor(Minute);
+        owner.KillManager();
+        _cluster.Ring.LoweredVotes = 3;
+        _cluster.Ring.Form();
+        _cluster.RunFor(7000);
+
+        others[1].PowerOff();
+
+        _cluster.RunUntil(() => owner.Watchdog.Device.Resets > 0, "the owner resets", Minute);
+        var fenced = others[0].Core.GetFencingHistory().Where(entry => entry.State == "success");
+        Assert.DoesNotContain(owner.Name, fenced.Select(entry => entry.Target));
+        _cluster.RunUntil(() => _cluster.Where("db").Count == 1, "db runs again", 2 * Minute);
+    }
+
+    [Fact]
     public void Lowered_votes_do_not_overrule_an_arbiter_that_still_renews_the_other_node()
     {
         Start(2);

@@ -195,15 +195,18 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses, Prom
     }
 
     /// <summary>
-    /// An administrator who lowers the expected votes vouches that the absent voters help nobody, as the wait for
-    /// pulses assumes too. They count as silent from then on, unless their own answers show a later grant.
+    /// An administrator who lowers the expected votes vouches that the surplus voters help nobody, as the wait for
+    /// pulses assumes too. So many absent voters count as silent from then on, unless their own answers show a later
+    /// grant. Any further absent voter may have granted until it left, and may still do so.
     /// </summary>
     private List<HeardAnswer> WithWaivedVoters(List<HeardAnswer> answers, uint target, LeaseTerms terms)
     {
         // The arbiter's vote is left out here, because a ring that has just started does not expect it yet.
         if (replica.RingQuorum is not { } quorum || quorum.ExpectedVotes >= replica.Directory.Count) return answers;
-        var waived = terms.Voters.Where(voter => !VoterPoll.IsPresent(quorum, voter)).ToList();
-        return [.. answers.Where(answer => !waived.Contains(answer.Voter)), .. waived.Select(Waive)];
+        var absent = terms.Voters.Where(voter => voter != target && !VoterPoll.IsPresent(quorum, voter)).ToList();
+        var surplus = terms.Voters.Count - (int)quorum.ExpectedVotes;
+        var waived = absent.Select(Waive).OrderByDescending(answer => answer.SilentMs[target]).Take(surplus);
+        return [.. answers.Where(answer => !absent.Contains(answer.Voter)), .. waived];
 
         HeardAnswer Waive(uint voter)
         {
