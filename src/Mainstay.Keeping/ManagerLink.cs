@@ -6,7 +6,9 @@ namespace Mainstay.Keeping;
 /// <param name="resource">The id of the primitive.</param>
 /// <param name="recordName">The name of its durable record.</param>
 /// <param name="reportName">The private node attribute with the keepers' reports.</param>
-internal abstract class ManagerLink<TRecord, TPeer>(string resource, string recordName, string reportName)
+/// <param name="socketPath">The manager's socket; null for the usual one.</param>
+internal abstract class ManagerLink<TRecord, TPeer>(
+    string resource, string recordName, string reportName, string? socketPath = null)
     where TRecord : class
 {
     protected const string Never = "-INFINITY";
@@ -17,7 +19,7 @@ internal abstract class ManagerLink<TRecord, TPeer>(string resource, string reco
     private static readonly TimeSpan s_reconnectPause = TimeSpan.FromMilliseconds(250);
 
     private readonly ManagerClient _manager =
-        new(ManagerClient.ResolveSocketPath(option: null, Environment.GetEnvironmentVariable(ManagerClient.SocketVariable)));
+        new(ManagerClient.ResolveSocketPath(socketPath, Environment.GetEnvironmentVariable(ManagerClient.SocketVariable)));
 
     private Dictionary<string, string>? _published;
     private string? _configurationVersion;
@@ -100,12 +102,15 @@ internal abstract class ManagerLink<TRecord, TPeer>(string resource, string reco
     });
 
     /// <summary>Replaces the record that the last refresh has read.</summary>
-    protected void WriteRecord(string text)
+    protected void WriteRecord(string text) => WriteRecordAsync(text).GetAwaiter().GetResult();
+
+    /// <summary>Begins that write. It lasts until its limit while the manager of any node hangs.</summary>
+    protected async Task WriteRecordAsync(string text)
     {
         Invalidate();
         var update = new DurableRecordUpdate(recordName, _recordVersion, text);
         using var limit = new CancellationTokenSource(s_limit * 2);
-        _manager.SetRecordAsync(update, limit.Token).GetAwaiter().GetResult();
+        await _manager.SetRecordAsync(update, limit.Token);
     }
 
     private bool Concerns(ManagerEvent item) => item.Kind switch

@@ -1,4 +1,5 @@
 using Mainstay.Databases.Core.Keeping;
+using Mainstay.Reports;
 
 namespace Mainstay.Databases.Tests;
 
@@ -28,6 +29,9 @@ internal sealed class KeeperHost(DatabaseRecord record, KeeperPeer peer)
 
     public long Now { get; set; }
 
+    /// <summary>Why the manager confirms no write of the record; null if it does.</summary>
+    public Message? WriteFailure { get; set; }
+
     public KeeperReport Report { get; private set; } = new(KeeperPhase.Stopped);
 
     public static ServerFacts Stopped { get; } = new(ServerState.Stopped);
@@ -56,10 +60,11 @@ internal sealed class KeeperHost(DatabaseRecord record, KeeperPeer peer)
             });
             Report = decision.Report;
             if (decision.Step is not { } step) continue;
-            if (step is KeeperStep.WriteRecord write) Record = write.Record;
+            var failure = step is KeeperStep.WriteRecord ? WriteFailure : null;
+            if (step is KeeperStep.WriteRecord write && failure is null) Record = write.Record;
             if (step is KeeperStep.NoteCopy note) Copy = note.State;
             if (step is KeeperStep.Fail { Promotions: { } failed }) _failedPromotions = failed;
-            _keeper.NoteStep(Now, step, failure: null);
+            _keeper.NoteStep(Now, step, failure);
             steps.Add(step);
         }
 

@@ -1,5 +1,6 @@
 using Mainstay.Databases.Core.Keeping;
 using Mainstay.Databases.Servers.MySql;
+using Mainstay.Reports;
 using static Mainstay.Databases.Tests.KeeperHost;
 
 namespace Mainstay.Databases.Tests;
@@ -132,6 +133,44 @@ public sealed class PrimaryHistoryTests
 
         _host.Now += 10_000;
         Assert.Empty(_host.Observe(Serving(own: 30, stored: 30)));
+    }
+
+    [Theory]
+    [InlineData(1000L, 10_000)]
+    [InlineData(null, 60_000)]
+    [InlineData(1000L, 60_000)]
+    public void Progress_that_cannot_be_recorded_holds_up_no_other_step(long? seal, int elapsedMs)
+    {
+        var server = Serving(own: 20, stored: 20);
+        Pass(server);
+        _host.WriteFailure = Message.Verbatim("the other manager hangs");
+        _host.Seal = seal;
+        _host.Now += elapsedMs;
+
+        var write = Assert.IsType<KeeperStep.WriteRecord>(Assert.Single(_host.Observe(server)));
+
+        Assert.True(write.RecordsOnlyProgress);
+        Assert.Equal((seal, elapsedMs == 60_000), (write.Record.Seal, write.Record.Served is not null));
+        Assert.Equal((KeeperPhase.Primary, null), (_host.Report.Phase, _host.Report.Problem));
+        var lostRule = server with { Rule = new CommitRule(Waits: true, []) };
+        Assert.IsType<KeeperStep.SetRule>(Assert.Single(_host.Observe(lostRule, rounds: 1)));
+    }
+
+    [Fact]
+    public void A_seal_that_was_not_recorded_is_written_again()
+    {
+        var server = Serving(own: 20, stored: 20);
+        Pass(server);
+        _host.WriteFailure = Message.Verbatim("the other manager hangs");
+        _host.Seal = 1000;
+        _host.Observe(server);
+        Assert.Null(_host.Record.Seal);
+
+        _host.WriteFailure = null;
+        _host.Now += 5000;
+        _host.Observe(server);
+
+        Assert.Equal(1000, _host.Record.Seal);
     }
 
     [Theory]

@@ -53,6 +53,8 @@ public sealed class Keeper(bool wasPromoted)
     /// <summary>A step has ended, or a background step has begun. A failed step may still have had its effect.</summary>
     public void NoteStep(long now, KeeperStep step, Message? failure)
     {
+        // However late such a write arrives, it contradicts no rule of the server.
+        if (step is KeeperStep.WriteRecord { RecordsOnlyProgress: true }) return;
         if (step is KeeperStep.WriteRecord) _ownsRecord = failure is null;
         else _failure = failure is null ? null : (step.GetType(), failure, now);
         if (step is KeeperStep.Demote && failure is null) MayAcceptWrites = false;

@@ -23,8 +23,11 @@ public abstract record KeeperStep
         /// <summary>Whether its success ends <see cref="ServerFacts.IsLogReset"/>.</summary>
         public bool RecordsLogReset { get; init; }
 
-        /// <summary>Whether it changes only <see cref="DatabaseRecord.Seal"/>, which happens too often for the journal.</summary>
-        public bool RecordsOnlySeal { get; init; }
+        /// <summary>
+        /// Whether it changes only <see cref="DatabaseRecord.Seal"/> and <see cref="DatabaseRecord.Served"/>.
+        /// No step depends on its outcome, so it runs in the background.
+        /// </summary>
+        public bool RecordsOnlyProgress { get; init; }
     }
 
     /// <summary>Notes the state of the data on disk.</summary>

@@ -61,24 +61,34 @@ internal sealed class PrimaryRole
         }
 
         if (HandOver(view, record, report) is { } handOver) return handOver;
-        return new KeeperDecision(report, NoteServed(view, record) ?? NoteSeal(view, record)) { IsUrgent = _set.IsChanging };
+        return new KeeperDecision(report, NoteProgress(view, record)) { IsUrgent = _set.IsChanging };
     }
 
-    private KeeperStep.WriteRecord? NoteSeal(KeeperView view, DatabaseRecord record)
+    /// <summary>Both values share one write, because a second one would be refused while the first is under way.</summary>
+    private KeeperStep.WriteRecord? NoteProgress(KeeperView view, DatabaseRecord record)
+    {
+        var seal = TakeDueSeal(view, record);
+        var served = TakeDuePosition(view, record);
+        if (seal is null && served is null) return null;
+        var next = record with { Seal = seal ?? record.Seal, Served = served ?? record.Served };
+        return new KeeperStep.WriteRecord(next) { RecordsOnlyProgress = true };
+    }
+
+    private long? TakeDueSeal(KeeperView view, DatabaseRecord record)
     {
         if (view.Seal is not { } seal || seal == record.Seal || view.Now - _sealTime < SealPauseMs) return null;
         _sealTime = view.Now;
-        return new KeeperStep.WriteRecord(record with { Seal = seal }) { RecordsOnlySeal = true };
+        return seal;
     }
 
-    private KeeperStep.WriteRecord? NoteServed(KeeperView view, DatabaseRecord record)
+    private LogPosition? TakeDuePosition(KeeperView view, DatabaseRecord record)
     {
         _served ??= (view.Server.Applied, view.Now);
         var (position, time) = _served.Value;
         if (view.Now - time < ServedDelayMs) return null;
         _served = null;
         var isNews = view.Server.Applied.Contains(position) && record.Served?.Contains(position) != true;
-        return isNews ? new KeeperStep.WriteRecord(record with { Served = position }) : null;
+        return isNews ? position : null;
     }
 
     private static KeeperDecision Write(KeeperReport report, DatabaseRecord record) => new(report, new KeeperStep.WriteRecord(record));

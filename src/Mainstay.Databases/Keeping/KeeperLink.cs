@@ -1,8 +1,8 @@
 namespace Mainstay.Databases.Keeping;
 
 /// <summary>The record, the reports and the scores of one database, as the manager has them.</summary>
-internal sealed class KeeperLink(string database)
-    : ManagerLink<DatabaseRecord, KeeperPeer>(database, DatabaseNames.Record(database), DatabaseNames.ReportAttribute(database))
+internal sealed class KeeperLink(string database, string? socketPath = null) : ManagerLink<DatabaseRecord, KeeperPeer>(
+    database, DatabaseNames.Record(database), DatabaseNames.ReportAttribute(database), socketPath)
 {
     private readonly string _readersName = DatabaseNames.ReadersAttribute(database);
 
@@ -15,6 +15,9 @@ internal sealed class KeeperLink(string database)
 
     /// <summary>Replaces the record that the last refresh has read.</summary>
     public void Write(DatabaseRecord record) => WriteRecord(DatabaseJson.Write(record));
+
+    /// <summary>Begins that write, and does not wait for the manager.</summary>
+    public Task WriteAsync(DatabaseRecord record) => WriteRecordAsync(DatabaseJson.Write(record));
 
     protected override DatabaseRecord? ReadRecord(string? text) => DatabaseJson.ReadRecord(text);
 

@@ -40,6 +40,7 @@ internal sealed class KeeperLoop : IDisposable
     private string? _logged;
     private bool _wasOwnServerUp;
     private bool _hasAnsweredAsPrimary;
+    private bool _hasProgressFailed;
     private long _observed;
     private long _lastCalm = Environment.TickCount64;
 
@@ -247,6 +248,7 @@ internal sealed class KeeperLoop : IDisposable
     {
         switch (step)
         {
+            case KeeperStep.WriteRecord { RecordsOnlyProgress: true } progress: WriteProgress(progress); break;
             case KeeperStep.WriteRecord write: Write(write); break;
             case KeeperStep.NoteCopy note:
                 _database.Note.Write(_database.Server, note.State == CopyState.Diverged ? CopyStage.Diverged : CopyStage.Complete);
@@ -277,8 +279,19 @@ internal sealed class KeeperLoop : IDisposable
     private void Write(KeeperStep.WriteRecord step)
     {
         _cluster.Write(step.Record);
-        if (!step.RecordsOnlySeal) _journal.Write($"Recorded {DatabaseJson.Write(step.Record)}");
+        _journal.Write($"Recorded {DatabaseJson.Write(step.Record)}");
         if (step.RecordsLogReset) _server.NoteRecordedLogReset();
+    }
+
+    /// <summary>These writes are frequent, so the journal gets only the first of a series of failures.</summary>
+    private void WriteProgress(KeeperStep.WriteRecord step)
+    {
+        var writing = _cluster.WriteAsync(step.Record);
+        InBackground(() => writing.GetAwaiter().GetResult(), failure =>
+        {
+            if (failure is not null && !_hasProgressFailed) _journal.Write($"The progress was not recorded: {failure}");
+            _hasProgressFailed = failure is not null;
+        });
     }
 
     private void Compare(KeeperStep.Compare step)
