@@ -362,6 +362,23 @@ public sealed class LeaseTests
         _cluster.RunUntil(() => _cluster.Where("db").Count == 1, "db runs again", 2 * Minute);
     }
 
+    [Theory]
+    [InlineData(4, new uint[] { 1, 2, 4 }, 0, false)] // Node 4 has returned and grants. Nobody has vouched for node 3.
+    [InlineData(4, new uint[] { 1, 2, 4 }, 20_000, true)]
+    [InlineData(5, new uint[] { 1, 2, 4 }, 0, false)]
+    [InlineData(5, new uint[] { 1, 2, 4 }, 20_000, true)]
+    [InlineData(5, new uint[] { 1, 2 }, 0, true)]
+    public void A_waiver_never_replaces_the_silence_of_a_present_voter(int count, uint[] ring, long silentMs, bool isProven)
+    {
+        var terms = new LeaseTerms(10_000, [.. Enumerable.Range(1, count).Select(id => (uint)id)], Arbiter: null);
+        var quorum = new RingQuorum(IsQuorate: true, ring, (uint)ring.Length, ExpectedVotes: 3, Quorum: 2);
+        var waiver = new VoterWaiver(target: 1, terms, quorum, sinceMs: 0);
+
+        var answers = waiver.Apply([Answer(2, Minute, 20_000), Answer(4, Minute, silentMs)], nowMs: Minute);
+
+        Assert.Equal(isProven, new LeaseProof(target: 1, terms, answers).HasLapsedSince(earliestMs: 10_000));
+    }
+
     [Fact]
     public void Lowered_votes_do_not_overrule_an_arbiter_that_still_renews_the_other_node()
     {
@@ -414,10 +431,10 @@ public sealed class LeaseTests
         var proof = new LeaseProof(target: 1, new LeaseTerms(10_000, [1, 2, 3], Arbiter: null), answers);
 
         Assert.Equal(isProven, proof.HasLapsedSince(earliestMs: 10_000));
-
-        static HeardAnswer Answer(uint voter, long atMs, long silentMs) =>
-            new(voter, atMs, atMs, new Dictionary<uint, long> { [1] = silentMs });
     }
+
+    private static HeardAnswer Answer(uint voter, long atMs, long silentMs) =>
+        new(voter, atMs, atMs, new Dictionary<uint, long> { [1] = silentMs });
 
     private void Start(
         int nodes, string outage = "12s", Action<SimNode>? prepare = null, ManagerMutation mutation = ManagerMutation.None)

@@ -15,8 +15,10 @@ internal sealed class LeaseProof(uint target, LeaseTerms terms, IEnumerable<Hear
             answer.Voter != target && terms.Voters.Contains(answer.Voter) && answer.SilentMs.ContainsKey(target)),
     ];
 
+    private int Needed => CountNeeded(terms);
+
     /// <summary>Without so many voters, the target and the rest are no majority.</summary>
-    private int Needed => terms.Voters.Count - terms.Majority + 1;
+    public static int CountNeeded(LeaseTerms terms) => terms.Voters.Count - terms.Majority + 1;
 
     /// <summary>Whether the lease had lapsed at a moment that is no earlier than the given one.</summary>
     public bool HasLapsedSince(long earliestMs) =>

@@ -194,30 +194,12 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses, Prom
         return true;
     }
 
-    /// <summary>
-    /// An administrator who lowers the expected votes vouches that the surplus voters help nobody, as the wait for
-    /// pulses assumes too. So many absent voters count as silent from then on, unless their own answers show a later
-    /// grant. Any further absent voter may have granted until it left, and may still do so.
-    /// </summary>
     private List<HeardAnswer> WithWaivedVoters(List<HeardAnswer> answers, uint target, LeaseTerms terms)
     {
         // The arbiter's vote is left out here, because a ring that has just started does not expect it yet.
         if (replica.RingQuorum is not { } quorum || quorum.ExpectedVotes >= replica.Directory.Count) return answers;
-        var absent = terms.Voters.Where(voter => voter != target && !VoterPoll.IsPresent(quorum, voter)).ToList();
-        var surplus = terms.Voters.Count - (int)quorum.ExpectedVotes;
-        var waived = absent.Select(Waive).OrderByDescending(answer => answer.SilentMs[target]).Take(surplus);
-        return [.. answers.Where(answer => !absent.Contains(answer.Voter)), .. waived];
-
-        HeardAnswer Waive(uint voter)
-        {
-            var sinceMs = Math.Max(_quorumSinceMs, _expectedSinceMs);
-            if (answers.Find(answer => answer.Voter == voter) is { } own && own.SilentMs.TryGetValue(target, out var silentMs))
-            {
-                sinceMs = Math.Max(sinceMs, own.AnsweredMs - silentMs);
-            }
-
-            return new HeardAnswer(voter, NowMs, NowMs, new SortedDictionary<uint, long> { [target] = NowMs - sinceMs });
-        }
+        var waiver = new VoterWaiver(target, terms, quorum, Math.Max(_quorumSinceMs, _expectedSinceMs));
+        return waiver.Apply(answers, NowMs);
     }
 
     private WatchdogPromise? LeasedPromise(Wait wait) => promises.Find(wait.Target) is { Lease: not null } promise ? promise : null;
