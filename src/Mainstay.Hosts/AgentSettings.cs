@@ -19,7 +19,19 @@ public sealed class AgentSettings(HostPaths paths, Func<string, string?> environ
         .SelectMany(file => Assignments(HostFile.ReadText(file) ?? "")).LastOrDefault(pair => pair.Key == name).Value;
 
     /// <summary>The lines <c>NAME=value</c> of a settings file.</summary>
-    public static IEnumerable<KeyValuePair<string, string>> Assignments(string text) => text.Split('\n')
+    public static IEnumerable<KeyValuePair<string, string>> Assignments(string text) => Lines(text)
         .Select(line => line.Split('=', 2, StringSplitOptions.TrimEntries)).Where(parts => parts is [not ['#', ..], _])
         .Select(parts => KeyValuePair.Create(parts[0], parts[1].Trim('"', '\'')));
+
+    // An array of all lines would take many times the size of a wrong file.
+    private static IEnumerable<string> Lines(string text)
+    {
+        for (var start = 0; start < text.Length;)
+        {
+            var end = text.IndexOf('\n', start);
+            if (end < 0) end = text.Length;
+            yield return text[start..end];
+            start = end + 1;
+        }
+    }
 }

@@ -72,7 +72,7 @@ public sealed record HostCall(string Name, IReadOnlyDictionary<string, byte[]> F
         "call-parameter-missing", $"the parameter '{name:parameter}' is missing"));
 
     /// <summary>A parameter in JSON.</summary>
-    public JsonNode? Json(string name) => JsonReading.Parse(Required(name), $"the parameter '{name}'");
+    public JsonNode? Json(string name) => JsonReading.ParseRequest(Required(name), $"the parameter '{name}'");
 
     /// <summary>A parameter in base64.</summary>
     public byte[] Bytes(string name) => Decode(this[name], $"the parameter '{name}'");

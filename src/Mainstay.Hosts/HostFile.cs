@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Mainstay.Api;
 
 namespace Mainstay.Hosts;
 
@@ -26,8 +27,21 @@ public static class HostFile
     public static string? ReadText(string path) => Guarded("read", path, () => File.Exists(path) ? File.ReadAllText(path) : null);
 
     /// <summary>A JSON file; null where it is missing or empty.</summary>
-    public static JsonNode? ReadJson(string path) =>
-        Guarded("read", path, () => ReadText(path)?.Trim() is { Length: > 0 } text ? JsonNode.Parse(text) : null);
+    public static JsonNode? ReadJson(string path) => Guarded("read", path, () =>
+    {
+        if (ReadText(path)?.Trim() is not { Length: > 0 } text) return null;
+        return JsonBound.Check(text) is { } excess ? throw new JsonException(excess.Text) : JsonNode.Parse(text);
+    });
+
+    /// <summary>The content of a small file, such as a key; null if there is none, or if it is larger.</summary>
+    public static byte[]? ReadSmall(string path, int sizeMax) => Guarded("read", path, () =>
+    {
+        if (!File.Exists(path)) return null;
+        using var stream = File.OpenRead(path);
+        var content = new byte[sizeMax + 1];
+        var size = stream.ReadAtLeast(content, content.Length, throwOnEndOfStream: false);
+        return size > sizeMax ? null : content[..size];
+    });
 
     /// <summary>Replaces the content. A link stays a link.</summary>
     public static void Write(string path, byte[] content, UnixFileMode mode = Private) => Guarded("write", path, () =>

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Mainstay.Api;
 
 namespace Mainstay.Hosts;
 
@@ -35,6 +36,12 @@ public static class JsonReading
     /// <summary>An object with a member for each item.</summary>
     public static JsonObject ToJson<T>(this IEnumerable<T> items, Func<T, string> name, Func<T, JsonNode?> value) =>
         new(items.DistinctBy(name, StringComparer.Ordinal).Select(item => KeyValuePair.Create(name(item), value(item))));
+
+    /// <summary>Parses a text that a caller has sent, within the <see cref="JsonBound"/>.</summary>
+    /// <param name="text">The text.</param>
+    /// <param name="what">What it is, for the message.</param>
+    public static JsonNode? ParseRequest(string text, string what) =>
+        JsonBound.Check(text) is { } excess ? throw new HostException(excess) : Parse(text, what);
 
     /// <summary>Parses a text.</summary>
     /// <param name="text">The text.</param>

@@ -160,6 +160,19 @@ public sealed class ApiEndpointTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_body_of_tiny_values_is_refused_before_it_is_parsed()
+    {
+        using var http = ApiClient.Connect(_node.Address, [_node.Fingerprint]);
+        var body = $"{{\"steps\":[{string.Join(',', Enumerable.Repeat(0, 300_000))}]}}";
+
+        var refusal = await Assert.ThrowsAsync<ApiException>(() => new ApiClient(http, _token)
+            .SendAsync(HttpMethod.Post, "/tasks", body, TestContext.Current.CancellationToken));
+
+        Assert.Equal(ApiCodes.InvalidRequest, refusal.Problem.Code);
+        Assert.Contains("the JSON has 300001 values", refusal.Message);
+    }
+
+    [Fact]
     public async Task A_body_beyond_the_limit_is_refused_before_any_of_it_is_sent()
     {
         var cancellation = TestContext.Current.CancellationToken;

@@ -90,7 +90,7 @@ public sealed class SharedFileCalls(HostPaths paths)
         if (!s_names.Contains(name) || string.IsNullOrWhiteSpace(text)) return "not_supported";
         var path = paths.OfAgent(name);
         using var held = HostFile.Lock(path);
-        var (offered, present) = (JsonReading.Parse(text, name), HostFile.ReadJson(path));
+        var (offered, present) = (JsonReading.ParseRequest(text, name), HostFile.ReadJson(path));
         if (offered.NumberAt("data_version") - present.NumberAt("data_version") < lead) return "rejected";
 
         // A host that only this one knows, such as the next member, is not lost by catching up.

@@ -55,7 +55,7 @@ public static class HostPermissions
     /// <summary>Refuses new settings that give or take full access, unless the caller has it.</summary>
     public static void CheckChange(HostPaths paths, string text, HostRights rights)
     {
-        var after = Holders(text.Trim().Length > 0 ? JsonReading.Parse(text, FileName) : null);
+        var after = Holders(text.Trim().Length > 0 ? JsonReading.ParseRequest(text, FileName) : null);
         if (rights != HostRights.Full && !after.SetEquals(Holders(HostFile.ReadJson(paths.OfAgent(FileName)))))
         {
             throw new HostException(Message.Of(

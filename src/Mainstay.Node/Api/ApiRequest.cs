@@ -67,6 +67,7 @@ internal sealed class ApiRequest(HttpContext context, ApiOperation operation, Ca
         using var reader = new StreamReader(context.Request.Body, new UTF8Encoding(false, throwOnInvalidBytes: true));
         var text = await reader.ReadToEndAsync(Aborted);
         RequestCharset.Check(context.Request.ContentType, text);
+        if (JsonBound.Check(text) is { } excess) throw new ApiException(ApiCodes.InvalidRequest, excess);
         return text;
     }
 

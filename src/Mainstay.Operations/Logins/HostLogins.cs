@@ -39,7 +39,7 @@ public sealed class HostLogins(HostSession session)
     /// <summary>Reads a token from a file. The other host takes the same file with <c>pcsd accept-token</c>.</summary>
     public static string ReadToken(string file)
     {
-        if (HostFile.Read(file) is { Length: > 0 and <= TokenSizeMax } content) return Convert.ToBase64String(content);
+        if (HostFile.ReadSmall(file, TokenSizeMax) is { Length: > 0 } content) return Convert.ToBase64String(content);
         throw CommandFailure.Of("token-file-size", $"'{file:file}' has to be a file of 1 to 256 bytes");
     }
 

@@ -1,6 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using Mainstay.Api;
 using Mainstay.Manager.Core;
 
 namespace Mainstay.Operations.Explain.Replay;
@@ -38,6 +39,7 @@ public static class ReplayJson
     /// <summary>Reads a line. The result is null if the line is valid JSON, but no step.</summary>
     internal static ReplayLine? ParseStep(string line)
     {
+        if (JsonBound.Check(line) is { } excess) throw new JsonException(excess.Text);
         var step = JsonSerializer.Deserialize(line, ReplayJsonContext.Default.ReplayedStepJson);
         if (step is not { Node: not null, Input: not null, Outputs: not null }) return null;
         var time = new CoreTime(0, step.Time.ToUnixTimeMilliseconds(), (int)step.Time.Offset.TotalSeconds);

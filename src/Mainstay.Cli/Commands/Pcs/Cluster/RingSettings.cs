@@ -55,8 +55,13 @@ internal static class RingSettings
     /// <summary><c>cluster authkey corosync [FILE]</c>: the ring stands meanwhile.</summary>
     public static int ChangeKey(PcsSession session, IReadOnlyList<string> args)
     {
-        var key = args switch { [] => PeerFiles.NewKey(), [var file] => HostFile.Read(file), _ => throw new UsageFailure() };
-        if (key is not { Length: >= 128 and <= 4096 })
+        var key = args switch
+        {
+            [] => PeerFiles.NewKey(),
+            [var file] => HostFile.ReadSmall(file, sizeMax: 4096),
+            _ => throw new UsageFailure(),
+        };
+        if (key is not { Length: >= 128 })
         {
             throw CommandFailure.Of("ring-key-size", $"'{args[0]:file}' has to be a file of 128 to 4096 bytes");
         }

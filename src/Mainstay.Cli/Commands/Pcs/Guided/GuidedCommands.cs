@@ -164,7 +164,9 @@ internal static class GuidedCommands
         var parameters = PcsArguments.Pairs(args.Skip(method is null ? 0 : 1));
         if (session.Options["password-file"] is { } file)
         {
-            parameters["password"] = InputFile.ReadText(session.Context, file).Split('\n')[0].TrimEnd('\r');
+            var text = InputFile.ReadText(session.Context, file);
+            var end = text.IndexOf('\n', StringComparison.Ordinal);
+            parameters["password"] = (end < 0 ? text : text[..end]).TrimEnd('\r');
         }
 
         var map = PcsArguments.Pairs(ListOf(session.Options["map"]));
