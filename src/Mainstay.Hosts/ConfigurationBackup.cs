@@ -9,6 +9,9 @@ namespace Mainstay.Hosts;
 public static class ConfigurationBackup
 {
     private const int UnpackedSizeMax = 256 << 20;
+    private const int HeaderSize = 512;
+    private const int FirstBufferSize = 1 << 20;
+    private const int ShownFormatLength = 100;
     private const string Identities = "uidgid.d";
 
     /// <summary>Packs the configuration of a host.</summary>
@@ -66,13 +69,13 @@ public static class ConfigurationBackup
             using var tar = new TarReader(new BZip2InputStream(new MemoryStream(archive)));
             for (long size = 0; tar.GetNextEntry() is { } entry;)
             {
-                if ((size += entry.Length + 512) > UnpackedSizeMax)
+                if ((size += SizeOf(entry)) > UnpackedSizeMax)
                 {
                     throw new HostException(Message.Of(
                         "backup-too-large", $"the archive holds more than {UnpackedSizeMax >> 20:limit} MiB"));
                 }
 
-                entry.DataStream?.ReadExactly(files[entry.Name] = new byte[entry.Length]);
+                if (entry.DataStream is not null) files[entry.Name] = ContentOf(entry);
             }
         }
         catch (Exception error) when (error is not HostException)
@@ -82,10 +85,30 @@ public static class ConfigurationBackup
                 $"this is not an archive made by 'config backup' (tar in bzip2), or it is damaged: {error.Message:reason}"));
         }
 
-        return Encoding.UTF8.GetString(Complete(files, "the archive")["version.txt"]).Trim() is not "1" and var version
-            ? throw new HostException(Message.Of(
-                "backup-format-unknown", $"the backup has format '{version:format}'; this version reads format 1"))
-            : files;
+        var version = Encoding.UTF8.GetString(Complete(files, "the archive")["version.txt"]).Trim();
+        if (version == "1") return files;
+        var shown = version[..Math.Min(version.Length, ShownFormatLength)];
+        throw new HostException(Message.Of(
+            "backup-format-unknown", $"the backup has format '{shown:format}'; this version reads format 1"));
+    }
+
+    /// <summary>What an entry adds to the unpacked size of its archive. A long name lies outside the header.</summary>
+    public static long SizeOf(TarEntry entry) => entry.Length + Math.Max(HeaderSize, entry.Name.Length);
+
+    /// <summary>Reads an entry. The buffer grows with the data, because a header can claim any length.</summary>
+    /// <exception cref="EndOfStreamException">The archive ends before the entry does.</exception>
+    public static byte[] ContentOf(TarEntry entry)
+    {
+        var content = new byte[Math.Min(entry.Length, FirstBufferSize)];
+        entry.DataStream?.ReadExactly(content);
+        while (content.Length < entry.Length)
+        {
+            var filled = content.Length;
+            Array.Resize(ref content, (int)Math.Min(entry.Length, 2L * filled));
+            entry.DataStream?.ReadExactly(content.AsSpan(filled));
+        }
+
+        return content;
     }
 
     private static Dictionary<string, byte[]> Complete(Dictionary<string, byte[]> files, string source) =>

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Buffers.Binary;
 using System.IO.Compression;
 using System.Text.Json;
@@ -10,6 +11,9 @@ public sealed record FlightPosition(long Offset, CoreTime Time);
 /// <summary>Reads one segment of a recording; treats the file as hostile input.</summary>
 public sealed class FlightReader
 {
+    private const int FirstBufferSize = 4 * FlightFormat.BlockSize;
+    private const int UncheckedOutputCount = 10_000;
+
     private readonly Stream _stream;
     private CoreTime _last;
 
@@ -128,8 +132,7 @@ public sealed class FlightReader
             return new FlightDamage(offset, reason, IsCut: false);
         }
 
-        var content = new byte[size];
-        if (!BrotliDecoder.TryDecompress(packed, content, out var written) || written != size)
+        if (TryUnpack(packed, size) is not { } content)
         {
             var reason = Message.Of("replay-damage-block-packing", "a block cannot be unpacked");
             return new FlightDamage(offset, reason, IsCut: false);
@@ -139,18 +142,44 @@ public sealed class FlightReader
         return null;
     }
 
+    // The buffer grows with the data, because the checksum does not cover the size that the header claims.
+    private static byte[]? TryUnpack(ReadOnlySpan<byte> packed, int size)
+    {
+        using var decoder = default(BrotliDecoder);
+        var content = new byte[Math.Min(size, FirstBufferSize)];
+        var filled = 0;
+        while (true)
+        {
+            var status = decoder.Decompress(packed, content.AsSpan(filled), out var consumed, out var written);
+            packed = packed[consumed..];
+            filled += written;
+            if (status == OperationStatus.Done) return filled == size ? content : null;
+            if (status == OperationStatus.InvalidData || filled < content.Length || filled == size) return null;
+            Array.Resize(ref content, Math.Min(size, 2 * filled));
+        }
+    }
+
+    // An output takes far more memory than it has bytes, so many outputs are kept only if their step is complete.
+    private void CheckRestOfStep(BinaryReader reader, int outputCount)
+    {
+        var start = reader.BaseStream.Position;
+        for (var left = outputCount; left > 0; left--) ReadAnyOutput(reader);
+        reader.ReadString();
+        reader.BaseStream.Position = start;
+    }
+
+    private FlightOutput ReadAnyOutput(BinaryReader reader) => IsTextOnly ? ReadTextOutput(reader) : ReadOutput(reader);
+
     private FlightStep? TryReadStep(BinaryReader reader, long offset)
     {
         try
         {
             var now = ReadTime(reader);
             var input = ReadInput(reader);
+            var count = reader.Read7BitEncodedInt();
+            if (count > UncheckedOutputCount) CheckRestOfStep(reader, count);
             var outputs = new List<FlightOutput>();
-            for (var left = reader.Read7BitEncodedInt(); left > 0; left--)
-            {
-                outputs.Add(IsTextOnly ? ReadTextOutput(reader) : ReadOutput(reader));
-            }
-
+            for (var left = count; left > 0; left--) outputs.Add(ReadAnyOutput(reader));
             var failure = reader.ReadString();
             return new FlightStep(now, input, outputs, failure.Length == 0 ? null : failure) { IsTextOnly = IsTextOnly };
         }

@@ -25,6 +25,41 @@ public static class ReportArchive
     public static List<KeyValuePair<string, byte[]>> Unpack(byte[] archive, string source)
     {
         var files = new List<KeyValuePair<string, byte[]>>();
+        ReadFiles(archive, source, entry => files.Add(new(entry.Name, ConfigurationBackup.ContentOf(entry))));
+        return files;
+    }
+
+    /// <summary>Unpacks a file into a folder of its own, without holding the unpacked data in memory.</summary>
+    public static ScratchFolder Extract(string file)
+    {
+        var archive = InputFile.Read(file);
+        var folder = new ScratchFolder();
+        try
+        {
+            ReadFiles(archive, file, entry => Save(entry, folder));
+            return folder;
+        }
+        catch
+        {
+            folder.Dispose();
+            throw;
+        }
+    }
+
+    private static void Save(TarEntry entry, ScratchFolder folder)
+    {
+        using var target = File.OpenWrite(folder.Write(entry.Name, []));
+        entry.DataStream?.CopyTo(target);
+        if (target.Length < entry.Length) throw new EndOfStreamException();
+    }
+
+    // The tar reader calls an oversized name an invalid operation. Any other IOException comes from the disk.
+    private static bool IsDamage(Exception error) =>
+        error is InvalidDataException or EndOfStreamException or SharpZipBaseException or FormatException
+            or InvalidOperationException or NotSupportedException or OverflowException;
+
+    private static void ReadFiles(byte[] archive, string source, Action<TarEntry> take)
+    {
         try
         {
             var packed = new MemoryStream(archive);
@@ -38,32 +73,20 @@ public static class ReportArchive
                     throw new InvalidDataException($"it has the name '{entry.Name}'");
                 }
 
-                if ((size += entry.Length + 512) > UnpackedSizeMax || entry.Length > Array.MaxLength)
+                if ((size += ConfigurationBackup.SizeOf(entry)) > UnpackedSizeMax || entry.Length > Array.MaxLength)
                 {
                     throw new InvalidDataException($"it holds more than {UnpackedSizeMax >> 30} GiB, or a file of more than 2");
                 }
 
-                files.Add(new(entry.Name, new byte[entry.Length]));
-                entry.DataStream?.ReadExactly(files[^1].Value);
+                take(entry);
             }
         }
-        catch (Exception error) when (error is InvalidDataException or IOException or SharpZipBaseException or FormatException)
+        catch (Exception error) when (IsDamage(error))
         {
             throw CommandFailure.Of(
                 "report-archive-damaged",
                 $"{source:file} is not an archive made by 'mainstay report', or it is damaged: {error.Message:reason}",
                 exitCode: NativeExit.Data);
         }
-
-        return files;
-    }
-
-    /// <summary>Unpacks a file into a folder of its own.</summary>
-    public static ScratchFolder Extract(string file)
-    {
-        var files = Unpack(InputFile.Read(file), file);
-        var folder = new ScratchFolder();
-        foreach (var (name, content) in files) folder.Write(name, content);
-        return folder;
     }
 }

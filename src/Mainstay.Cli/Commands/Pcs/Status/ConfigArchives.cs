@@ -29,8 +29,7 @@ internal static class ConfigArchives
         var archive = args switch
         {
             [] => InputFile.Read(session.Context, InputFile.StandardInput),
-            [var file] => HostFile.Read(file) ?? throw CommandFailure.Of(
-                "input-file-not-found", $"'{file:id}' does not exist", ReportCategory.NotFound),
+            [var file] => Read(file),
             _ => throw new UsageFailure(),
         };
         var (files, peers) = (ConfigurationBackup.Unpack(archive), session.Peers);
@@ -49,6 +48,24 @@ internal static class ConfigArchives
         Peers.All(hosts, name => peers.Call(name, call).Trim() is not "Succeeded" and var text ? throw new HostException(text) : name)
             .ForEach(name => session.Emit(Report.Info("host-succeeded", $"{name:host}: Succeeded")));
         return 0;
+    }
+
+    private static byte[] Read(string file)
+    {
+        if (!File.Exists(file))
+        {
+            throw CommandFailure.Of("input-file-not-found", $"'{file:id}' does not exist", ReportCategory.NotFound);
+        }
+
+        try
+        {
+            return InputFile.Read(file);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw CommandFailure.Of(
+                "file-unreadable", $"cannot read '{file:file}': {InputFile.Reason(file, error):reason}");
+        }
     }
 
     private static byte[] Create(PcsSession session)
