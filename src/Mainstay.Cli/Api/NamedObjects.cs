@@ -27,6 +27,7 @@ internal static class NamedObjects
 
     private static IEnumerable<XElement> OfStatements(KnownAgents agents, string text, IReadOnlyList<string> nodes)
     {
+        if (LargeText.FindMistake(text, agents, nodes) is var (_, failure)) throw failure;
         var syntax = new ObjectSyntax(() => nodes, agents.ProviderOf);
         return ScriptText.Lines(new StringReader(text))
             .Select(line => syntax.Read(ScriptText.Words(line.Text)));

@@ -6,6 +6,8 @@ namespace Mainstay.Cli.Commands.Crm;
 /// </summary>
 internal sealed class Reporter(ToolContext context, Screen screen)
 {
+    private const int RememberedCountMax = 10_000;
+
     private readonly HashSet<string> _remarks = new(StringComparer.Ordinal);
 
     /// <summary>The line of a script that is being run.</summary>
@@ -41,6 +43,8 @@ internal sealed class Reporter(ToolContext context, Screen screen)
     /// <summary>A warning of our own. Several checks may find the same thing; it is reported once.</summary>
     public void Remark(Report report)
     {
+        // A wrong script can have a remark for each of its lines.
+        if (_remarks.Count == RememberedCountMax) _remarks.Clear();
         if (_remarks.Add(report.Message.Text)) context.Emit(report.AsWarning(), WarningLine(report), context.Error);
     }
 

@@ -57,8 +57,7 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
         {
             if (element.Name == "node" && element.Attribute("id") is null) element.Add(new XAttribute("id", NodeId(element)));
             if (keys.Add(CrmObject.Key(element)) || IsAdditive(element)) continue;
-            throw place.Locate(CommandFailure.Of(
-                "definition-repeated", $"Duplicate resource: {CrmObject.Name(element):id}"));
+            throw place.Locate(Repeated(element));
         }
 
         var gone = scope.Where(old => !keys.Contains(CrmObject.Key(old))).ToList();
@@ -82,6 +81,10 @@ internal sealed class Definitions(CrmShell shell, Draft draft)
         new Removal(shell, draft).Delete(gone.Where(old => old.Document is not null), id => keys.Contains(id));
         NodeSection.MarkNewRemotes(draft.Original, draft.Cib);
     }
+
+    /// <summary>The refusal of a second definition of an object.</summary>
+    public static CommandFailure Repeated(XElement element) =>
+        CommandFailure.Of("definition-repeated", $"Duplicate resource: {CrmObject.Name(element):id}");
 
     /// <summary>Gives a container other members; those that it loses stand alone.</summary>
     /// <param name="container">The container.</param>

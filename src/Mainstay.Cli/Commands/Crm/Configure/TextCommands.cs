@@ -124,6 +124,7 @@ internal static class TextCommands
 
         // What an editor or a filter returns began as Mainstay's own UTF-8, whatever the locale is.
         var decoded = isUsersFile ? InputFile.Decode(shell.Context, content, source) : InputFile.Decode(content, source);
+        CheckIfLarge(shell, decoded, whole);
         foreach (var line in ScriptText.Lines(new StringReader(decoded)))
         {
             var place = whole with { Line = line.Number };
@@ -143,7 +144,7 @@ internal static class TextCommands
         }
 
         if (mistakes.Count == 0) return read;
-        throw new CommandFailure([.. mistakes, Report.Error("nothing-taken", "none of it was applied")]);
+        throw NothingTaken(mistakes);
     }
 
     /// <summary>Puts definitions into the draft, or after a mistake none.</summary>
@@ -158,6 +159,17 @@ internal static class TextCommands
         new Removal(shell, before).RequireStopped(deleted, "delete");
         shell.Draft = trial;
     }
+
+    private static void CheckIfLarge(CrmShell shell, string text, TextPlace whole)
+    {
+        if (LargeText.FindMistake(text, shell.Agents, shell.Draft.NodeNames) is not var (line, failure)) return;
+        var place = whole with { Line = line.Number };
+        foreach (var warning in line.PastedCharacters) shell.Reporter.Remark(place.Locate(warning));
+        throw NothingTaken(failure.Reports.Select(place.Locate));
+    }
+
+    private static CommandFailure NothingTaken(IEnumerable<Report> mistakes) =>
+        new([.. mistakes, Report.Error("nothing-taken", "none of it was applied")]);
 
     // Output that is redirected may be loaded again.
     private static void Page(CrmShell shell, string text) => shell.Screen.Page(
