@@ -167,6 +167,32 @@ public sealed class ConfigurationStoreTests
     }
 
     [Fact]
+    public async Task A_slow_disk_skips_no_revision_that_a_rollback_needs()
+    {
+        using var folder = new TemporaryFolder();
+        using var stopping = new CancellationTokenSource();
+        var store = Open(folder);
+        var reports = Channel.CreateUnbounded<StoredInput>();
+        var queue = new StoreQueue(store, stored => reports.Writer.TryWrite(stored), new FakeTimeProvider());
+        queue.Enqueue(Revision(epoch: 1));
+        for (var epoch = 2; epoch <= 5; epoch++)
+        {
+            var document = CibDocument.CreateEmpty();
+            document.Version = new CibVersion(0, epoch, 0);
+            new TrialRecord(TrialRecord.Prefix + "0.2", Deadline: 1).WriteTo(document.Root);
+            queue.Enqueue(Revision(epoch) with { Xml = document.ToXml(CibPrintStyle.Compact) });
+        }
+
+        var running = queue.RunAsync(stopping.Token);
+        var report = await reports.Reader.ReadAsync(TestContext.Current.CancellationToken);
+        await stopping.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+
+        Assert.Equal(new StoredInput(5, Error: null), report);
+        Assert.Equal(["0.5.0", "0.3.0", "0.2.0"], store.List().Select(revision => revision.Version));
+    }
+
+    [Fact]
     public void An_exported_cib_is_imported_with_its_signature_checked()
     {
         using var folder = new TemporaryFolder();

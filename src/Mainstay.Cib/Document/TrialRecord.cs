@@ -34,6 +34,14 @@ public sealed record TrialRecord(string Id, long Deadline)
         }
     }
 
+    /// <summary>Whether a rollback needs this revision in the history: it adds a record, or is the next one.</summary>
+    public static bool NeedsRevision(CibDocument revision)
+    {
+        var version = revision.Version;
+        string[] names = [$"{version.AdminEpoch}.{version.Epoch}", $"{version.AdminEpoch}.{version.Epoch - 1}"];
+        return All(revision.PackedRoot).Any(record => names.Contains(record.Revision, StringComparer.Ordinal));
+    }
+
     /// <summary>Whether any node may roll the change back.</summary>
     public bool IsOverdue(long now) => now - GraceMs >= Deadline;
 

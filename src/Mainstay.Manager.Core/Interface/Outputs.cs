@@ -41,7 +41,7 @@ public sealed record Multicast(ReadOnlyMemory<byte> Payload) : CoreOutput;
 
 /// <summary>
 /// Make a revision durable (write, fsync, rename, fsync of the directory), then call <see cref="ManagerCore.HandleStored"/>. A newer ticket
-/// replaces one that has not begun.
+/// may replace one that has not begun.
 /// </summary>
 /// <param name="Ticket">Identifies the write.</param>
 /// <param name="Term">Term to store with it.</param>

@@ -95,8 +95,11 @@ internal sealed partial class ReplicatedState
         var document = _configuration;
         var version = Version;
         var requests = new List<PreparedRequest>();
+        var taken = 0;
         foreach (var command in durability.Queue)
         {
+            if (MustEndRevision(document)) break;
+            taken++;
             var result = Evaluate(document, version, command);
             if (!result.IsOk)
             {
@@ -114,7 +117,7 @@ internal sealed partial class ReplicatedState
             requests.Add(new PreparedRequest(command.Request, command.Origin, version.ToString(), result.IsChanged));
         }
 
-        durability.Queue.Clear();
+        durability.Queue.RemoveRange(0, taken);
         if (ReferenceEquals(document, _configuration))
         {
             Acknowledge(requests, effects);
@@ -125,6 +128,10 @@ internal sealed partial class ReplicatedState
         _lastPrepared = (change, document);
         Propose(change, effects);
     }
+
+    /// <summary>Other nodes find a change on trial by comparing two revisions, so no later change may join those.</summary>
+    private bool MustEndRevision(CibDocument document) =>
+        Data.AllSpeakRelease5 && !ReferenceEquals(document, _configuration) && TrialRecord.NeedsRevision(document);
 
     private void ApplyStored(StoredCommand command, List<Effect> effects)
     {

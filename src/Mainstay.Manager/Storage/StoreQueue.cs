@@ -1,11 +1,13 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
+using Mainstay.Cib;
 using Mainstay.Manager.Core;
 
 namespace Mainstay.Manager.Storage;
 
 /// <summary>
-/// Writes revisions in sequence, outside the loop. If several are queued, only the newest is written.
+/// Writes revisions in sequence, outside the loop. If several are queued, only the newest is written, and those
+/// that the rollback of a commit-confirm change needs.
 /// </summary>
 internal sealed class StoreQueue(ConfigurationStore store, Action<StoredInput> report, TimeProvider clock)
 {
@@ -39,6 +41,12 @@ internal sealed class StoreQueue(ConfigurationStore store, Action<StoredInput> r
         while (await _waiting.Reader.WaitToReadAsync(stopping).ConfigureAwait(false));
     }
 
+    private static bool IsNeededByTrial(StoreRevision revision) =>
+        !revision.IsOnlyPromise
+        && revision.Xml.Contains(TrialRecord.Prefix, StringComparison.Ordinal)
+        && CibDocument.ParsePrinted(revision.Xml).Document is { } document
+        && TrialRecord.NeedsRevision(document);
+
     private void Timed(Action write)
     {
         _writingSince = new StrongBox<long>(clock.GetTimestamp());
@@ -50,6 +58,9 @@ internal sealed class StoreQueue(ConfigurationStore store, Action<StoredInput> r
     {
         List<CoreOutput> orders = [];
         while (_waiting.Reader.TryRead(out var order)) orders.Add(order);
+
+        // The core waits only for the newest ticket, and the store logs a failure itself.
+        foreach (var older in orders.OfType<StoreRevision>().SkipLast(1).Where(IsNeededByTrial)) _ = store.Write(older);
         if (orders.OfType<StoreRevision>().LastOrDefault() is { } newest) report(new StoredInput(newest.Ticket, store.Write(newest)));
         if (orders.OfType<NoteCommitted>().LastOrDefault() is { } note) store.NoteCommitted(note.Change);
     }

@@ -13,6 +13,9 @@ internal sealed class TrialLedger(ApiSession session)
     public static Message EndedElsewhere { get; } = Message.Of(
         "trial-ended-elsewhere", "another node or command has already confirmed or rolled back the change: see 'mainstay history'");
 
+    private static Message OnlyHere { get; } = Message.Of(
+        "trial-only-here", "no other node is online, so only this node can roll this change back");
+
     // A user who may change one resource need not have the right to write properties.
     private CibSource Unlimited => session.Unlimited.Source;
 
@@ -26,6 +29,8 @@ internal sealed class TrialLedger(ApiSession session)
             session.Source.Write(before, after);
             return null;
         }
+
+        var isAlone = AreOtherNodesOffline();
 
         // The check proves that the caller may make the change, and that both documents have the same version.
         var whole = Unlimited.Read();
@@ -42,7 +47,9 @@ internal sealed class TrialLedger(ApiSession session)
 
         try
         {
-            return (record, WriteChange(record, after));
+            var version = WriteChange(record, after);
+            if (isAlone) warnings.Add(ApiReport.Of("warning", "remark", OnlyHere));
+            return (record, version);
         }
         catch (CommandFailure failure) when (failure.ExitCode is CibSource.OvertakenExitCode or (int)CibCode.Permission)
         {
@@ -86,6 +93,22 @@ internal sealed class TrialLedger(ApiSession session)
     {
         var version = CibVersion.Of(cib.Root!);
         return $"{version.AdminEpoch}.{version.Epoch + 1}";
+    }
+
+    // A node that joins later gets the present configuration, but not the revisions that a rollback compares.
+    private bool AreOtherNodesOffline()
+    {
+        try
+        {
+            var status = LocalManager.Ask(session.Context, static (client, token) => client.GetStatusAsync(token));
+            var others = status.Nodes.Where(node => node.Name != status.Node).ToList();
+            return others.Count > 0 && !others.Exists(node => node.Online);
+        }
+        catch (CommandFailure)
+        {
+            // The answer only decides on a warning. If the manager is gone, the write says so.
+            return false;
+        }
     }
 
     // A command on a node runs as its user, so it cannot set the access control lists aside as the API's worker does.
