@@ -5,6 +5,27 @@ namespace Mainstay.Operations.Takeover;
 /// <summary>All that a takeover knows about apt and dpkg.</summary>
 internal sealed class DebianPackages(NodeShell shell, byte[] package, bool hasQuorumDevice) : IStackPackages
 {
+    /// <summary>
+    /// Prints the installed packages of Pacemaker that no source delivers. It asks for a version of the sources,
+    /// because those may no longer have the installed one. Only a download shows that the lists are still right.
+    /// </summary>
+    public const string ListUnoffered = $$"""
+        cd "$scratch"
+        wanted=
+        versions=
+        for name in {{Required}} {{Optional}}; do
+            [ "$({{Status}} $name 2>/dev/null)" = installed ] || continue
+            wanted="$wanted $name"
+            version=$(apt-cache madison $name | awk '$NF == "Packages" && !found++ { print $3 }')
+            [ -z "$version" ] || versions="$versions $name=$version"
+        done
+        [ -z "$versions" ] || {{WayBack.Limited}} apt-get --quiet download $versions >&2 || true
+        offered=$(for file in *.deb; do
+            if dpkg-deb --contents "$file" >/dev/null 2>&1; then dpkg-deb --field "$file" Package; fi
+        done)
+        {{WayBack.PrintMissing}}
+        """;
+
     private const string KeptPackage = TakeoverFiles.Folder + "/mainstay.deb";
     private const string Required = "corosync pacemaker pacemaker-cli-utils";
     private const string Optional = "corosync-qdevice pcs crmsh";
@@ -36,6 +57,10 @@ internal sealed class DebianPackages(NodeShell shell, byte[] package, bool hasQu
         version=$(dpkg-query --show --showformat='${Version}' mainstay 2>/dev/null || true)
         kept_version=$(dpkg-deb --field {{KeptPackage}} Version 2>/dev/null || true)
         [ -z "$version" ] || [ "$version" = "$kept_version" ] || rm -f {{KeptPackage}}
+        """;
+
+    private const string IsKeptPackageCurrent = $$"""
+        [ "$(dpkg-query --show --showformat='${Version}' mainstay)" = "$(dpkg-deb --field {{KeptPackage}} Version)" ]
         """;
 
     public static string CommandToKeep(string name) => $"apt-mark manual {name}";
@@ -87,6 +112,18 @@ internal sealed class DebianPackages(NodeShell shell, byte[] package, bool hasQu
             Corosync = CorosyncVersion.In(rows["Inst"].FirstOrDefault(words => words[1] == "corosync")?[2]),
             Brought = [$"{SharedAgents}/remote", $"{SharedAgents}/controld"],
         };
+    }
+
+    /// <inheritdoc/>
+    public string[] FindUnavailable(string node, ClusterStack target)
+    {
+        if (target == ClusterStack.Mainstay)
+        {
+            var names = shell.Ask(node, $"{PackageFile.MakeScratch}\n{ListUnoffered}");
+            return names.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        }
+
+        return package.Length > 0 || shell.Holds(node, IsKeptPackageCurrent) ? [] : ["mainstay"];
     }
 
     /// <inheritdoc/>

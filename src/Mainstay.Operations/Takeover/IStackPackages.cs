@@ -15,6 +15,9 @@ internal interface IStackPackages
     /// <summary>What <see cref="Install"/> would do.</summary>
     PackagePlan Plan(string node, ClusterStack target);
 
+    /// <summary>The packages of the stack that the target replaces, if a node could not install them again.</summary>
+    string[] FindUnavailable(string node, ClusterStack target);
+
     /// <summary>Downloads the packages, and keeps a copy of the programs with which the node can resume.</summary>
     void Fetch(string node, ClusterStack target);
 

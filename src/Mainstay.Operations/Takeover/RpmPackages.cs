@@ -17,6 +17,19 @@ internal sealed class RpmPackages(NodeShell shell, byte[] package, bool hasQuoru
     public const string IsUsed = $"[ -e {KeptPackage} ] || "
         + "{ [ -d /var/lib/rpm -o -d /usr/lib/sysimage/rpm ] && rpm --query --whatprovides pacemaker; }";
 
+    /// <summary>Prints the installed packages of Pacemaker that no repository offers now.</summary>
+    public const string ListUnoffered = $$"""
+        {{Functions}}
+        wanted=$(installed {{PacemakerStack}})
+        if command -v dnf >/dev/null; then
+            offered=$({{WayBack.Limited}} dnf --quiet --refresh repoquery --queryformat '%{name}\n' $wanted || true)
+        else
+            {{WayBack.Limited}} zypper --quiet --non-interactive --pkg-cache-dir "$scratch" download $wanted >&2 || true
+            offered=$(find "$scratch" -name '*.rpm' -exec rpm --query --package --queryformat '%{NAME}\n' {} + || true)
+        fi
+        {{WayBack.PrintMissing}}
+        """;
+
     private const string Functions = """
         installed() { for name in "$@"; do if rpm --quiet --query "$name"; then echo "$name"; fi; done; }
         unpack() {
@@ -45,6 +58,10 @@ internal sealed class RpmPackages(NodeShell shell, byte[] package, bool hasQuoru
         if version=$(rpm --query mainstay); then
             [ "$version" = "$(rpm --query --package {KeptPackage} 2>/dev/null)" ] || rm -f {KeptPackage}
         fi
+        """;
+
+    private const string IsKeptPackageCurrent = $"""
+        [ "$(rpm --query mainstay)" = "$(rpm --query --package {KeptPackage})" ]
         """;
 
     /// <inheritdoc/>
@@ -101,6 +118,18 @@ internal sealed class RpmPackages(NodeShell shell, byte[] package, bool hasQuoru
             rpm --erase --test $outgoing 2>&1 | sed 's/^\s*/Erase /'
             """, isForward ? package : null);
         return RpmReport.ToPlan(report);
+    }
+
+    /// <inheritdoc/>
+    public string[] FindUnavailable(string node, ClusterStack target)
+    {
+        if (target == ClusterStack.Mainstay)
+        {
+            var names = shell.Ask(node, $"{PackageFile.MakeScratch}\n{ListUnoffered}");
+            return names.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        }
+
+        return package.Length > 0 || shell.Holds(node, IsKeptPackageCurrent) ? [] : ["mainstay"];
     }
 
     /// <inheritdoc/>

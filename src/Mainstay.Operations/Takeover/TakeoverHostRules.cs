@@ -35,6 +35,7 @@ internal sealed class TakeoverHostRules(NodeShell shell, IStackPackages packages
 
         List<TakeoverFinding> findings = [.. Basics(conf, ring), .. Daemons(), .. Units(), .. RemoteKey(cib)];
         findings.AddRange(new InheritedUnits(shell, node, target).Check());
+        findings.AddRange(WayBack.Check(target, () => packages.FindUnavailable(node, target)));
         try
         {
             var plan = planPackages();
