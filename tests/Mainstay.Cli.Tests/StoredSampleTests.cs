@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using Mainstay.Api;
@@ -109,6 +111,35 @@ public sealed class StoredSampleTests
         Assert.Equal(("fence", 1798864110146), (check.Device, check.Time));
         Assert.Equal(["n1", "n2", "n3"], check.Covered);
         Assert.Equal(85, check.AnswerMs);
+    }
+
+    [Fact]
+    public void The_proof_of_a_drill_opens_with_its_device()
+    {
+        var cib = XDocument.Parse(ReadSample("0.5.0/made-up/proven-node.xml"));
+
+        var proof = FencingProof.Read(cib, "n1", now: 1799000100);
+
+        Assert.Equal((1799000060L, false, false), (proof.PassedAt, proof.IsOutdated, proof.LacksSettings));
+        Assert.NotNull(proof.Scope);
+        Assert.Equal(["spare-pdu"], proof.Scope.Proven);
+        Assert.Equal(["power"], proof.Scope.PassedOver);
+    }
+
+    [Theory]
+    [InlineData("sample-hash", false)]
+    [InlineData("later-hash", true)]
+    public void The_passwords_of_sessions_open(string presentHash, bool isOutdated)
+    {
+        using var sample = new StoredSample("0.5.0/made-up/session-passwords", AgentFolder);
+        var grant = new TokenView("ann", "ann", "viewer", ["read"], Expires: null);
+        var session = new Credential(Digest("sample-session"), grant, IsSession: true, TokenDigest: null, Source: null);
+
+        var passwords = new SessionPasswords(PathsIn(sample), new SampleTime(), _ => Digest(presentHash));
+
+        Assert.Equal(isOutdated, passwords.IsOutdated(session));
+
+        static string Digest(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
     }
 
     [Fact]
