@@ -6,6 +6,11 @@
  * holds  | arbiter              | -DARBITER -DDELAYS
  * holds  | switch               | -DSWITCH -DARBITER
  * holds  | new-list             | -DNEW_LIST
+ * holds  | lowered              | -DLOWERED
+ * holds  | lowered-five         | -DLOWERED -DFIVE
+ * holds  | withdrawal           | -DWITHDRAWAL -DGAP -DARBITER
+ * holds  | gap                  | -DGAP
+ * large  | switch-gap           | -DSWITCH -DGAP
  * large  | five-delays          | -DFIVE -DDELAYS
  * large  | new-list-arbiter     | -DNEW_LIST -DARBITER
  * mutant | too-few-reports      | -DFIVE -DTOO_FEW_REPORTS
@@ -26,19 +31,39 @@
  * mutant | changes-directly     | -DNEW_LIST -DCHANGES_DIRECTLY
  * mutant | renews-by-new-list   | -DRENEWS_BY_NEW_LIST
  * mutant | waits-by-new-list    | -DWAITS_BY_NEW_LIST
+ * mutant | confirms-unheard     | -DCONFIRMS_UNHEARD
+ * mutant | successor-feeds      | -DSUCCESSOR_FEEDS
+ * mutant | closes-early         | -DWITHDRAWAL -DCLOSES_EARLY
+ * mutant | ignores-withdrawal   | -DWITHDRAWAL -DIGNORES_WITHDRAWAL
+ * mutant | starts-unarmed       | -DWITHDRAWAL -DSTARTS_UNARMED
+ * mutant | waits-through-gap    | -DWITHDRAWAL -DGAP -DWAITS_THROUGH_GAP
+ * mutant | trusts-old-promise   | -DWITHDRAWAL -DGAP -DTRUSTS_OLD_PROMISE
+ * mutant | waives-all           | -DLOWERED -DWAIVES_ALL
+ * mutant | waives-surplus       | -DLOWERED -DWAIVES_SURPLUS
+ * mutant | waives-at-once       | -DLOWERED -DWAIVES_AT_ONCE
  * limit  | late-feeding         | -DLATE_FEEDING
  * limit  | last-close-feeds     | -DLAST_CLOSE_FEEDS
  * limit  | paused-machine       | -DPAUSED_MACHINE
+ * limit  | more-voters-run      | -DLOWERED -DFIVE -DMORE_VOTERS_RUN
+ * limit  | voters-take-turns    | -DLOWERED -DVOTERS_TAKE_TURNS
+ * limit  | stale-ring           | -DWITHDRAWAL -DGAP -DSTALE_RING
+ * limit  | unseen-gap           | -DWITHDRAWAL -DGAP -DWAITS_THROUGH_GAP -DTRUSTS_OLD_PROMISE
  */
 
 /* Times are ticks. */
 #define R       1       /* The watchdog resets the node so long after its last feeding. */
-#define L       3       /* The promise of a lease. */
 #define P_SHORT 2       /* The promise of a pulse beside a lease. */
 #define P_LONG  4       /* The promise of a pulse that has to do alone. */
 
-/* The waiter uses a moment T for so long. The searches of changing promises do without that. */
-#if defined(SWITCH) || defined(NEW_LIST)
+/* The promise of a lease. A ring that changes has too many states for the longer one. */
+#ifdef LOWERED
+#define L 2
+#else
+#define L 3
+#endif
+
+/* The waiter uses a moment T for so long. The searches of changing promises or votes do without that. */
+#if defined(SWITCH) || defined(NEW_LIST) || defined(WITHDRAWAL) || defined(LOWERED)
 #define LATE 0
 #else
 #define LATE 1
@@ -48,6 +73,9 @@
 #if defined(FIVE)
 #define VOTERS 5
 #define LIST   31
+#elif defined(LOWERED)
+#define VOTERS 4
+#define LIST   15
 #elif defined(NEW_LIST) || defined(RENEWS_BY_NEW_LIST) || defined(WAITS_BY_NEW_LIST)
 #define VOTERS 4
 #define LIST   7
@@ -71,10 +99,12 @@
 #define LEAVING  3      /* P long, a lease. */
 #define LEFT     4      /* P long, no lease. */
 #define RELISTED 5      /* P long, a lease of the next list. */
+#define WITHDRAWN 6     /* No promise. With WITHDRAWAL, it follows PLAIN. */
 #define P_OF(promise)    (promise == LEASED -> P_SHORT : P_LONG)
-#define LIST_OF(promise) (promise == PLAIN || promise == LEFT -> 0 : (promise == RELISTED -> NEXT_LIST : LIST))
+#define LIST_OF(promise) (promise == RELISTED -> NEXT_LIST : (promise >= ENTERING && promise <= LEAVING -> LIST : 0))
+#define AFTER(promise)   (announced == WITHDRAWN -> WITHDRAWN : promise + 1)
 
-#if defined(SWITCH)
+#if defined(SWITCH) || defined(WITHDRAWAL)
 #define FIRST PLAIN
 #elif defined(NEW_LIST)
 #define FIRST LEAVING
@@ -84,6 +114,7 @@
 
 /* The node. */
 bool isRunning;                 /* A service may run on it, and its permit says so. */
+bool isArmed = true;            /* Its watchdog is open. */
 byte watchdogLeft;
 byte pulseLeft;                 /* The ticks for which its last confirmed pulse lets it feed. */
 byte sentLeft;                  /* The same for the pulse that is under way. */
@@ -108,6 +139,15 @@ bool hasMoment;
 byte momentAge;                 /* The time since T. */
 byte covered;                   /* The voters whose silence covers the time from T - L to T. */
 bool isFenced;
+bool isLeftOut;                 /* It is paused, and the others have formed a ring without it. */
+bool knowsPromises = true;      /* Its managers have had quorum by themselves since then. */
+byte stored = FIRST;            /* The newest promise that some node of every quorum has stored. */
+
+/* The waiter's ring. The node is in it, as when only its manager has failed. */
+byte expected = VOTERS;         /* Its expected votes. */
+byte expectedAge;               /* The time since they have changed, while they are lowered. */
+byte absent;                    /* The voters outside it. They grant unless they are off. */
+byte off;                       /* The voters that are off. The waiter does not know which these are. */
 
 hidden byte voter;
 
@@ -129,8 +169,14 @@ hidden byte isDownWhenFenced;
 #define MAY_START (pulseLeft > 0)
 #endif
 
-/* Every quorum includes a node that has stored the promise, so the waiter's does. The node may learn that late. */
-#define IS_STORED (known == announced)
+/* Every quorum includes a node that has stored the promise. The node may learn that late. */
+#define IS_STORED (stored == announced)
+#define IS_RELEASED (stored == WITHDRAWN)
+#ifdef STARTS_UNARMED
+#define KEEPS_PROMISE true
+#else
+#define KEEPS_PROMISE isArmed
+#endif
 
 #if defined(TOO_FEW_REPORTS)
 #define BLOCKS(set) (COUNT(set) >= 2)
@@ -138,6 +184,41 @@ hidden byte isDownWhenFenced;
 #define BLOCKS(set) !IS_MAJORITY(31 & ~(set), NEXT_LIST)
 #else
 #define BLOCKS(set) !IS_MAJORITY(31 & ~(set), LIST_OF(known))
+#endif
+
+/* VoterWaiver: so many absent voters count as silent. */
+#define RING    (LIST & ~absent)
+#define NEEDED  (VOTERS - VOTERS / 2)
+#define LACKING (NEEDED - (COUNT(RING) - 1))
+#define SURPLUS (VOTERS - expected)
+#if defined(WAIVES_ALL)
+#define WAIVED COUNT(absent)
+#elif defined(WAIVES_SURPLUS)
+#define WAIVED MIN(COUNT(absent), SURPLUS)
+#else
+#define WAIVED (LACKING > 0 && LACKING <= SURPLUS -> LACKING : 0)
+#endif
+#ifdef WAIVES_AT_ONCE
+#define IS_WAIVER_DUE (SURPLUS > 0)
+#else
+#define IS_WAIVER_DUE (SURPLUS > 0 && expectedAge >= L + momentAge)
+#endif
+#ifdef LOWERED
+#define IS_PROVEN (BLOCKS(covered) || (IS_WAIVER_DUE && COUNT(covered & RING) + WAIVED >= NEEDED))
+#else
+#define IS_PROVEN BLOCKS(covered)
+#endif
+
+/* A waiter that wakes is assumed to hear of the next ring before it ends a wait. */
+#ifdef STALE_RING
+#define HAS_QUORUM hasQuorum
+#else
+#define HAS_QUORUM (hasQuorum && !isLeftOut && 2 * COUNT(RING) > expected)
+#endif
+#ifdef IGNORES_WITHDRAWAL
+#define HAS_DOUBT (!knowsPromises)
+#else
+#define HAS_DOUBT (!knowsPromises || known == WITHDRAWN)
 #endif
 
 inline DropMoment() {
@@ -161,7 +242,8 @@ inline RestartWait() {
 inline TickNode() {
     if
     :: watchdogLeft > 0 -> watchdogLeft--
-    :: else -> isRunning = false; isDeciding = false
+    :: watchdogLeft == 0 && isArmed -> isRunning = false; isDeciding = false
+    :: else
     fi;
     pulseLeft = pulseLeft - (pulseLeft > 0);
     sentLeft = sentLeft - (sentLeft > 0);
@@ -176,6 +258,7 @@ inline TickNode() {
 inline TickOthers() {
     for (voter : 1 .. VOTERS - 1) { silence[voter] = MIN(silence[voter] + 1, L + LATE) }
     pulseAge = MIN(pulseAge + 1, P_OF(known));
+    expectedAge = (SURPLUS > 0 -> MIN(expectedAge + 1, L + LATE) : 0);
     if
     :: hasMoment && momentAge == LATE -> DropMoment()
     :: else -> momentAge = momentAge + hasMoment
@@ -218,6 +301,26 @@ end:
 #ifdef LAST_CLOSE_FEEDS
     :: d_step { watchdogLeft < R -> printf("both feeders die, and the last close feeds\n"); watchdogLeft = R }
 #endif
+#ifdef SUCCESSOR_FEEDS
+    :: d_step { watchdogLeft < R -> printf("a new manager opens the device, which feeds\n"); watchdogLeft = R }
+#endif
+#ifdef CONFIRMS_UNHEARD
+    :: d_step { sentLeft > 0 -> printf("the votes of a later ring confirm the pulse\n"); isPulseWitnessed = true }
+#endif
+#ifdef WITHDRAWAL
+    :: d_step { announced == PLAIN -> Announce(WITHDRAWN) }
+    :: d_step {
+#ifdef CLOSES_EARLY
+        isArmed && announced == WITHDRAWN ->
+#else
+        isArmed && IS_RELEASED ->
+#endif
+        printf("the node closes its watchdog\n");
+        isArmed = false
+    }
+    :: d_step { isArmed && !isRunning -> printf("the node boots without a watchdog\n"); isArmed = false }
+    :: d_step { !isRunning && IS_RELEASED -> Start() }
+#endif
     :: d_step { printf("the node sends a pulse\n"); sentLeft = binding - R; isPulseWitnessed = false }
     :: d_step {
         isPulseWitnessed ->
@@ -237,7 +340,7 @@ end:
     :: d_step { !isRunning && MAY_START -> printf("the manager decides on a start, and stalls\n"); isDeciding = true }
     :: d_step { isDeciding -> Start() }
 #else
-    :: d_step { !isRunning && MAY_START -> Start() }
+    :: d_step { !isRunning && MAY_START && KEEPS_PROMISE -> Start() }
 #endif
     :: d_step { isRunning -> printf("the service stops\n"); isRunning = false }
     od
@@ -305,7 +408,7 @@ active proctype Waiter() {
 end:
     do
     :: d_step {
-        sentLeft > 0 && !isPulseWitnessed && !isFenced ->
+        sentLeft > 0 && !isPulseWitnessed && !isFenced && !isLeftOut ->
         printf("the waiter's partition hears the pulse\n");
         isPulseWitnessed = true;
         RestartWait()
@@ -313,8 +416,9 @@ end:
 
     /* A promise travels in a pulse, or in the greeting of any member that has it. */
     :: d_step {
-        known < announced && !isFenced ->
-        known++;
+        known < announced && !isFenced && !isLeftOut ->
+        known = AFTER(known);
+        stored = MAX(stored, known);
         printf("the waiter's partition stores promise %d\n", known);
 #ifdef NEWS_IS_NO_PULSE
         DropMoment()
@@ -322,6 +426,45 @@ end:
         RestartWait()
 #endif
     }
+#ifdef GAP
+    :: d_step { !isLeftOut && !isFenced -> printf("the waiter is paused, and left out\n"); isLeftOut = true }
+    :: d_step {
+        isLeftOut && sentLeft > 0 && !isFenced ->
+        printf("the others hear the pulse\n");
+        isPulseWitnessed = true
+    }
+    :: d_step {
+        isLeftOut && stored < announced && !isFenced ->
+        stored = AFTER(stored);
+        printf("the others store promise %d\n", stored)
+    }
+
+    /* MayHaveMissedQuorum. The nodes of the new ring may have no managers, and then pass nothing on. */
+    :: d_step {
+        isLeftOut ->
+        printf("the waiter goes straight to the next quorate ring\n");
+        isLeftOut = false;
+#ifndef TRUSTS_OLD_PROMISE
+        knowsPromises = false;
+#endif
+#ifndef WAITS_THROUGH_GAP
+        RestartWait()
+#endif
+    }
+    :: d_step {
+        !knowsPromises && !isLeftOut && known == stored ->
+        printf("the managers have quorum by themselves, and have greeted each other\n");
+        knowsPromises = true
+    }
+#endif
+#ifdef LOWERED
+    :: d_step {
+        COUNT(LIST & ~off) < expected ->
+        expected--;
+        expectedAge = 0;
+        printf("the expected votes are lowered to %d\n", expected)
+    }
+#endif
 #ifdef ARBITER
     :: d_step { hasQuorum && !isFenced -> printf("the arbiter votes for the node\n"); hasQuorum = false }
     :: d_step { !hasQuorum && sentLeft > 0 -> printf("that vote confirms the pulse\n"); isPulseWitnessed = true }
@@ -351,7 +494,7 @@ end:
         reportValue = 0
     }
     :: d_step {
-        hasMoment && hasQuorum && BLOCKS(covered) ->
+        hasMoment && HAS_QUORUM && !HAS_DOUBT && IS_PROVEN ->
         printf("the others count the node as fenced\n");
         isFenced = true;
         DropMoment();
@@ -360,20 +503,49 @@ end:
     od
 }
 
-/* The voters are the last processes. */
+/* The voters are the last processes. A promise without a lease needs none. */
+#ifndef WITHDRAWAL
 #if defined(SWITCH) || defined(NEW_LIST)
 #define V (_pid - 2)
 #else
 #define V (_pid - 1)
 #endif
 
+/* The last two voters come and go. One that is off can have a grant in force for L more ticks. */
+#define MOVES     (V >= VOTERS - 2)
+#define IS_ON     (!HAS(off, V))
+#define RECENT(v) (silence[v] < L -> BIT(v) : 0)
+#define RUNNING   ((LIST & ~off) | BIT(V))      /* With this voter. */
+
+/* The assumption of the waiver. A return into the ring needs none. */
+#if defined(MORE_VOTERS_RUN)
+#define MAY_BE_APART true
+#define MAY_JOIN     true
+#elif defined(VOTERS_TAKE_TURNS)
+#define MAY_BE_APART (COUNT(RUNNING) <= expected)
+#define MAY_JOIN     (COUNT(RUNNING) <= MAX(expected, COUNT(RING) + 1))
+#else
+#define MAY_BE_APART (COUNT(RUNNING | RECENT(VOTERS - 2) | RECENT(VOTERS - 1)) <= expected)
+#define MAY_JOIN     true
+#endif
+
+inline SwitchOn() {
+    silence[V] = (IS_ON -> silence[V] : 0);
+    off = off & ~BIT(V)
+}
+
 /* A voter may grant at any time, so no refusal is needed for safety. A request that has taken longer is worth less. */
 active [VOTERS - 1] proctype Voter() {
 end:
     do
-    :: d_step { printf("voter %d grants a request at once\n", V); silence[V] = 0; grantLeft[V] = L - R }
     :: d_step {
-        hasMoment ->
+        IS_ON ->
+        printf("voter %d grants a request at once\n", V);
+        silence[V] = 0;
+        grantLeft[V] = L - R
+    }
+    :: d_step {
+        hasMoment && IS_ON ->
         printf("voter %d reports a silence of %d at once\n", V, silence[V]);
         TakeReport(V, silence[V])
     }
@@ -388,7 +560,25 @@ end:
         reportValue = silence[V]
     }
 #endif
+#ifdef LOWERED
     :: d_step {
+        MOVES && !HAS(absent, V) && MAY_BE_APART ->
+        printf("voter %d leaves the ring\n", V);
+        absent = absent | BIT(V)
+    }
+    :: d_step { HAS(absent, V) && IS_ON -> printf("voter %d is switched off\n", V); off = off | BIT(V) }
+    :: d_step { !IS_ON && MAY_BE_APART -> printf("voter %d starts outside the ring\n", V); SwitchOn() }
+    :: d_step {
+        HAS(absent, V) && MAY_JOIN ->
+        SwitchOn();
+        absent = absent & ~BIT(V);
+        expectedAge = (COUNT(RING) > expected -> 0 : expectedAge);
+        expected = MAX(expected, COUNT(RING));
+        printf("voter %d joins the ring, which then expects %d votes\n", V, expected)
+    }
+#endif
+    :: d_step {
+        IS_ON ->
         printf("the daemon of voter %d restarts\n", V);
 #ifdef FORGETS_GRANTS
         silence[V] = L + LATE
@@ -398,3 +588,4 @@ end:
     }
     od
 }
+#endif
