@@ -396,6 +396,83 @@ public sealed class LeaseTests
         Assert.False(_cluster.TryRunUntil(() => _cluster.Where("db").Count > 1, Minute), _cluster.Tail());
     }
 
+    [Theory]
+    [InlineData("0")]
+    [InlineData("12s")]
+    public void A_wait_that_runs_out_on_a_ring_that_is_gone_proves_nothing(string outage)
+    {
+        Start(3, outage);
+        var waitMs = States()[0].WaitMs!.Value;
+        var lost = Owner;
+        var others = _cluster.Nodes.FindAll(node => node != lost);
+        lost.PowerOff();
+        _cluster.RunFor(waitMs - 3000);
+
+        others.ForEach(node => node.IsRingSilent = true);
+        _cluster.RunFor(5000);
+        _cluster.Ring.Reconfigure(node => (int)node.Id);
+        others.ForEach(node => node.IsRingSilent = false);
+        _cluster.RunFor(1000);
+
+        Assert.DoesNotContain(others.SelectMany(node => node.Core.GetFencingHistory()), entry => entry.State == "success");
+        _cluster.Ring.Reconfigure(_ => 0);
+        _cluster.RunUntil(() => _cluster.Where("db").Count == 1, "a takeover", 2 * Minute);
+    }
+
+    [Theory]
+    [InlineData(true, 0)]
+    [InlineData(false, 10_000)]
+    public void A_new_ring_begins_the_wait_again_only_if_it_needs_a_node_without_a_manager(bool hasManager, int delayMs)
+    {
+        Start(3, outage: "0");
+        var waitMs = States()[0].WaitMs!.Value;
+        var third = _cluster.Nodes.Last(node => node != Owner);
+        if (!hasManager) third.Request(id => new ShutDown(id));
+        _cluster.RunFor(5000);
+
+        var takeoverMs = TakeoverMs(lost =>
+        {
+            lost.PowerOff();
+            _cluster.At(10_000, _cluster.Ring.Form);
+        });
+
+        Assert.InRange(takeoverMs - delayMs, waitMs - 1500, waitMs + 1500);
+    }
+
+    [Fact]
+    public void Nodes_without_watchdogs_end_the_wait_for_one_that_has_a_watchdog()
+    {
+        Start(3, outage: "0", prepare: node => node.Watchdog.Device.Driver = node.Id == 2 ? SimDriver.Exact : SimDriver.Null);
+
+        _cluster[2].PowerOff();
+
+        _cluster.RunUntil(
+            () => _cluster[1].Core.GetFencingHistory().Any(entry => entry.State == "success"), "node2 is fenced", Minute);
+    }
+
+    [Fact]
+    public void A_voter_that_joins_begins_the_waiver_again()
+    {
+        Start(5);
+        var lost = Owner;
+        var others = _cluster.Nodes.FindAll(node => node != lost);
+        foreach (var node in others.Skip(2).Append(lost)) node.PowerOff();
+        _cluster.RunFor(Minute);
+        _cluster.Ring.LoweredVotes = 2;
+        _cluster.Ring.Form();
+        _cluster.RunFor(10_000);
+
+        others[2].PowerOn();
+        _cluster.RunFor(100);
+        others[2].PowerOff();
+
+        Assert.False(_cluster.TryRunUntil(IsLostFenced, WaitMs - 1000));
+        Assert.True(_cluster.TryRunUntil(IsLostFenced, Minute), _cluster.Tail());
+
+        bool IsLostFenced() =>
+            others[0].Core.GetFencingHistory().Any(entry => entry.Target == lost.Name && entry.State == "success");
+    }
+
     [Fact]
     public void An_earlier_release_reads_a_leased_promise_as_an_endless_one()
     {

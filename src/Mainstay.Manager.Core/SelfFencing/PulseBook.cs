@@ -29,6 +29,12 @@ internal sealed class PulseBook(uint self)
     /// <summary>Whether more pulses wait for a majority than the two that do so in a healthy cluster.</summary>
     public bool HasLatePulses => _sent.Count > 3;
 
+    /// <summary>The number of the newest pulse; 0 before the first.</summary>
+    public long LastNumber => _last;
+
+    /// <summary>Whether a majority has acknowledged a later pulse than the one with this number.</summary>
+    public bool IsConfirmedAfter(long number) => _sent.Count > 0 && _sent[0].Number > number;
+
     /// <summary>Takes over the deadline that this node's previous manager has promised.</summary>
     public void Inherit(long deadlineMs) => _sent.Insert(0, new Sent(0, deadlineMs));
 

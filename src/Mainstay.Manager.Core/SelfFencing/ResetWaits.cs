@@ -3,7 +3,8 @@ using Mainstay.Leases;
 namespace Mainstay.Manager.Core;
 
 /// <summary>Waits until a lost node must have reset itself, and then reports its fencing as done.</summary>
-internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses, PromiseBook promises, VoterPoll poll)
+internal sealed class ResetWaits(
+    IReplicaContext replica, PulseBook pulses, WatchdogLease lease, PromiseBook promises, VoterPoll poll)
 {
     /// <summary>A voter whose last answer is so old is missed.</summary>
     private const int MissedMs = 3000;
@@ -25,7 +26,7 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses, Prom
     /// <summary>Whether the members have had quorum by themselves since it was last lost, so that they have missed no withdrawal.</summary>
     private bool _knowsPromises;
 
-    /// <summary>When the ring's expected votes have got their present number.</summary>
+    /// <summary>When the ring's expected votes have last changed, or a voter has last joined.</summary>
     private long _expectedSinceMs = long.MinValue / 2;
 
     /// <summary>When this node has last lost quorum; null if it never has.</summary>
@@ -43,8 +44,8 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses, Prom
             var next = long.MaxValue;
             foreach (var wait in _waits.Values)
             {
-                // The voters' answers end a wait for a lease.
-                if (LeasedPromise(wait) is null) next = Math.Min(next, DownAt(wait));
+                // The voters' answers end a wait for a lease, and the members' answers end its last check.
+                if (LeasedPromise(wait) is null && wait.OverAfterPulse is null) next = Math.Min(next, DownAt(wait));
             }
 
             return next;
@@ -72,13 +73,13 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses, Prom
         var hasGap = before is not null && MayHaveMissedQuorum(before, quorum);
         _leftRing.Clear();
         _knowsPromises &= quorum.IsQuorate && !hasGap;
-        if (before?.ExpectedVotes != quorum.ExpectedVotes) _expectedSinceMs = NowMs;
+        if (before?.ExpectedVotes != quorum.ExpectedVotes || HasNewVoter(before, quorum)) _expectedSinceMs = NowMs;
         if (before is { IsQuorate: true } && !quorum.IsQuorate) _quorumLostAtMs = NowMs;
         if (!quorum.IsQuorate) return;
         var nodeVotes = quorum.Members.Sum(id => replica.Directory.TryGetValue(id, out var node) ? node.Votes : 1L);
         var needsDevice = nodeVotes < quorum.Quorum && nodeVotes < quorum.Votes;
         var isContinued = before is { IsQuorate: true } && (!needsDevice || before.Members.SequenceEqual(quorum.Members));
-        if (!isContinued || hasGap) _quorumSinceMs = NowMs;
+        if (!isContinued || hasGap || MayHideGap(quorum)) _quorumSinceMs = NowMs;
 
         // A rival waits longer than this node's promise. Half of it leaves room for a late report of the loss.
         if (before is not { IsQuorate: true }) _mayHaveHadRival = needsDevice && NowMs - _quorumLostAtMs >= promises.OwedMs / 2;
@@ -122,7 +123,7 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses, Prom
         {
             var isWanted = replica.State?.Data.Fencing.GetValueOrDefault(id)?.Running?.Number == wait.Attempt;
             Message? doubt = null;
-            if (isWanted && !HasBooted(wait) && !IsOver(wait, arbiter, out doubt)) continue;
+            if (isWanted && !HasBooted(wait) && !TryEnd(id, wait, arbiter, out doubt)) continue;
             _waits.Remove(id);
             if (!isWanted) continue;
             var done = new FenceDoneCommand(id, wait.Attempt, IsSuccess: doubt is null, IsUnanswered: false, doubt?.Text ?? "");
@@ -162,6 +163,14 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses, Prom
         return !QuorumOverlap.HasQuorumWithout(replica, quorum, quorum.Members.Except(stayed));
     }
 
+    /// <summary>Only managers are reported to have left. A node without one may have been in another ring unnoticed.</summary>
+    private bool MayHideGap(RingQuorum quorum) =>
+        replica.WithdrawsPromises
+        && !QuorumOverlap.HasQuorumWithout(replica, quorum, quorum.Members.Where(id => !replica.Group.Contains(id)));
+
+    private bool HasNewVoter(RingQuorum before, RingQuorum quorum) =>
+        replica.WithdrawsPromises && (quorum.Votes > before.Votes || quorum.Members.Except(before.Members).Any());
+
     private string? BootOf(string node, string? incarnation) =>
         _boots.TryGetValue(node, out var known) && known.Incarnation == incarnation ? known.Boot : null;
 
@@ -174,6 +183,26 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses, Prom
         && replica.State?.FindNode(wait.Target) is { IsMember: true } node
         && BootOf(wait.Target, node.Incarnation) is { } boot
         && boot != wait.Boot;
+
+    /// <summary>
+    /// Whether a wait may be reported. If this node has stood still, its ring may be history, and the target may have had
+    /// quorum since. A success therefore counts only when a pulse that was sent after it has been confirmed.
+    /// </summary>
+    private bool TryEnd(string id, Wait wait, string? arbiter, out Message? doubt)
+    {
+        if (!IsOver(wait, arbiter, out doubt))
+        {
+            _waits[id] = wait with { OverAfterPulse = null };
+            return false;
+        }
+
+        if (doubt is not null || !replica.WithdrawsPromises) return true;
+        var lastPulse = wait.OverAfterPulse ?? pulses.LastNumber;
+        if (pulses.IsConfirmedAfter(lastPulse) && _leftRing.Count == 0) return true;
+        _waits[id] = wait with { OverAfterPulse = lastPulse };
+        lease.KeepAsking();
+        return false;
+    }
 
     /// <summary>Whether a wait has ended. It has succeeded unless there is a doubt.</summary>
     private bool IsOver(Wait wait, string? arbiter, out Message? doubt)
@@ -232,7 +261,8 @@ internal sealed class ResetWaits(IReplicaContext replica, PulseBook pulses, Prom
         return Math.Max(lastSignMs, _quorumSinceMs) + WaitMs(wait);
     }
 
-    internal readonly record struct Wait(int Attempt, string Target, long SinceMs, long WaitMs, string? Boot = null);
+    internal readonly record struct Wait(
+        int Attempt, string Target, long SinceMs, long WaitMs, string? Boot = null, long? OverAfterPulse = null);
 
     internal readonly record struct ManagerBoot(string Incarnation, string? Boot);
 }

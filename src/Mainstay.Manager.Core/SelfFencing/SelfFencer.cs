@@ -32,7 +32,7 @@ internal sealed class SelfFencer
         _choice = new LeaseChoice(replica, _promises, _poll);
         _maker = new PromiseMaker(replica, _lease, _promises, _choice);
         _feeder = new WatchdogFeeding(replica, executor, _lease, _promises);
-        _waits = new ResetWaits(replica, _pulses, _promises, _poll);
+        _waits = new ResetWaits(replica, _pulses, _lease, _promises, _poll);
         _end = new OrderlyEnd(replica, _lease, _promises, _maker, _feeder);
         Declarations = new FencingDeclarations(replica, _feeder, _lease, _promises);
     }

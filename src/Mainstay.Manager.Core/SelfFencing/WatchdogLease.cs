@@ -81,6 +81,15 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
         _pulseAt = NowMs;
     }
 
+    /// <summary>Asks for immediate answers as soon as that is allowed again, even if this node has promised nothing.</summary>
+    public void KeepAsking()
+    {
+        if (_isCondemned || _promise is null) return;
+        _owesAnswer = true;
+        _needsAnswerSoon = true;
+        _pulseAt = Math.Min(_pulseAt, Math.Max(NowMs, _askedAt + AskingMs));
+    }
+
     /// <summary>Makes sure that a next pulse is scheduled.</summary>
     public void KeepPulsing()
     {
@@ -167,7 +176,8 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
         // A node replies even if it promises nothing itself. Otherwise the sender would lose its majority and be reset.
         // Release 0.2.0 does not report whether it is bound.
         var mayBeBound = replica.SharesPromises && pulse.Stored is null;
-        if (pulse.IsBound || pulse.DownWithinMs > 0 || mayBeBound)
+        var isAwaited = pulse.IsAsking && replica.WithdrawsPromises;
+        if (pulse.IsBound || pulse.DownWithinMs > 0 || mayBeBound || isAwaited)
         {
             _owesAnswer = true;
             if (_pulseAt == long.MaxValue) _pulseAt = NowMs;
