@@ -8,6 +8,7 @@
  * holds  | new-list             | -DNEW_LIST
  * holds  | lowered              | -DLOWERED
  * holds  | lowered-five         | -DLOWERED -DFIVE
+ * holds  | lowered-turns        | -DLOWERED -DTURNS
  * holds  | withdrawal           | -DWITHDRAWAL -DGAP -DARBITER
  * holds  | gap                  | -DGAP
  * large  | switch-gap           | -DSWITCH -DGAP
@@ -38,16 +39,18 @@
  * mutant | starts-unarmed       | -DWITHDRAWAL -DSTARTS_UNARMED
  * mutant | waits-through-gap    | -DWITHDRAWAL -DGAP -DWAITS_THROUGH_GAP
  * mutant | trusts-old-promise   | -DWITHDRAWAL -DGAP -DTRUSTS_OLD_PROMISE
+ * mutant | stale-ring           | -DWITHDRAWAL -DGAP -DSTALE_RING
+ * mutant | unseen-gap           | -DWITHDRAWAL -DGAP -DUNSEEN_GAP
  * mutant | waives-all           | -DLOWERED -DWAIVES_ALL
  * mutant | waives-surplus       | -DLOWERED -DWAIVES_SURPLUS
  * mutant | waives-at-once       | -DLOWERED -DWAIVES_AT_ONCE
+ * mutant | voters-take-turns    | -DLOWERED -DTURNS -DKEEPS_WAIVER
  * limit  | late-feeding         | -DLATE_FEEDING
  * limit  | last-close-feeds     | -DLAST_CLOSE_FEEDS
  * limit  | paused-machine       | -DPAUSED_MACHINE
  * limit  | more-voters-run      | -DLOWERED -DFIVE -DMORE_VOTERS_RUN
- * limit  | voters-take-turns    | -DLOWERED -DVOTERS_TAKE_TURNS
- * limit  | stale-ring           | -DWITHDRAWAL -DGAP -DSTALE_RING
- * limit  | unseen-gap           | -DWITHDRAWAL -DGAP -DWAITS_THROUGH_GAP -DTRUSTS_OLD_PROMISE
+ * limit  | turns-apart          | -DLOWERED -DTURNS -DTURNS_APART
+ * limit  | brief-manager        | -DWITHDRAWAL -DGAP -DBRIEF_MANAGER
  */
 
 /* Times are ticks. */
@@ -140,12 +143,13 @@ byte momentAge;                 /* The time since T. */
 byte covered;                   /* The voters whose silence covers the time from T - L to T. */
 bool isFenced;
 bool isLeftOut;                 /* It is paused, and the others have formed a ring without it. */
+bool isGapHidden;               /* Those others have no managers, so nothing reports that they were away. */
 bool knowsPromises = true;      /* Its managers have had quorum by themselves since then. */
 byte stored = FIRST;            /* The newest promise that some node of every quorum has stored. */
 
 /* The waiter's ring. The node is in it, as when only its manager has failed. */
 byte expected = VOTERS;         /* Its expected votes. */
-byte expectedAge;               /* The time since they have changed, while they are lowered. */
+byte expectedAge;               /* While they are lowered, the time since they changed or a voter joined. */
 byte absent;                    /* The voters outside it. They grant unless they are off. */
 byte off;                       /* The voters that are off. The waiter does not know which these are. */
 
@@ -209,11 +213,20 @@ hidden byte isDownWhenFenced;
 #define IS_PROVEN BLOCKS(covered)
 #endif
 
-/* A waiter that wakes is assumed to hear of the next ring before it ends a wait. */
+#define HAS_QUORUM (hasQuorum && 2 * COUNT(RING) > expected)
+
+/* TryEnd: the waiter sends a pulse after its wait. A ring that is gone confirms none. */
 #ifdef STALE_RING
-#define HAS_QUORUM hasQuorum
+#define IS_OWN_PULSE_CONFIRMED true
 #else
-#define HAS_QUORUM (hasQuorum && !isLeftOut && 2 * COUNT(RING) > expected)
+#define IS_OWN_PULSE_CONFIRMED (!isLeftOut)
+#endif
+
+/* Only a manager stores a promise. */
+#ifdef BRIEF_MANAGER
+#define OTHERS_STORE true
+#else
+#define OTHERS_STORE (!isGapHidden)
 #endif
 #ifdef IGNORES_WITHDRAWAL
 #define HAS_DOUBT (!knowsPromises)
@@ -429,25 +442,42 @@ end:
 #ifdef GAP
     :: d_step { !isLeftOut && !isFenced -> printf("the waiter is paused, and left out\n"); isLeftOut = true }
     :: d_step {
+        !isLeftOut && !isFenced ->
+        printf("the waiter is paused, and left out by nodes without managers\n");
+        isLeftOut = true;
+        isGapHidden = true
+    }
+    :: d_step {
         isLeftOut && sentLeft > 0 && !isFenced ->
         printf("the others hear the pulse\n");
         isPulseWitnessed = true
     }
     :: d_step {
-        isLeftOut && stored < announced && !isFenced ->
+        isLeftOut && OTHERS_STORE && stored < announced && !isFenced ->
         stored = AFTER(stored);
         printf("the others store promise %d\n", stored)
     }
 
     /* MayHaveMissedQuorum. The nodes of the new ring may have no managers, and then pass nothing on. */
     :: d_step {
-        isLeftOut ->
+        isLeftOut && !isGapHidden ->
         printf("the waiter goes straight to the next quorate ring\n");
         isLeftOut = false;
 #ifndef TRUSTS_OLD_PROMISE
         knowsPromises = false;
 #endif
 #ifndef WAITS_THROUGH_GAP
+        RestartWait()
+#endif
+    }
+
+    /* MayHideGap. The waiter cannot tell whether there was a gap, and keeps its knowledge of the promises. */
+    :: d_step {
+        isGapHidden ->
+        printf("the waiter's next ring needs the vote of a node without a manager\n");
+        isLeftOut = false;
+        isGapHidden = false;
+#ifndef UNSEEN_GAP
         RestartWait()
 #endif
     }
@@ -494,7 +524,7 @@ end:
         reportValue = 0
     }
     :: d_step {
-        hasMoment && HAS_QUORUM && !HAS_DOUBT && IS_PROVEN ->
+        hasMoment && HAS_QUORUM && !HAS_DOUBT && IS_PROVEN && IS_OWN_PULSE_CONFIRMED ->
         printf("the others count the node as fenced\n");
         isFenced = true;
         DropMoment();
@@ -517,16 +547,23 @@ end:
 #define RECENT(v) (silence[v] < L -> BIT(v) : 0)
 #define RUNNING   ((LIST & ~off) | BIT(V))      /* With this voter. */
 
-/* The assumption of the waiver. A return into the ring needs none. */
+/* The assumption of the waiver. With TURNS, a voter may replace another at once if it does so by joining the ring. */
+#define FEW_RUN      (COUNT(RUNNING) <= expected)
+#define FEW_HAVE_RUN (COUNT(RUNNING | RECENT(VOTERS - 2) | RECENT(VOTERS - 1)) <= expected)
 #if defined(MORE_VOTERS_RUN)
-#define MAY_BE_APART true
-#define MAY_JOIN     true
-#elif defined(VOTERS_TAKE_TURNS)
-#define MAY_BE_APART (COUNT(RUNNING) <= expected)
-#define MAY_JOIN     (COUNT(RUNNING) <= MAX(expected, COUNT(RING) + 1))
+#define MAY_LEAVE true
+#define MAY_JOIN  true
+#elif defined(TURNS)
+#define MAY_LEAVE FEW_RUN
+#define MAY_JOIN  (COUNT(RUNNING) <= MAX(expected, COUNT(RING) + 1))
 #else
-#define MAY_BE_APART (COUNT(RUNNING | RECENT(VOTERS - 2) | RECENT(VOTERS - 1)) <= expected)
-#define MAY_JOIN     true
+#define MAY_LEAVE FEW_HAVE_RUN
+#define MAY_JOIN  true
+#endif
+#if defined(MORE_VOTERS_RUN) || defined(TURNS_APART)
+#define MAY_START_APART MAY_LEAVE
+#else
+#define MAY_START_APART FEW_HAVE_RUN
 #endif
 
 inline SwitchOn() {
@@ -562,17 +599,21 @@ end:
 #endif
 #ifdef LOWERED
     :: d_step {
-        MOVES && !HAS(absent, V) && MAY_BE_APART ->
+        MOVES && !HAS(absent, V) && MAY_LEAVE ->
         printf("voter %d leaves the ring\n", V);
         absent = absent | BIT(V)
     }
     :: d_step { HAS(absent, V) && IS_ON -> printf("voter %d is switched off\n", V); off = off | BIT(V) }
-    :: d_step { !IS_ON && MAY_BE_APART -> printf("voter %d starts outside the ring\n", V); SwitchOn() }
+    :: d_step { !IS_ON && MAY_START_APART -> printf("voter %d starts outside the ring\n", V); SwitchOn() }
     :: d_step {
         HAS(absent, V) && MAY_JOIN ->
         SwitchOn();
         absent = absent & ~BIT(V);
+#ifdef KEEPS_WAIVER
         expectedAge = (COUNT(RING) > expected -> 0 : expectedAge);
+#else
+        expectedAge = 0;
+#endif
         expected = MAX(expected, COUNT(RING));
         printf("voter %d joins the ring, which then expects %d votes\n", V, expected)
     }
