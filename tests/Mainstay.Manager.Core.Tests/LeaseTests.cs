@@ -439,10 +439,17 @@ public sealed class LeaseTests
         Assert.InRange(takeoverMs - delayMs, waitMs - 1500, waitMs + 1500);
     }
 
-    [Fact]
-    public void Nodes_without_watchdogs_end_the_wait_for_one_that_has_a_watchdog()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void Nodes_without_watchdogs_end_the_wait_for_one_that_has_a_watchdog(int olderId)
     {
-        Start(3, outage: "0", prepare: node => node.Watchdog.Device.Driver = node.Id == 2 ? SimDriver.Exact : SimDriver.Null);
+        Start(3, outage: "0", prepare: node =>
+        {
+            node.Watchdog.Device.Driver = node.Id == 2 ? SimDriver.Exact : SimDriver.Null;
+            if (node.Id == olderId) node.OwnProtocol = HelloCommand.Release4Protocol;
+        });
 
         _cluster[2].PowerOff();
 

@@ -424,7 +424,7 @@ internal sealed record ForgetFencingCommand(string Request, string? Target) : Co
 internal sealed record PulseCommand(long Number, int DownWithinMs, SortedDictionary<uint, long> Heard, bool IsAsking) : Command
 {
     /// <summary>
-    /// Whether the sender's watchdog depends on replies, even if the sender has just withdrawn its promise.
+    /// Whether the sender depends on replies: for its watchdog, even if it has just withdrawn its promise, or to end a wait.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsBound { get; init; }

@@ -86,7 +86,7 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
     {
         if (_isCondemned || _promise is null) return;
         _owesAnswer = true;
-        _needsAnswerSoon = true;
+        _needsAnswerSoon |= _askedAt + AskingMs <= NowMs;
         _pulseAt = Math.Min(_pulseAt, Math.Max(NowMs, _askedAt + AskingMs));
     }
 
@@ -155,7 +155,8 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
         {
             pulse = pulse with
             {
-                IsBound = isBound,
+                // A node that has promised nothing answers only such pulses, also in release 0.4.0.
+                IsBound = isBound || (isAsking && replica.WithdrawsPromises),
                 Stored = promises.OnDisk(),
                 Promise = _isPromiseNew ? promises.Own : null,
             };
@@ -176,8 +177,7 @@ internal sealed class WatchdogLease(IReplicaContext replica, RollCall rollCall, 
         // A node replies even if it promises nothing itself. Otherwise the sender would lose its majority and be reset.
         // Release 0.2.0 does not report whether it is bound.
         var mayBeBound = replica.SharesPromises && pulse.Stored is null;
-        var isAwaited = pulse.IsAsking && replica.WithdrawsPromises;
-        if (pulse.IsBound || pulse.DownWithinMs > 0 || mayBeBound || isAwaited)
+        if (pulse.IsBound || pulse.DownWithinMs > 0 || mayBeBound)
         {
             _owesAnswer = true;
             if (_pulseAt == long.MaxValue) _pulseAt = NowMs;
