@@ -44,6 +44,7 @@ public sealed class WayBackTests : IDisposable
         var script = tool == "apt" ? DebianPackages.ListUnoffered : RpmPackages.ListUnoffered;
         var start = new ProcessStartInfo("bash", ["-ec", $"{Host}\n{script}"])
         {
+            UseShellExecute = false,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
