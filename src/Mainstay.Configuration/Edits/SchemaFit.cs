@@ -21,17 +21,23 @@ public static class SchemaFit
             return false;
         }
 
-        var roles = CibTree.Configuration(changed).Descendants().Attributes()
-            .Where(role => schema.CompareTo(s_promotedRoles) < 0
-            && role.Name.LocalName is "role" or "rsc-role" or "with-rsc-role")
-            .Where(role => role.Value is "Promoted" or "Unpromoted").ToList();
         var asWritten = Copy(changed);
-        foreach (var role in roles) role.Value = role.Value == "Promoted" ? "Master" : "Slave";
+        SpellRoles(changed, schema);
         if (CheckChange(original, changed).Count == 0) return false;
 
         if (schema.Major < s_sufficient.Major && Errors(Raised(asWritten)).Count > 0) return false;
         changed.Root!.ReplaceWith(new XElement(Raised(asWritten).Root));
         return true;
+    }
+
+    /// <summary>Gives the roles their old names if the schema knows no others.</summary>
+    public static void SpellRoles(XDocument cib, CibSchema schema)
+    {
+        if (schema.CompareTo(s_promotedRoles) >= 0) return;
+        var roles = CibTree.Configuration(cib).Descendants().Attributes()
+            .Where(role => role.Name.LocalName is "role" or "rsc-role" or "with-rsc-role")
+            .Where(role => role.Value is "Promoted" or "Unpromoted").ToList();
+        foreach (var role in roles) role.Value = role.Value == "Promoted" ? "Master" : "Slave";
     }
 
     /// <summary>What the schema has against a change of a CIB that was valid.</summary>

@@ -114,7 +114,7 @@ public interface ITakeoverHosts
     void SetAttributes(string node, IReadOnlyDictionary<string, string> attributes);
 
     /// <summary>Gives the running cluster the configuration and the tickets of a CIB.</summary>
-    void Load(TakeoverCib cib, ClusterStack target);
+    void Load(TakeoverCib cib);
 
     /// <summary>What the installed scheduler would do to services and nodes in a CIB.</summary>
     IReadOnlyList<string> Simulate(TakeoverCib cib);

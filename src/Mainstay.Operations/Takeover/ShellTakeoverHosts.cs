@@ -299,7 +299,7 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
         """, string.Concat(attributes.Select(pair => $"{pair.Key}\0{pair.Value}\0")));
 
     /// <inheritdoc/>
-    public void Load(TakeoverCib cib, ClusterStack target)
+    public void Load(TakeoverCib cib)
     {
         var lines = new List<string>();
         foreach (var ticket in cib.Tickets)
@@ -310,10 +310,7 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
         }
 
         // The configuration keeps its schema, because the newest one refuses some of Pacemaker 2's syntax.
-        var schema = cib.Document.SchemaName;
-        var isTooNew = target == ClusterStack.Pacemaker
-            && CibSchema.Find(schema)?.CompareTo(TakeoverCibRules.PacemakerSchema) > 0;
-        if (schema is not null && !isTooNew)
+        if (cib.Document.SchemaName is { } schema)
         {
             var root = new XElement("cib", new XAttribute("validate-with", schema));
             lines.Add($"cibadmin --modify --xml-text {Quote(root.ToString())}");

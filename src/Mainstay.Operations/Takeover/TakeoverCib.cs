@@ -145,6 +145,17 @@ public sealed class TakeoverCib(CibDocument document, DateTimeOffset now)
         return copy;
     }
 
+    /// <summary>An empty cluster names the newest schema that it knows, and refuses a later one.</summary>
+    internal TakeoverCib WithinSchemaOf(TakeoverCib empty)
+    {
+        if (CibSchema.Find(empty.Document.SchemaName) is not { } newest) return this;
+        if (CibSchema.Find(document.SchemaName) is not { } own || own.CompareTo(newest) <= 0) return this;
+        var copy = document.Clone();
+        copy.Root.SetAttributeValue("validate-with", newest.Name);
+        SchemaFit.SpellRoles(copy.Xml, newest);
+        return new TakeoverCib(copy, now);
+    }
+
     /// <summary>What Mainstay would do to services and nodes after it has taken this cluster over.</summary>
     internal List<string> PlannedActions()
     {

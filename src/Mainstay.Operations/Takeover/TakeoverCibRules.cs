@@ -11,7 +11,7 @@ namespace Mainstay.Operations.Takeover;
 internal static class TakeoverCibRules
 {
     /// <summary>The newest schema of Pacemaker 2.1.5, which Debian 12 has.</summary>
-    public static CibSchema PacemakerSchema { get; } = new(3, 9);
+    private static CibSchema PacemakerSchema { get; } = new(3, 9);
 
     public static List<TakeoverFinding> Check(TakeoverCib cib, ClusterStack target)
     {

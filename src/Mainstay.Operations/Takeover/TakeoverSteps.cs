@@ -222,7 +222,7 @@ internal sealed class TakeoverSteps(
 
         // After an interruption the configuration may be there already, and somebody may have changed it since.
         var running = ReadCib();
-        if (!running.AgentUsers.Any()) hosts.Load(LatestCib.WithVersionOf(running), Record.Target);
+        if (!running.AgentUsers.Any()) hosts.Load(LatestCib.WithVersionOf(running).WithinSchemaOf(running));
     }
 
     private void RestoreAttributes(string node, Dictionary<string, string> attributes)

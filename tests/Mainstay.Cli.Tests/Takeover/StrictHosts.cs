@@ -34,6 +34,15 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
     /// <summary>The constraints of a cluster whose service "job" runs on the remote node "far"; null for a cluster without them.</summary>
     public string? RemoteConstraints { get; init; }
 
+    public string Constraints { get; init; } = "";
+
+    public string Schema { get; init; } = "pacemaker-3.9";
+
+    /// <summary>The schema that new managers name before they have a configuration.</summary>
+    public string NewestSchema { get; init; } = "pacemaker-3.9";
+
+    public TakeoverCib? LastLoaded { get; private set; }
+
     public Version? Corosync { get; set; } = new(3, 1, 7);
 
     public Version? InstalledCorosync { get; init; }
@@ -268,7 +277,7 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
             foreach (var (name, value) in attributes) host.Attributes[name] = value;
         });
 
-    public void Load(TakeoverCib cib, ClusterStack target) => Change(Nodes[0], "load", _ =>
+    public void Load(TakeoverCib cib) => Change(Nodes[0], "load", first =>
     {
         Assert.DoesNotContain(All, host => host.IsLeftOut && !host.IsConfirmedOff);
         Assert.All(Included, host => Assert.True(host.RunsManager, "a late node would be fenced"));
@@ -276,7 +285,8 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
         Assert.Equal("true", MaintenanceMode);
         Configure(ValueOf(cib, "cluster-delay")!);
         _isLoaded = true;
-        foreach (var host in All) host.Stored.Add(target);
+        LastLoaded = cib;
+        foreach (var host in All) host.Stored.Add(first.Installed!.Value);
     });
 
     public IReadOnlyList<string> Simulate(TakeoverCib cib)
@@ -299,18 +309,20 @@ internal sealed class StrictHosts(ClusterStack stack) : TimeProvider, ITakeoverH
             <rsc_location id="webs-not-far" rsc="webs" node="far" score="-INFINITY"/>
             """;
         var hasRemote = _isLoaded && RemoteConstraints is not null;
+        var schema = _isLoaded ? Schema : NewestSchema;
         var remoteState = $"""
             <node_state id="far" uname="far" remote_node="true" in_ccm="true">
             <lrm id="far"><lrm_resources>{Started("job", "heartbeat", "Dummy")}</lrm_resources></lrm></node_state>
             """;
         return $"""
-            <cib validate-with="pacemaker-3.9" admin_epoch="0" epoch="{_epoch}" num_updates="0" have-quorum="1">
+            <cib validate-with="{schema}" admin_epoch="0" epoch="{_epoch}" num_updates="0" have-quorum="1">
             <configuration><crm_config><cluster_property_set id="options">
             {Pair("stonith-enabled", "false")}{Pair("maintenance-mode", MaintenanceMode)}{Pair("cluster-delay", Delay)}
             </cluster_property_set></crm_config>
             <nodes>{string.Concat(Nodes.Select(node => $"<node id='{node[1]}' uname='{node}'/>"))}</nodes>
             <resources>{(_isLoaded ? Service : "")}{(hasRemote ? Remote : "")}</resources>
-            <constraints>{(hasRemote ? Placement + RemoteConstraints : "")}</constraints></configuration>
+            <constraints>{(_isLoaded ? Constraints : "")}
+            {(hasRemote ? Placement + RemoteConstraints : "")}</constraints></configuration>
             <status>{string.Concat(All.Where(IsOnline).Select(StateOf))}
             {(IsConnected ? remoteState : "")}</status></cib>
             """;
