@@ -42,6 +42,7 @@ run_clusters() {
     backup | booth | health-* | outage-* | takeover-dnf) host_script "$1.long" ;;
     platforms) locked fetch_old_programs && MAINSTAY_LABS=1 host_script 'platform-*.long' ;;
     takeover-zypper) need_debian zypper && host_script "$1.long" ;;
+    takeover-debian-*) need_debian mmdebstrap && cluster_scenario scenarios/takeover_debian.py "${1##*-}" ;;
     takeover-remote) lab_tests --filter-class '*.TakeoverTests' --explicit only ;;
     takeover-*) need_package && LAB_DIR=$labs/$1 "$root/lab/scenarios/$1.sh" "$MAINSTAY_PACKAGE" ;;
     *-forms) need_tests Mainstay.Browser.Tests && host_script "$1.long" ;;
