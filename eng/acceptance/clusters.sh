@@ -4,6 +4,12 @@
 # Usage: cluster_scenario SCRIPT [OPTION...]
 cluster_scenario() { need_package && LAB_DIR=$labs/cluster "$root/lab/$1" "${@:2}" --package "$MAINSTAY_PACKAGE"; }
 
+# Usage: automate DEBIAN_RELEASE PROGRAM
+automate() {
+    need_package && need_debian mmdebstrap || return 1
+    LAB_DIR=$labs/$2 "$root/lab/debian-root" "$1" "lab/scenarios/automation_$2.py"
+}
+
 harmless() { need_earlier_package 8adc3c2 && cluster_scenario harmless.py --upgrade-from "$earlier_package" "$@"; }
 
 # EL 8 has findutils 4.6.0 and coreutils 8.30.
@@ -35,6 +41,8 @@ run_clusters() {
     sbd-arbiter) cluster_scenario scenarios/sbd_arbiter.py ;;
     routines) cluster_scenario routines.py ;;
     catalogue) cluster_scenario catalogue.py ;;
+    automation-ansible) automate unstable ansible ;;
+    automation-puppet) automate 13 puppet ;;
     guided-*) cluster_scenario guided.py "${1#guided-}" ;;
     harmless-device) harmless ;;
     harmless-watchdogs) harmless --watchdogs --in-place ;;
