@@ -1,20 +1,24 @@
 using System.Xml.Linq;
 using Mainstay.Operations.Definitions;
+using Mainstay.Operations.Local;
+using Mainstay.Scheduler;
 
 namespace Mainstay.Cli.Commands.Crm.Configure;
 
 /// <summary>Deleting objects, with what has no meaning without them (spec/crmsh.md section 6).</summary>
 internal sealed class Removal(CrmShell shell, Draft draft)
 {
+    private static readonly TimeSpan s_stopPatience = TimeSpan.FromMinutes(1);
+
     private readonly References _references = new(shell, draft);
     private Func<string, bool> _stays = _ => false;
 
     /// <summary>Refuses where a resource that runs would be lost from the configuration, and so be stopped.</summary>
     public void RequireStopped(IEnumerable<XElement> objects, string what)
     {
-        var resources = objects.Where(CibTree.IsResource).ToList();
-        if (resources.Count == 0 || shell.IsForced) return;
-        var problems = shell.Active(resources.Select(resource => resource.Id()))
+        var ids = objects.Where(CibTree.IsResource).Select(resource => resource.Id()).ToList();
+        if (ids.Count == 0 || shell.IsForced) return;
+        var problems = ActiveAfterStops(ids)
             .Select(id => Report.Error(
                 "resource-still-running", $"resource {id:id} is running, can't {what:_} it: stop it first"))
             .Select(error => error with { CanForce = true, OverrideHint = ", or use --force" }).ToList();
@@ -35,6 +39,22 @@ internal sealed class Removal(CrmShell shell, Draft draft)
         }
 
         foreach (var (level, device) in MissingDevices().Except(lackingBefore)) WarnOfLevel(level, device);
+    }
+
+    // Scripts delete a resource right after "resource stop". With crmsh, a quick stop ends while that program loads.
+    private List<string> ActiveAfterStops(List<string> ids)
+    {
+        var active = shell.Active(ids);
+        if (active.Count == 0 || !AreDisabled(active)) return active;
+        _ = ClusterSettling.TryWait(shell.Context, s_stopPatience);
+        return shell.Active(ids);
+    }
+
+    private bool AreDisabled(List<string> ids)
+    {
+        var state = shell.ReadState();
+        var primitives = ids.SelectMany(id => ResourceStatus.Find(state, id)).SelectMany(ResourceStatus.Primitives);
+        return primitives.All(ResourceStatus.IsDisabled);
     }
 
     private List<(XElement Level, string Device)> MissingDevices()
