@@ -249,6 +249,33 @@ public sealed partial class LeaseTests
     }
 
     [Fact]
+    public void The_ring_can_pause_at_each_step_while_self_fencing_is_switched_off()
+    {
+        for (var delayMs = 0; delayMs <= 40; delayMs++)
+        {
+            Start(3);
+            SetOption("stonith-watchdog-timeout", "0");
+            _cluster.RunFor(delayMs);
+
+            _cluster.Nodes.ForEach(node => node.IsRingSilent = true);
+            _cluster.RunFor(10_200);
+
+            Assert.True(_cluster.Nodes.TrueForAll(node => node.Watchdog.Device.Resets == 0), $"A pause after {delayMs} ms resets a node.");
+        }
+    }
+
+    [Fact]
+    public void The_lease_ends_when_self_fencing_is_switched_off()
+    {
+        Start(3);
+
+        SetOption("stonith-watchdog-timeout", "0");
+        _cluster.RunFor(5000);
+
+        Assert.All(_cluster.Nodes, node => Assert.Null(node.Watchdog.Disk!.Lease));
+    }
+
+    [Fact]
     public void A_node_whose_disk_refuses_the_lease_outlasts_a_restart_of_its_manager_on_a_silent_ring()
     {
         Start(3, outage: "0");
@@ -390,9 +417,11 @@ public sealed partial class LeaseTests
 
     private static string Option(string name, string value) => $"<nvpair id=\"o-{name}\" name=\"{name}\" value=\"{value}\"/>";
 
-    private void SetOutage(string value)
+    private void SetOutage(string value) => SetOption(ClusterOptions.OutageTolerance, value);
+
+    private void SetOption(string name, string value)
     {
-        var change = new CibChange { Operation = "modify", Scope = "crm_config", Xml = Option(ClusterOptions.OutageTolerance, value) };
+        var change = new CibChange { Operation = "modify", Scope = "crm_config", Xml = Option(name, value) };
         _cluster[2].Request(id => new ChangeCib(id, change, IsDryRun: false));
     }
 

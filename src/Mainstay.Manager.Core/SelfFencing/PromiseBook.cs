@@ -156,7 +156,6 @@ internal sealed class PromiseBook(uint self)
     {
         Bind(Own?.AfterPulseMs ?? 0);
         _isBroken = false;
-        if (_bindingMs == 0) UseLease(null);
     }
 
     /// <summary>Begins or ends the feeding by a lease.</summary>

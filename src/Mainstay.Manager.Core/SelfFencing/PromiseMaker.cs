@@ -66,6 +66,9 @@ internal sealed class PromiseMaker(IReplicaContext replica, WatchdogLease lease,
     public void RelaxBinding(WatchdogFacts watchdog)
     {
         if (!lease.HasPromised) return;
+
+        // A promise that has ended still sets a short deadline, until a pulse without one is confirmed.
+        if (promises.OwedMs == 0 && lease.DeadlineMs == long.MaxValue) promises.UseLease(null);
         var isWeaker = promises.OwedMs != (promises.Own?.AfterPulseMs ?? 0);
         if (!isWeaker && !promises.IsBroken) return;
         var isBroken = !CanKeepBinding(watchdog);
