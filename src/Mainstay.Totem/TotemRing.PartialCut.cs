@@ -46,21 +46,26 @@ public sealed partial class TotemRing
         _now < _respiteEnds && _justDropped.Contains(node) && !_judgedOtherMake.Contains(node) && MayBeUniform;
 
     /// <summary>
-    /// Whether a member that the commit token has not reached has given up another future member meanwhile. It would
-    /// refuse that token, so waiting for the token timeout only prolongs the silence.
+    /// Whether a member that the commit token has not reached has given up a future member meanwhile, or has found a
+    /// further one. It would refuse that token, so waiting for the token timeout only prolongs the silence. The others
+    /// could even give up the waiting node, which sends no joins.
     /// </summary>
     private bool WithdrawsAgreement(in JoinPacket join)
     {
         if (!_members.Contains(join.Sender) || !_newMembers.Contains(join.Sender)) return false;
         if (join.RingSequence < InstalledRing.Sequence || _joinFailed.Contains(Self) || join.IsLeave) return false;
-        return _failSet.IsSubsetOf(_joinFailed) && !_joinFailed.IsSubsetOf(_failSet) && WasUniform;
+        if (!_failSet.IsSubsetOf(_joinFailed) || !WasUniform) return false;
+        var hasFoundNode = _procSet.IsSubsetOf(_joinProcessors) && !_joinProcessors.IsSubsetOf(_procSet);
+        return hasFoundNode || NamesFurtherFailedNode;
     }
+
+    private bool NamesFurtherFailedNode => !_joinFailed.IsSubsetOf(_failSet);
 
     /// <summary>The saved time goes to the respite, so that the dropped node collects its strikes no faster.</summary>
     private void AbandonCommit(in JoinPacket join)
     {
         Rule(TotemRule.AgreementWithdrawn);
-        _respiteEnds = _timers.DeadlineOf(TotemTimer.TokenLoss) + (_options.Token / 4);
+        if (NamesFurtherFailedNode) _respiteEnds = _timers.DeadlineOf(TotemTimer.TokenLoss) + (_options.Token / 4);
         JoinWhileForming(join, GatherReason.JoinInCommit);
     }
 

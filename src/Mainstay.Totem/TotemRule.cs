@@ -113,7 +113,7 @@ public enum TotemRule : byte
     /// <summary>Departure (docs/internals/totem.md): of two nodes that give each other up, the lower id is believed.</summary>
     QuarrelSettled,
 
-    /// <summary>Departure (docs/internals/totem.md): Commit ends when a member names a further failed node.</summary>
+    /// <summary>Departure (docs/internals/totem.md): Commit ends when a member names a further node, failed or not.</summary>
     AgreementWithdrawn,
 
     /// <summary>Section 4.10, 9.2: in Gather, a foreign packet from a known participant is ignored.</summary>

@@ -118,6 +118,31 @@ public sealed class MembershipTests
         Assert.Equal(0, ring.Statistics.MessagesReceived);
     }
 
+    /// <summary>In Commit it would send no joins for a token timeout, and members with faster clocks would drop it.</summary>
+    [Fact]
+    public void The_representative_gives_up_its_commit_token_when_a_member_has_found_a_further_node()
+    {
+        var cluster = new TestCluster(4, new TotemSettings { Token = 1000, Consensus = 1200 });
+        foreach (var id in new uint[] { 1, 2, 3 })
+        {
+            cluster[id].Start();
+            cluster[id].Ring.SetMainstayNodes([.. cluster.Configured]);
+        }
+
+        cluster.RunUntil(() => HasRingOf(3), "a ring of three");
+        cluster.Deafen(2, PacketType.CommitToken);
+        cluster[2].Force();
+        cluster.RunUntil(() => cluster[1].Ring.State == TotemState.Commit, "a commit token");
+        cluster[4].Start();
+        cluster.Run(TimeSpan.FromMilliseconds(10));
+        cluster.Heal();
+
+        cluster.RunUntil(() => HasRingOf(4), "a ring of all", milliseconds: 500);
+
+        bool HasRingOf(int count) =>
+            cluster[1].Ring is { State: TotemState.Operational, IsSynchronising: false } ring && ring.Membership.Length == count;
+    }
+
     private static string Installed(TestNode node) =>
         string.Join("; ", node.Log.Where(line => line.StartsWith("Regular", StringComparison.Ordinal)));
 }
