@@ -136,6 +136,10 @@ public sealed class CampaignSeedTests
     [InlineData(476392117376169UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A full disk loses the lease.
     [InlineData(476392117375546UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // Two paused nodes have fenced each other.
     [InlineData(1212700989645068UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A member misses a hold-out.
+    [InlineData(3359616001977724UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A node dies as self-fencing ends.
+    [InlineData(3359616001978530UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A commit token is refused.
+    [InlineData(3359616001977949UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A machine wakes in a transition.
+    [InlineData(3359616001977312UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A woken machine gets the vote.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

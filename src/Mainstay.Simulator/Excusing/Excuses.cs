@@ -13,8 +13,8 @@ internal static class Excuses
 
     public static Excuse PausedWithWatchdog { get; } = Define(
         "paused-with-watchdog", "cluster", "RES-1, RES-2, RES-3",
-        "A service starts beside a machine that was paused together with its watchdog."
-        + " Or that machine rejoins after the others have lost quorum, with a new manager or after fencing one of them.",
+        "A service starts beside a machine that was paused together with its watchdog, or on it before it has met the others."
+        + " Or that machine rejoins after the others have lost quorum, with a new manager or after it has gone on without them.",
         new KnownFaultRow("paused-with-watchdog"));
 
     public static Excuse WatchdogWaitUnchecked { get; } = Define(

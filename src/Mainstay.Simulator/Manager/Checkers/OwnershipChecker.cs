@@ -17,6 +17,9 @@ internal sealed class OwnershipChecker : ManagerChecker
     private readonly HashSet<(string Resource, uint Node)> _rebooted = [];
     private readonly HashSet<uint> _liedAbout = [];
 
+    /// <summary>The machines whose fencing was reported as done. A pause that begins after a return starts afresh.</summary>
+    private readonly HashSet<string> _fencedAsleep = new(StringComparer.Ordinal);
+
     /// <summary>A start is checked when it begins and when it ends, but counts once for each other host.</summary>
     private readonly HashSet<(AgentRun Run, SimHost Other)> _excusedRuns = [];
 
@@ -92,6 +95,19 @@ internal sealed class OwnershipChecker : ManagerChecker
         _promoted.RemoveWhere(owner => owner.Node == target.Id);
     }
 
+    public override void Paused(SimNode node)
+    {
+        if (Cluster.Nodes.Exists(judge => judge != node && judge.IsRunning && judge.Core.State?.IsMember(node.Id) == true))
+        {
+            _fencedAsleep.Remove(node.Name);
+        }
+    }
+
+    public override void FencingReported(SimNode by, Mainstay.Manager.Core.FencingEntry entry)
+    {
+        if (entry is { State: "success", Action: not "on" }) _fencedAsleep.Add(entry.Target);
+    }
+
     public override void Confirmed(SimHost target)
     {
         _owners.RemoveWhere(owner => owner.Node == target.Id);
@@ -102,6 +118,15 @@ internal sealed class OwnershipChecker : ManagerChecker
     {
         if (_liedAbout.Contains(node.Id)) return Excuses.LyingFenceDevice;
         return node.HasLostTime ? Excuses.PausedWithWatchdog : null;
+    }
+
+    /// <summary>A machine that was fenced in its sleep goes on with its plan, for as long as it believes in its old ring.</summary>
+    private Excuse? ExcuseOfWokenStart(SimHost host, SimHost other)
+    {
+        if (host is not SimNode { HasLostTime: true } node || !_fencedAsleep.Contains(node.Name)) return null;
+        var hasOldRing = Cluster.Ring.InstalledOn(node).Members.Contains(other.Id);
+        var hasRejoined = other is SimNode { IsRunning: true } judge && judge.Core.State?.IsMember(node.Id) == true;
+        return hasOldRing && !hasRejoined ? Excuses.PausedWithWatchdog : null;
     }
 
     /// <summary>
@@ -200,6 +225,7 @@ internal sealed class OwnershipChecker : ManagerChecker
 
     private void Check(AgentRun run, SimHost other, Excuse? excuse, string rule, string harm)
     {
+        excuse ??= ExcuseOfWokenStart(run.Node, other);
         if (excuse is null) Report(rule, harm);
         else if (_excusedRuns.Add((run, other))) LetPass(excuse, harm);
     }

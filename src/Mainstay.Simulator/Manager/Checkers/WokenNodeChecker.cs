@@ -16,6 +16,9 @@ internal sealed class WokenNodeChecker : ManagerChecker
     /// <summary>Who has seen whom fenced since the cluster was last whole.</summary>
     private readonly HashSet<(string By, string Target)> _fencings = [];
 
+    /// <summary>The woken machines that have had quorum without a node. That node then takes their state, and judges them no more.</summary>
+    private readonly HashSet<(SimNode Woken, SimNode Absent)> _wentOnWithout = [];
+
     public override void Paused(SimNode node)
     {
         _runAtPause[node.Id] = node.Run;
@@ -23,6 +26,7 @@ internal sealed class WokenNodeChecker : ManagerChecker
 
         // The declaration of a node ends when that node joins.
         _fencings.RemoveWhere(fencing => fencing.By == node.Name && IsMember(node, fencing.Target));
+        _wentOnWithout.RemoveWhere(pair => pair.Woken == node && AreMembers(node, pair.Absent));
     }
 
     public override void FencingReported(SimNode by, Mainstay.Manager.Core.FencingEntry entry)
@@ -31,13 +35,24 @@ internal sealed class WokenNodeChecker : ManagerChecker
         if (entry is { State: "success", Action: not "on" }) _fencings.Add((by.Name, entry.Target));
     }
 
-    public override void Recovered() => _fencings.Clear();
+    public override void Recovered()
+    {
+        _fencings.Clear();
+        _wentOnWithout.Clear();
+    }
 
     public override void ConditionChanged()
     {
         var witnesses = Cluster.Nodes.FindAll(node => node is { IsRunning: true, IsPaused: false } && Cluster.Ring.IsQuorate(node));
         var absent = Cluster.Nodes.Where(node => node.IsPaused || node.HasLostTime);
         _withoutWitness.UnionWith(absent.Where(node => !witnesses.Exists(witness => witness != node)));
+        foreach (var woken in witnesses.Where(node => node.HasLostTime))
+        {
+            // The simulator's own idea of quorum runs ahead of the manager's when a ring merges.
+            if (woken.Core.State?.Data.Quorum is not { IsCurrent: true, IsQuorate: true }) continue;
+            var missing = Cluster.Nodes.Where(node => !AreMembers(woken, node));
+            _wentOnWithout.UnionWith(missing.Select(node => (woken, node)));
+        }
     }
 
     /// <summary>A cluster that has let the node in finds the two copies and stops them.</summary>
@@ -60,11 +75,14 @@ internal sealed class WokenNodeChecker : ManagerChecker
 
     private static bool AreMembers(SimNode judge, SimNode other) => judge.IsRunning && judge.Core.State?.IsMember(other.Id) == true;
 
-    /// <summary>Without a witness, a declaration counts only against the manager that it names, unless that has fenced the judge.</summary>
+    /// <summary>
+    /// Without a witness, a declaration counts only against the manager that it names, and only if that manager has neither fenced
+    /// the judge nor gone on without it.
+    /// </summary>
     private bool IsUnrecognizable(SimNode node, SimNode judge)
     {
         if (!node.HasLostTime || !_withoutWitness.Contains(node)) return false;
-        return !HasPausedManager(node) || _fencings.Contains((node.Name, judge.Name));
+        return !HasPausedManager(node) || _fencings.Contains((node.Name, judge.Name)) || _wentOnWithout.Contains((node, judge));
     }
 
     private bool HasPausedManager(SimNode node) => _runAtPause.GetValueOrDefault(node.Id) == node.Run;
