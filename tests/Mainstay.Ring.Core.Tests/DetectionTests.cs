@@ -252,6 +252,28 @@ public sealed class DetectionTests
         Assert.Equal(new NodeId(2), gone);
     }
 
+    [Theory]
+    [InlineData(0, 1100)]
+    [InlineData(650, 1600)]
+    public void A_watcher_that_heard_nobody_does_not_count_that_time_against_a_member(int cutOffMs, int verdictMs)
+    {
+        var watch = new PeerWatch();
+        watch.Apply(TimeSpan.FromMilliseconds(100), TimeSpan.FromMilliseconds(1000));
+        watch.SetPeers([new NodeId(2), new NodeId(3)]);
+        var token = Instant.FromMilliseconds(0);
+        var now = token;
+        NodeId gone;
+
+        while (!watch.TryTakeGone(out gone))
+        {
+            now = watch.NextDeadline(token);
+            IPeerContact contact = now < Instant.FromMilliseconds(cutOffMs) ? new Silence() : new OneVoice(new NodeId(2), now);
+            watch.HandleTimeout(now, token, contact, isForming: false);
+        }
+
+        Assert.Equal((new NodeId(3), Instant.FromMilliseconds(verdictMs)), (gone, now));
+    }
+
     [Fact]
     public void A_token_that_comes_again_ends_the_probing()
     {
@@ -283,6 +305,11 @@ public sealed class DetectionTests
         public Instant LastHeard(NodeId node) => now;
 
         public Instant LastAnswered(NodeId node) => Instant.Zero;
+    }
+
+    private sealed class OneVoice(NodeId heard, Instant now) : IPeerContact
+    {
+        public Instant LastHeard(NodeId node) => node == heard ? now : Instant.Zero;
     }
 
     private sealed class Silence : IPeerContact

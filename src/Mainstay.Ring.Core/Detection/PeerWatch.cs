@@ -136,6 +136,7 @@ internal sealed class PeerWatch
         if (_isLate && now < _nextRound) return;
         _isLate = true;
         _nextRound = now + _period;
+        DiscountOwnOutage(contact);
         foreach (var peer in _peers) Probe(now, peer, contact);
     }
 
@@ -217,6 +218,24 @@ internal sealed class PeerWatch
         }
 
         if (lossy is not null && _peers.Length > 1) _stalled.Enqueue(lossy.Node);
+    }
+
+    /// <summary>
+    /// A member is heard again after all were silent, so this node's own network was down. That time is no evidence against
+    /// the others. It would add to a short outage of one of them, and all members would believe this node.
+    /// </summary>
+    private void DiscountOwnOutage(IPeerContact contact)
+    {
+        var isHeard = false;
+        var leastUnanswered = int.MaxValue;
+        foreach (var peer in _peers)
+        {
+            isHeard |= contact.LastHeard(peer.Node) >= peer.ProbedSince;
+            leastUnanswered = Math.Min(leastUnanswered, peer.Unanswered);
+        }
+
+        if (_peers.Length < 2 || !isHeard || leastUnanswered < 2) return;
+        foreach (var peer in _peers) peer.Unanswered -= leastUnanswered - 1;
     }
 
     private void Probe(Instant now, Peer peer, IPeerContact contact)
