@@ -186,10 +186,25 @@ public sealed class WrongFileTests : IDisposable
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, FileSize);
     }
 
+    [Theory]
+    [InlineData("0, ", false)]
+    [InlineData("null,", false)]
+    [InlineData("{ },", false)]
+    [InlineData("[],", false)]
+    [InlineData("\"a\",", true)]
+    [InlineData("[\"a\"],", true)]
+    [InlineData("{\"a\":0,\"b\":[],\"c\":{}},", true)]
+    public void Json_may_have_any_number_of_texts_and_objects_as_in_earlier_releases(string item, bool isAccepted)
+    {
+        var text = $"[{string.Concat(Enumerable.Repeat(item, 500_000))}0]";
+
+        Assert.Equal(isAccepted, JsonBound.Check(text) is null);
+    }
+
     [Fact]
     public void Json_is_accepted_with_the_most_steps_or_with_commas_in_a_text()
     {
-        var step = ChangeStep.Of("resource enable", Enumerable.Repeat("a", 200));
+        var step = ChangeStep.Of("resource enable", Enumerable.Repeat("a", 1000));
         var steps = new ChangeRequest { Steps = [.. Enumerable.Repeat(step, 1000)] };
 
         Assert.Null(JsonBound.Check(ContractJson.Write(steps)));

@@ -39,7 +39,7 @@ public static class ReplayJson
     /// <summary>Reads a line. The result is null if the line is valid JSON, but no step.</summary>
     internal static ReplayLine? ParseStep(string line)
     {
-        if (JsonBound.Check(line) is { } excess) throw new JsonException(excess.Text);
+        if (JsonBound.CheckEachValue(line) is { } excess) throw new JsonException(excess.Text);
         var step = JsonSerializer.Deserialize(line, ReplayJsonContext.Default.ReplayedStepJson);
         if (step is not { Node: not null, Input: not null, Outputs: not null }) return null;
         var time = new CoreTime(0, step.Time.ToUnixTimeMilliseconds(), (int)step.Time.Offset.TotalSeconds);
