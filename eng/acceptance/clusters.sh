@@ -57,6 +57,7 @@ run_clusters() {
     tutorials) tutorials ;;
     vm-tutorial-*) need_package && vm_tutorial "$1" ;;
     vm-apparmor) need_package && need_databases debian mysql && vm_fixture vm-apparmor ;;
+    vm-linux-5.10 | vm-selinux) need_package && vm_fixture vm-platform "${1#vm-}" ;;
     vm-volume-commands) need_package && vm_fixture vm-volume refusals kinds interrupted busy full upkeep rolling ;;
     vm-volume-losses) need_package && vm_fixture vm-volume power secondary link renumbered cut blackout forced killed tools_removed ;;
     vm-volume-disks) need_package && vm_fixture vm-volume stale hung_disk failed_disk thin resync restored verify disputed ;;
