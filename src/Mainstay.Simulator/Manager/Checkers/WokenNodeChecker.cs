@@ -16,7 +16,7 @@ internal sealed class WokenNodeChecker : ManagerChecker
     /// <summary>Who has seen whom fenced since the cluster was last whole.</summary>
     private readonly HashSet<(string By, string Target)> _fencings = [];
 
-    /// <summary>The woken machines that have had quorum without a node. That node then takes their state, and judges them no more.</summary>
+    /// <summary>The woken machines that have had quorum without a node. That node takes their state, and judges them no more.</summary>
     private readonly HashSet<(SimNode Woken, SimNode Absent)> _wentOnWithout = [];
 
     public override void Paused(SimNode node)
