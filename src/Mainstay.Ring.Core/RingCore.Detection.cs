@@ -28,7 +28,7 @@ public sealed partial class RingCore
     /// <summary>The longest time that a node can be silent and be certain to remain a member.</summary>
     public TimeSpan ToleratedPause => IsProbing ? _options.PeerPatience : _options.Totem.Token - _options.Totem.Hold;
 
-    /// <summary>The longest time from the failure of a host until the others give it up.</summary>
+    /// <summary>The longest time from the failure of a host until the others give it up, if none of them pauses.</summary>
     public TimeSpan DetectionTime =>
         IsProbing ? _options.Totem.LateAfter + _options.PeerPatience : _options.Totem.Token + _options.Totem.Consensus;
 

@@ -221,8 +221,8 @@ internal sealed class PeerWatch
     }
 
     /// <summary>
-    /// A member is heard again after all were silent, so this node's own network was down. That time is no evidence against
-    /// the others. It would add to a short outage of one of them, and all members would believe this node.
+    /// A member is heard again after all were silent, so this node's own network may have been down. That time is no evidence
+    /// against the others. It would add to a short outage of one of them, and all members would believe this node.
     /// </summary>
     private void DiscountOwnOutage(IPeerContact contact)
     {
