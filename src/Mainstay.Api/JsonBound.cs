@@ -13,7 +13,7 @@ public static class JsonBound
 
     /// <summary>
     /// Returns why a request or a stored file is refused, or null. Earlier releases have accepted any number of texts and
-    /// of objects, so only those items of a list count that are neither.
+    /// members, so an item of a list counts only if it is no text and does not begin with one.
     /// </summary>
     public static Message? Check(ReadOnlySpan<char> text) => Check(text, isEachValueCounted: false);
 
