@@ -253,9 +253,10 @@ public sealed class DetectionTests
     }
 
     [Theory]
-    [InlineData(0, 1100)]
-    [InlineData(650, 1600)]
-    public void A_watcher_that_heard_nobody_does_not_count_that_time_against_a_member(int cutOffMs, int verdictMs)
+    [InlineData(0, 0, 1100)]
+    [InlineData(0, 650, 1600)]
+    [InlineData(650, 1250, 1700)]
+    public void A_watcher_that_heard_nobody_does_not_count_that_time_against_a_member(int cutMs, int healedMs, int verdictMs)
     {
         var watch = new PeerWatch();
         watch.Apply(TimeSpan.FromMilliseconds(100), TimeSpan.FromMilliseconds(1000));
@@ -267,7 +268,8 @@ public sealed class DetectionTests
         while (!watch.TryTakeGone(out gone))
         {
             now = watch.NextDeadline(token);
-            IPeerContact contact = now < Instant.FromMilliseconds(cutOffMs) ? new Silence() : new OneVoice(new NodeId(2), now);
+            var isCutOff = now >= Instant.FromMilliseconds(cutMs) && now < Instant.FromMilliseconds(healedMs);
+            IPeerContact contact = isCutOff ? new Silence() : new OneVoice(new NodeId(2), now);
             watch.HandleTimeout(now, token, contact, isForming: false);
         }
 

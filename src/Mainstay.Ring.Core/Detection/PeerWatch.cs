@@ -137,7 +137,8 @@ internal sealed class PeerWatch
         _isLate = true;
         _nextRound = now + _period;
         DiscountOwnOutage(contact);
-        foreach (var peer in _peers) Probe(now, peer, contact);
+        var outageRounds = OutageRounds();
+        foreach (var peer in _peers) Probe(now, peer, contact, outageRounds);
     }
 
     /// <summary>The next member to send a probe to.</summary>
@@ -221,33 +222,37 @@ internal sealed class PeerWatch
     }
 
     /// <summary>
-    /// A member is heard again after all were silent, so this node's own network may have been down. That time is no evidence
-    /// against the others. It would add to a short outage of one of them, and all members would believe this node.
+    /// The rounds of probes that no member has answered, apart from the last one. This node's own network may have been down, so
+    /// they are no evidence against one member. They would add to its own short outage, and all members would believe this node.
     /// </summary>
+    private int OutageRounds()
+    {
+        var leastUnanswered = int.MaxValue;
+        foreach (var peer in _peers) leastUnanswered = Math.Min(leastUnanswered, peer.Unanswered);
+        return _peers.Length < 2 ? 0 : Math.Max(0, leastUnanswered - 1);
+    }
+
+    /// <summary>Takes the <see cref="OutageRounds"/> off all counts as soon as a member is heard again.</summary>
     private void DiscountOwnOutage(IPeerContact contact)
     {
         var isHeard = false;
-        var leastUnanswered = int.MaxValue;
-        foreach (var peer in _peers)
-        {
-            isHeard |= contact.LastHeard(peer.Node) >= peer.ProbedSince;
-            leastUnanswered = Math.Min(leastUnanswered, peer.Unanswered);
-        }
-
-        if (_peers.Length < 2 || !isHeard || leastUnanswered < 2) return;
-        foreach (var peer in _peers) peer.Unanswered -= leastUnanswered - 1;
+        foreach (var peer in _peers) isHeard |= contact.LastHeard(peer.Node) >= peer.ProbedSince;
+        if (!isHeard) return;
+        var outageRounds = OutageRounds();
+        foreach (var peer in _peers) peer.Unanswered -= outageRounds;
     }
 
-    private void Probe(Instant now, Peer peer, IPeerContact contact)
+    private void Probe(Instant now, Peer peer, IPeerContact contact, int outageRounds)
     {
         // A deaf node keeps sending. If its only peer gave it up later than it does that peer, both could fence at the same moment.
         var lastSign = _peers.Length == 1 ? contact.LastAnswered(peer.Node) : contact.LastHeard(peer.Node);
+        var isAlone = outageRounds + 1 >= UnansweredMax;
         if (peer.Unanswered == 0 || lastSign >= peer.ProbedSince)
         {
             peer.Unanswered = 0;
             peer.ProbedSince = now;
         }
-        else if (peer.Unanswered >= UnansweredMax)
+        else if (isAlone || peer.Unanswered - outageRounds >= UnansweredMax)
         {
             _gone.Enqueue(peer.Node);
         }
