@@ -169,7 +169,7 @@ public sealed class ApiEndpointTests : IAsyncLifetime
             .SendAsync(HttpMethod.Post, "/tasks", body, TestContext.Current.CancellationToken));
 
         Assert.Equal(ApiCodes.InvalidRequest, refusal.Problem.Code);
-        Assert.Contains("the JSON has 300001 values", refusal.Message);
+        Assert.Contains("the JSON has 300000 small values", refusal.Message);
     }
 
     [Fact]
