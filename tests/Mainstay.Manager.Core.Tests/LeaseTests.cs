@@ -2,6 +2,7 @@ using Mainstay.Cib;
 using Mainstay.Leases;
 using Mainstay.Manager.Core.Tests.Harness;
 using Mainstay.Simulator.Manager;
+using Mainstay.Testing;
 
 namespace Mainstay.Manager.Core.Tests;
 
@@ -289,6 +290,22 @@ public sealed partial class LeaseTests
         owner.StartManager();
         _cluster.RunFor(10_200);
         Assert.Equal(0, owner.Watchdog.Device.Resets);
+    }
+
+    [Fact]
+    public void A_node_whose_disk_has_lost_the_lease_on_a_silent_ring_outlasts_a_restart_of_its_manager()
+    {
+        Start(3);
+        var owner = Owner;
+        _cluster.Nodes.ForEach(node => node.IsRingSilent = true);
+
+        // This is what a write to a full disk leaves.
+        owner.Watchdog.Disk = null;
+        owner.KillManager();
+        owner.StartManager();
+        _cluster.RunFor(11_500);
+
+        KnownFault.Expect("lease-lost-on-full-disk", () => Assert.Equal(0, owner.Watchdog.Device.Resets));
     }
 
     [Fact]
