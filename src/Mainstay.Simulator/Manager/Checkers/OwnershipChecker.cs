@@ -17,7 +17,7 @@ internal sealed class OwnershipChecker : ManagerChecker
     private readonly HashSet<(string Resource, uint Node)> _rebooted = [];
     private readonly HashSet<uint> _liedAbout = [];
 
-    /// <summary>The machines whose fencing was reported as done. A pause that begins after a return starts afresh.</summary>
+    /// <summary>The machines that were reported as fenced after a pause, and have kept their power since.</summary>
     private readonly HashSet<string> _fencedAsleep = new(StringComparer.Ordinal);
 
     /// <summary>A start is checked when it begins and when it ends, but counts once for each other host.</summary>
@@ -77,6 +77,7 @@ internal sealed class OwnershipChecker : ManagerChecker
     public override void PoweredOff(SimHost node)
     {
         _liedAbout.Remove(node.Id);
+        _fencedAsleep.Remove(node.Name);
         _rebooted.UnionWith(_owners.Where(owner => owner.Node == node.Id));
     }
 
@@ -105,6 +106,7 @@ internal sealed class OwnershipChecker : ManagerChecker
 
     public override void FencingReported(SimNode by, Mainstay.Manager.Core.FencingEntry entry)
     {
+        if (Cluster.FindHost(entry.Target) is not { HasLostTime: true }) return;
         if (entry is { State: "success", Action: not "on" }) _fencedAsleep.Add(entry.Target);
     }
 
