@@ -265,7 +265,7 @@ public sealed class DetectionTests
         var now = token;
         NodeId gone;
 
-        while (!watch.TryTakeGone(out gone))
+        while (!watch.TryTakeGone(out gone) && now <= Instant.FromMilliseconds(verdictMs))
         {
             now = watch.NextDeadline(token);
             var isCutOff = now >= Instant.FromMilliseconds(cutMs) && now < Instant.FromMilliseconds(healedMs);
