@@ -43,10 +43,20 @@ class Run:
         print(choice.describe(), flush=True)
         parts = choice.selected + choice.fill
         impossible = self._lacking_recordings(parts)
-        for batch in in_batches(part for part in parts if part not in impossible):
+        done = self._run_parts([part for part in parts if part not in impossible])
+        too_late = [part for part in choice.selected if part not in done and part not in impossible]
+        return impossible + too_late + choice.left_out
+
+    def _run_parts(self, waiting: list[Part]) -> list[Part]:
+        """Returns the parts that have run. Estimates can be too low, so the time that is left decides each batch."""
+        done: list[Part] = []
+        while waiting := self._plan.still_fitting(waiting, self._steps.elapsed()):
+            batch = in_batches(waiting)[0]
             environment = self._environment | batch.environment() | {"MAINSTAY_REPORTS": REPORTS}
             self._steps.run(batch.title, batch.command(builds=False), environment)
-        return impossible + choice.left_out
+            done += batch.parts
+            waiting = [part for part in waiting if part not in done]
+        return done
 
     def _prepare(self, background: ThreadPoolExecutor) -> bool:
         """Two lanes keep both processors busy. The tests run alone, because some of them have time limits."""

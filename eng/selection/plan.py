@@ -84,6 +84,13 @@ class Plan:
         fill = _fitting(selected, others, ONE_AREA_SECONDS - elapsed)
         return Choice(selected, fill, left_out)
 
+    def still_fitting(self, waiting: list[Part], elapsed: int) -> list[Part]:
+        """What remains of the waiting parts if earlier ones took longer than planned. The first ones have priority."""
+        always = find_parts(self.parts, self.fixed.tests)
+        fixed = [part for part in waiting if part in always]
+        others = [part for part in waiting if part not in always]
+        return fixed + _fitting(fixed, others, MOST_SECONDS - elapsed)
+
     def _wanted(self) -> list[Part]:
         """Each area names its most important parts first, so the areas take turns."""
         lists = [find_parts(self.parts, area.tests) for area in self.changed]

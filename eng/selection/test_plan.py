@@ -80,6 +80,15 @@ class PlanTests(unittest.TestCase):
         self.assertEqual(["Fixed"], names(choice.selected))
         self.assertEqual(["Db", "DbHuge", "DbSmall"], names(choice.left_out))
 
+    def test_a_run_that_falls_behind_drops_its_least_important_parts_but_no_fixed_one(self) -> None:
+        plan = plan_for("src/Db/Keeper.cs", "src/Takeover/Run.cs")
+        waiting = plan.choose(plan.preparation_seconds, None).selected
+
+        self.assertEqual(waiting, plan.still_fitting(waiting, plan.preparation_seconds))
+        self.assertEqual(["Fixed", "Db", "DbSmall"], names(plan.still_fitting(waiting, MOST_SECONDS - 400)))
+        self.assertEqual(["Fixed"], names(plan.still_fitting(waiting, MOST_SECONDS + 1)))
+        self.assertEqual([], plan.still_fitting(waiting[1:], MOST_SECONDS + 1))
+
     def test_the_hash_fills_the_remaining_time_and_reaches_every_part_that_can_fit(self) -> None:
         plan = plan_for("docs/index.md")
         filled = set()
