@@ -32,6 +32,9 @@ public sealed record HostPaths(string CorosyncConf, string StateDir, string RunD
     /// <summary>What the nodes of this cluster have promised about their watchdogs.</summary>
     public string Promises => Path.Combine(StateDir, "promises.json");
 
+    /// <summary>Where the manager keeps the <see cref="Promises"/> while the disk refuses them.</summary>
+    public string UnstoredPromises => Path.Combine(RunDir, "unstored-promises.json");
+
     /// <summary>The key of the ring.</summary>
     public string RingKey => BesideConf("authkey");
 

@@ -116,8 +116,8 @@ public sealed class LocalHost(HostPaths paths)
         [
             .. state.Where(entry => entry != paths.AgentDir && entry != paths.ArbiterDir && entry != paths.WatchdogDir),
             paths.RingKey, paths.RemoteKey, paths.OfAgent("disaster-recovery"), paths.MetricsToken,
-            NssDatabase.OfClient(paths).Folder, paths.CorosyncConf, paths.Promises, LeftServices.FileIn(paths.RunDir),
-            notifications.Destinations, notifications.Ledger, notifications.RunFolder,
+            NssDatabase.OfClient(paths).Folder, paths.CorosyncConf, paths.UnstoredPromises, paths.Promises,
+            LeftServices.FileIn(paths.RunDir), notifications.Destinations, notifications.Ledger, notifications.RunFolder,
         ];
 
         // This is the manager's copy, or has options that automation has prepared. A file with a signature is a Pacemaker's.
@@ -134,6 +134,7 @@ public sealed class LocalHost(HostPaths paths)
         var hasCopy = paths.AreUsual && HostFile.Guarded("read", PacemakerCibCopy.UsualPath, () => copy.IsCurrent);
         if (hasCopy) HostFile.Delete(PacemakerCibCopy.UsualPath);
         HostFile.Move(paths.CibDir, kept);
+        HostFile.Delete(paths.UnstoredPromises);
         HostFile.Delete(paths.Promises);
         foreach (var file in new[] { paths.CorosyncConf, paths.RingKey }.Where(File.Exists))
         {

@@ -103,7 +103,8 @@ try
     using var watchdogThreads = new WatchdogThreads(watchdog, feedingPriority);
 
     // The daemon reads the promises when it runs, and would end if it could not.
-    _ = await retry.InsistAsync(arguments.StateDirectory, new PromiseStore(arguments.StateDirectory, logger).Load, starting.Token);
+    var promises = new PromiseStore(arguments.StateDirectory, arguments.RunDirectory, logger);
+    _ = await retry.InsistAsync(arguments.StateDirectory, promises.Load, starting.Token);
     var store = await retry.InsistAsync(
         arguments.StateDirectory, () => new ConfigurationStore(arguments.StateDirectory, logger), starting.Token);
     var stored = await retry.InsistAsync(arguments.StateDirectory, () => store.Load(), starting.Token);

@@ -299,13 +299,31 @@ public sealed partial class LeaseTests
         var owner = Owner;
         _cluster.Nodes.ForEach(node => node.IsRingSilent = true);
 
-        // This is what a write to a full disk leaves.
+        // Any news about a promise causes such a write.
+        owner.IsDiskFull = true;
+        owner.Watchdog.Store(new StorePromises(Ticket: 0, owner.Watchdog.Disk!));
+        _cluster.RunUntil(() => owner.Watchdog.Disk is null, "the file is removed", Minute);
+        owner.KillManager();
+        owner.StartManager();
+        _cluster.RunFor(11_500);
+
+        Assert.Equal(0, owner.Watchdog.Device.Resets);
+    }
+
+    [Fact]
+    public void A_node_that_could_keep_its_lease_nowhere_outlasts_a_restart_of_its_manager_on_a_silent_ring()
+    {
+        Start(3);
+        var owner = Owner;
+        _cluster.Nodes.ForEach(node => node.IsRingSilent = true);
+
+        // This is what a write leaves if the disk and /run are both full.
         owner.Watchdog.Disk = null;
         owner.KillManager();
         owner.StartManager();
         _cluster.RunFor(11_500);
 
-        KnownFault.Expect("lease-lost-on-full-disk", () => Assert.Equal(0, owner.Watchdog.Device.Resets));
+        KnownFault.Expect("lease-without-room", () => Assert.Equal(0, owner.Watchdog.Device.Resets));
     }
 
     [Fact]

@@ -59,7 +59,7 @@ public sealed class StoredSampleTests
     {
         using var sample = new StoredSample(name);
 
-        var loaded = new PromiseStore(sample.Folder, _log).Load();
+        var loaded = new PromiseStore(sample.Folder, sample.Folder, _log).Load();
 
         Assert.NotNull(loaded);
         Assert.Equal(new uint[] { 1, 2, 3 }.Select(id => new WatchdogPromise(id, $"n{id}", 1, WatchdogStatus.Off, 0, null)), loaded.Nodes);

@@ -56,6 +56,7 @@ internal sealed class HostRestore(LocalHost host, TimeProvider clock)
         if (host.HasCib) host.SetAside();
         Keep(_paths.CorosyncConf);
         HostFile.Delete(_paths.CorosyncConf);
+        HostFile.Delete(_paths.UnstoredPromises);
         HostFile.Delete(_paths.Promises);
         foreach (var folder in HostInventory.WholeFolders(_paths).Where(Directory.Exists))
         {

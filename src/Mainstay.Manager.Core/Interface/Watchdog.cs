@@ -218,8 +218,8 @@ public sealed record ReleaseWatchdog : CoreOutput;
 
 /// <summary>
 /// Store the promises durably, off the core's thread, and answer with <see cref="PromisesStoredInput"/>. If the write
-/// fails, remove the older promises, because missing promises are safe and outdated promises are not. Only one write is
-/// pending at a time.
+/// fails, remove the older promises, because missing promises are safe and outdated promises are not. Then keep the new
+/// ones for the managers of this boot, if that is possible. Only one write is pending at a time.
 /// </summary>
 public sealed record StorePromises(long Ticket, StoredPromises Promises) : CoreOutput;
 

@@ -8,36 +8,28 @@ namespace Mainstay.Manager.Storage;
 /// <summary>
 /// Keeps on the disk what each node has promised about its watchdog, and writes it off the core's loop.
 /// </summary>
-internal sealed class PromiseStore(string stateDirectory, ILogger logger)
+/// <remarks>
+/// While the disk refuses them, the promises are in the run directory. A restarted manager needs the lease in them to
+/// keep its services. After a boot no service runs, so missing promises do no harm then.
+/// </remarks>
+internal sealed class PromiseStore(string stateDirectory, string runDirectory, ILogger logger)
 {
     private const int Format = 1;
 
+    private static readonly TimeSpan s_retryTime = TimeSpan.FromSeconds(5);
+
     private readonly string _path = Path.Combine(stateDirectory, "promises.json");
+    private readonly string _fallbackPath = Path.Combine(runDirectory, "unstored-promises.json");
     private readonly Channel<StorePromises> _waiting = Channel.CreateUnbounded<StorePromises>();
+
+    private bool IsUnstored => !File.Exists(_path) && File.Exists(_fallbackPath);
 
     /// <summary>The stored promises. The result is null if there is no file or if it is damaged.</summary>
     /// <exception cref="IOException">The file cannot be read now. Other nodes may rely on a promise in it.</exception>
     public StoredPromises? Load()
     {
-        if (StoredFile.Read(_path) is not { } bytes) return null;
-        try
-        {
-            var header = JsonSerializer.Deserialize(bytes, StorageJson.Default.FormatHeader);
-            if (header?.Format > Format) throw StoredFile.OfLaterFormat(_path);
-            var content = JsonSerializer.Deserialize(bytes, StorageJson.Default.PromiseFile);
-            if (content?.Format == Format && content.Promises.Nodes.All(node => node is not null))
-            {
-                return content.Promises;
-            }
-
-            logger.PromisesUnreadable(_path, "its content is damaged");
-        }
-        catch (JsonException exception)
-        {
-            logger.PromisesUnreadable(_path, exception.Message);
-        }
-
-        return null;
+        if (StoredFile.Read(_path) is { } stored) return Parse(_path, stored);
+        return StoredFile.Read(_fallbackPath) is { } unstored ? Parse(_fallbackPath, unstored) : null;
     }
 
     /// <summary>Queues a write.</summary>
@@ -48,8 +40,9 @@ internal sealed class PromiseStore(string stateDirectory, ILogger logger)
     {
         try
         {
-            await foreach (var order in _waiting.Reader.ReadAllAsync(stopping).ConfigureAwait(false))
+            while (true)
             {
+                var order = await NextOrderAsync(stopping).ConfigureAwait(false);
                 var error = Write(order.Promises);
                 answer(new PromisesStoredInput(order.Ticket, error) { IsRemoved = !File.Exists(_path) });
             }
@@ -61,28 +54,103 @@ internal sealed class PromiseStore(string stateDirectory, ILogger logger)
         }
     }
 
-    /// <summary>Replaces the file, or removes it if that fails.</summary>
-    /// <returns>Null if the disk no longer holds older promises, and otherwise the reason.</returns>
+    /// <summary>Replaces the file. If that fails, it is removed, and the promises go to the run directory.</summary>
+    /// <returns>Null if no file holds older promises any longer, and otherwise the reason.</returns>
     public string? Write(StoredPromises promises)
+    {
+        var content = JsonSerializer.SerializeToUtf8Bytes(new PromiseFile(Format, promises), StorageJson.Default.PromiseFile);
+        if (TryWrite(_path, content))
+        {
+            // The file on the disk hides the other one, so a failure has no effect here.
+            _ = Remove(_fallbackPath);
+            return null;
+        }
+
+        // The file on the disk goes last, so that its removal never uncovers older promises.
+        var isKept = Holds(_fallbackPath, content) || TryWrite(_fallbackPath, content);
+        var error = isKept ? null : Remove(_fallbackPath);
+        return error ?? Remove(_path);
+    }
+
+    /// <summary>Until an order comes, this tries to store the promises that the disk has refused.</summary>
+    private async Task<StorePromises> NextOrderAsync(CancellationToken stopping)
+    {
+        var arrival = _waiting.Reader.ReadAsync(stopping).AsTask();
+        while (IsUnstored && !arrival.IsCompleted)
+        {
+            MoveToDisk();
+            await Task.WhenAny(arrival, Task.Delay(s_retryTime, stopping)).ConfigureAwait(false);
+        }
+
+        return await arrival.ConfigureAwait(false);
+    }
+
+    private void MoveToDisk()
     {
         try
         {
-            var content = new PromiseFile(Format, promises);
-            DurableFile.Write(_path, JsonSerializer.SerializeToUtf8Bytes(content, StorageJson.Default.PromiseFile));
-            return null;
+            DurableFile.Write(_path, File.ReadAllBytes(_fallbackPath));
+            DurableFile.Delete(_fallbackPath);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            logger.PromisesNotStored(_path, exception.Message);
-            return Remove();
+            // The first refusal is in the log, and the next attempt follows.
         }
     }
 
-    private string? Remove()
+    private StoredPromises? Parse(string path, byte[] bytes)
     {
         try
         {
-            DurableFile.Delete(_path);
+            var header = JsonSerializer.Deserialize(bytes, StorageJson.Default.FormatHeader);
+            if (header?.Format > Format) throw StoredFile.OfLaterFormat(path);
+            var content = JsonSerializer.Deserialize(bytes, StorageJson.Default.PromiseFile);
+            if (content?.Format == Format && content.Promises.Nodes.All(node => node is not null))
+            {
+                return content.Promises;
+            }
+
+            logger.PromisesUnreadable(path, "its content is damaged");
+        }
+        catch (JsonException exception)
+        {
+            logger.PromisesUnreadable(path, exception.Message);
+        }
+
+        return null;
+    }
+
+    private bool TryWrite(string path, byte[] content)
+    {
+        try
+        {
+            DurableFile.Write(path, content);
+            return true;
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
+        {
+            logger.PromisesNotStored(path, exception.Message);
+            return false;
+        }
+    }
+
+    private static bool Holds(string path, byte[] content)
+    {
+        try
+        {
+            return StoredFile.Read(path) is { } held && held.AsSpan().SequenceEqual(content);
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+    }
+
+    private static string? Remove(string path)
+    {
+        try
+        {
+            DurableFile.Delete(path);
             return null;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)

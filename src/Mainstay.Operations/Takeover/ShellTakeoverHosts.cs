@@ -218,7 +218,7 @@ public sealed class ShellTakeoverHosts : ITakeoverHosts
     public void SetStateAside(string node, ClusterStack target)
     {
         var paths = target == ClusterStack.Mainstay
-            ? "/var/lib/mainstay/{cib,promises.json} /run/mainstay/{runs,services,parameters.json}"
+            ? "/var/lib/mainstay/{cib,promises.json} /run/mainstay/{runs,services,parameters.json,unstored-promises.json}"
             : "/var/lib/pacemaker/cib/cib*";
         _shell.Change(node, $$"""
             aside=

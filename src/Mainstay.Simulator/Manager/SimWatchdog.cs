@@ -10,6 +10,9 @@ internal sealed class SimWatchdog(SimCluster cluster, SimNode node)
 
     /// <summary>The last order. It outlives the manager, as the daemon's permit file does.</summary>
     private FeedWatchdog? _permit;
+
+    /// <summary>The promises that the disk has refused. They last until the next boot.</summary>
+    private StoredPromises? _unstored;
     private bool _isOpen;
     private bool _hasFailed;
 
@@ -66,6 +69,7 @@ internal sealed class SimWatchdog(SimCluster cluster, SimNode node)
     {
         Device.Stop();
         _permit = null;
+        _unstored = null;
         _hasFeeder = false;
         _isHeld = false;
     }
@@ -117,6 +121,7 @@ internal sealed class SimWatchdog(SimCluster cluster, SimNode node)
         {
             if (!node.IsRunning || node.Run != run) return;
             Disk = node.IsDiskFull ? null : store.Promises;
+            _unstored = node.IsDiskFull ? store.Promises : null;
             node.Input(run, new PromisesStoredInput(store.Ticket, Error: null) { IsRemoved = Disk is null });
         });
     }
@@ -133,7 +138,7 @@ internal sealed class SimWatchdog(SimCluster cluster, SimNode node)
     private StoredPromises? StoredPromises()
     {
         var own = Disk?.Nodes.FirstOrDefault(promise => promise.NodeId == node.Id);
-        if (cluster.Mutation != ManagerMutation.UnheardNodesLikeOthers || Disk is null || own is null) return Disk;
+        if (cluster.Mutation != ManagerMutation.UnheardNodesLikeOthers || Disk is null || own is null) return Disk ?? _unstored;
         var generation = Disk.Nodes.Max(promise => promise.Generation) + 1;
         var copies = cluster.Nodes.Select(other => own with { NodeId = other.Id, Node = other.Name, Generation = generation });
         return Disk with { Nodes = [.. copies] };

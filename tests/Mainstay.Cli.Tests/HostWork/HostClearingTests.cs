@@ -12,7 +12,10 @@ namespace Mainstay.Cli.Tests.HostWork;
 public sealed class HostClearingTests : IDisposable
 {
     private static readonly string[] ClusterFiles =
-        ["authkey", "corosync.conf", "state/cib/cib.xml", "state/node/mainstay-ring.enabled", "state/promises.json", "state/secrets/db/pw"];
+    [
+        "authkey", "corosync.conf", "state/cib/cib.xml", "state/node/mainstay-ring.enabled", "state/promises.json", "state/secrets/db/pw",
+        "unstored-promises.json",
+    ];
 
     private static readonly string[] HostFiles = ["state/node/certificate", "state/qnetd/votes", "state/watchdog/evidence", "unrelated"];
 
