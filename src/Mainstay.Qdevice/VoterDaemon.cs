@@ -170,7 +170,10 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
     {
         switch (output)
         {
-            case VoterOutput.Connect: _ = RunConnectionAsync((_attempt = new CancellationTokenSource()).Token); break;
+            case VoterOutput.Connect connect:
+                _attempt = new CancellationTokenSource();
+                _ = RunConnectionAsync(connect.IsUrgent, _attempt.Token);
+                break;
             case VoterOutput.Close: await _attempt.CancelAsync(); break;
             case VoterOutput.Send send: _connection?.Send(send.Bytes); break;
             case VoterOutput.Relay relay: await ring.PassArbiterAnswerAsync(relay.Datagram, ending); break;
@@ -204,7 +207,7 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
         await DoAsync(() => core.HandleHeuristics(Now, run, hasPassed));
     }
 
-    private async Task RunConnectionAsync(CancellationToken attempt)
+    private async Task RunConnectionAsync(bool isUrgent, CancellationToken attempt)
     {
         var reason = "it has closed the connection";
         try
@@ -215,7 +218,9 @@ internal sealed class VoterDaemon(DeviceArguments arguments, RingClient ring, Vo
                 6 => AddressFamily.InterNetworkV6,
                 _ => AddressFamily.Unspecified,
             };
-            using var socket = await TcpDialer.ConnectAsync(core.Settings.Host, core.Settings.Port, family, attempt);
+            var period = isUrgent ? TimeSpan.FromMilliseconds(400) : Timeout.InfiniteTimeSpan;
+            using var socket = await OverlappingAttempts.FirstAsync(
+                each => TcpDialer.ConnectAsync(core.Settings.Host, core.Settings.Port, family, each), period, attempt);
             using var connection = new QnetConnection(socket);
             await using var closing = attempt.Register(connection.Close);
             await PostUnlessCancelled(() => (_connection, _wantsTls) = (connection, false));

@@ -41,6 +41,11 @@ public sealed partial class Voter
     /// <summary>When the arbiter admitted this device.</summary>
     public long ConnectedAt { get; private set; }
 
+    private bool IsNodeAbsent => Members.Count < Latest.Nodes.Count;
+
+    /// <summary>Whether this node's lease may depend on the arbiter. A slow reconnection would then lengthen an outage.</summary>
+    private bool NeedsRenewals => _relaysRenewals && IsNodeAbsent;
+
     /// <summary>Handles an established TCP connection.</summary>
     public void HandleConnected(long now)
     {
@@ -118,7 +123,7 @@ public sealed partial class Voter
         if (_phase == Phase.Idle && _now >= _sessionAt)
         {
             (_phase, _sessionAt) = (Phase.Connecting, _now + settings.ConnectTimeoutMs);
-            Outbox.Add(new VoterOutput.Connect());
+            Outbox.Add(new VoterOutput.Connect(IsUrgent: NeedsRenewals));
         }
 
         if (_now < _echoAt) return;
@@ -135,8 +140,7 @@ public sealed partial class Voter
         _sessionAt = _askedAt + (settings.HeartbeatMs * 5 / 4);
 
         // While a node is absent, quorum may depend on this vote. An earlier question leaves a whole heartbeat for the answer.
-        var isNodeAbsent = Members.Count < Latest.Nodes.Count;
-        _echoAt = _askedAt + (settings.HeartbeatMs / (isNodeAbsent ? 4 : 2));
+        _echoAt = _askedAt + (settings.HeartbeatMs / (IsNodeAbsent ? 4 : 2));
     }
 
     private void Negotiate(QnetTls theirs)
@@ -209,10 +213,12 @@ public sealed partial class Voter
             Outbox.Add(new VoterOutput.Log(text, IsWarning: true));
         }
 
-        // The device reconnects quickly after a lasting session and while it keeps its vote. It then backs off to 3.2 s.
+        // The device reconnects quickly after a lasting session and while it keeps its vote. It then backs off to 3.2 s,
+        // or to 0.2 s if it needs the renewals of an arbiter that it cannot reach.
         // An offset by node id keeps the nodes from reconnecting at the same moment.
         var isUrgent = _graceEndsAt != Never || (IsConnected && _now - ConnectedAt > settings.HeartbeatMs);
-        _failures = isUrgent ? 0 : Math.Min(_failures + 1, 5);
+        var mostDoublings = _phase == Phase.Connecting && NeedsRenewals ? 1 : 5;
+        _failures = isUrgent ? 0 : Math.Min(_failures + 1, mostDoublings);
         _sessionAt = _now + (100L << _failures) + (settings.NodeId % 16 * 10);
         (_phase, Problem, _owesMembership, _echoAt, _heuristicsAt) = (Phase.Idle, reason, true, Never, Never);
     }

@@ -9,7 +9,8 @@ namespace Mainstay.Qnetd.Voting;
 public abstract record VoterOutput
 {
     /// <summary>Connect to the arbiter.</summary>
-    public sealed record Connect : VoterOutput;
+    /// <param name="IsUrgent">Further attempts join one that gets no answer, because TCP repeats it only after seconds.</param>
+    public sealed record Connect(bool IsUrgent) : VoterOutput;
 
     /// <summary>Send a message.</summary>
     public sealed record Send(byte[] Bytes) : VoterOutput;
