@@ -8,8 +8,8 @@ All hosts have a watchdog of 5 s. The script needs root. Its parts are:
   outage   Which is the longest outage of the whole network that a busy node survives without a reset?
   silence  How long is Mainstay's ring silent under faults that leave a majority? This part runs only on request.
 
-Only "power" runs on all shapes. The other parts have three nodes. The run fails if a survivor is reset, or if two
-hosts of Mainstay have the address.
+"power" and "outage" run on all shapes. The other parts have three nodes. The run fails if a survivor is reset, or if
+two hosts of Mainstay have the address.
 """
 import argparse
 import sys

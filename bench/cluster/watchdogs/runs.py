@@ -10,7 +10,7 @@ from . import outage, silence, takeover
 from .clusters import SHAPES, Cluster, Mainstay, Stack
 
 # The slow searches come first, so that the other parts can run beside them.
-PARTS = {"outage": ["three"], "silence": ["three"], "power": list(SHAPES), "hang": ["three"]}
+PARTS = {"outage": list(SHAPES), "silence": ["three"], "power": list(SHAPES), "hang": ["three"]}
 LOSSES: dict[str, takeover.Fault] = {"power": Lab.power_off, "hang": takeover.cut_with_hung_manager}
 
 

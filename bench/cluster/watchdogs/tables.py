@@ -41,9 +41,12 @@ def _takeovers(run: Run) -> str:
 def _outages(run: Run) -> str:
     longest = {case: found.longest for case, found in run.outages.items()}
     harmful = {case: [min(found.harmful)] for case, found in run.outages.items()}
-    rows = [["the longest that the busy node survives", *_compare(run, longest, "outage", "three")],
-            ["the shortest of those tried that reset any node", *_compare(run, harmful, "outage", "three")]]
-    return table(["outage of the whole network, three nodes", f"{Pacemaker.title}, s", f"{Mainstay.title}, s",
+    rows = []
+    for shape in dict.fromkeys(case.shape for case in run.cases if case.part == "outage"):
+        title = SHAPES[shape].title
+        rows += [[title, "the longest that the busy node survives", *_compare(run, longest, "outage", shape)],
+                 [title, "the shortest of those tried that reset any node", *_compare(run, harmful, "outage", shape)]]
+    return table(["cluster", "outage of the whole network", f"{Pacemaker.title}, s", f"{Mainstay.title}, s",
                   "ratio (higher is better)"], rows)
 
 
