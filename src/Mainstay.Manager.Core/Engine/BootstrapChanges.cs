@@ -80,7 +80,7 @@ internal static class BootstrapChanges
             wanted.Add(("stonith-watchdog-timeout", "-1"));
             if (identity.UsesLeases && IsFirstWrite(state, section, ClusterOptions.OutageTolerance))
             {
-                wanted.Add((ClusterOptions.OutageTolerance, $"{WatchdogWait.UsualOutageSeconds}s"));
+                wanted.Add((ClusterOptions.OutageTolerance, $"{WatchdogWait.UsualOutageSeconds(state.Directory.Count)}s"));
             }
         }
 

@@ -74,11 +74,11 @@ internal sealed class WatchdogBudget(FailoverFacts facts, FencingCost cost, Watc
         if (UsesLease) return Message.Of("failover-lease-property", "The property watchdog-outage-tolerance sets both times.");
         if (cost.LeaseObstacle is { } obstacle) return Message.Of("failover-lease-obstacle", $"Leases are not in use: {obstacle:reason}.");
         if (AskedOutageMs > 0) return Message.Of("failover-lease-pending", "Leases begin when every quorum has stored the change.");
-        const int Usual = WatchdogWait.UsualOutageSeconds;
+        var usual = WatchdogWait.UsualOutageSeconds(facts.Nodes);
         var held = _device with { Holding = WatchdogHolding.Held };
-        var waiting = Tenths(WatchdogWait.ByLease(held, timers.ToRingTimings(), Usual * 1000, Options).WaitMs);
+        var waiting = Tenths(WatchdogWait.ByLease(held, timers.ToRingTimings(), usual * 1000, Options).WaitMs);
         return Message.Of(
             "failover-lease-offer",
-            $"With 'mainstay property set watchdog-outage-tolerance={Usual:outage}s', leases would make the wait {waiting:wait} s.");
+            $"With 'mainstay property set watchdog-outage-tolerance={usual:outage}s', leases would make the wait {waiting:wait} s.");
     }
 }

@@ -144,7 +144,7 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
         }
 
         if (choices.OfWatchdogs() is { IsUsable: false } unfit) throw new CommandFailure(new Report(ReportSeverity.Error, unfit.Reason));
-        const int Outage = WatchdogWait.UsualOutageSeconds;
+        var outage = WatchdogWait.UsualOutageSeconds(_cluster.State.Nodes.Count(node => !node.IsRemoteOrGuest));
         var choosesOutage = _cluster.State.Options.Values!.Milliseconds(ClusterOptions.OutageTolerance) == 0;
         List<Message> plan =
         [
@@ -155,7 +155,7 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
         {
             plan.Insert(1, Message.Of(
                 "fencing-plan-outage",
-                $"The whole network can fail for {Outage:seconds} s without a reset (watchdog-outage-tolerance)."));
+                $"The whole network can fail for {outage:seconds} s without a reset (watchdog-outage-tolerance)."));
         }
 
         if (!Approve(plan)) return;
@@ -164,7 +164,7 @@ public sealed class GuidedFencing(HostSession session, FencingWish wish, ISetupD
             Write(draft =>
             {
                 draft.SetProperty("watchdog-timeout", "-1");
-                if (choosesOutage) PropertyEdits.Set(draft, ClusterOptions.OutageTolerance, $"{Outage}s");
+                if (choosesOutage) PropertyEdits.Set(draft, ClusterOptions.OutageTolerance, $"{outage}s");
             });
             if (!FencingCoverage.AwaitWatchdogs(_context).AreWatchdogsArmed)
             {
