@@ -92,7 +92,7 @@ run_benchmarks() {
         benchmark failover/failover.py --repeat 5 && publish_versions corosync pacemaker ;;
     bench-self-fencing)
         # The options are what 'cluster create --arbiter' sets.
-        benchmark cluster/self_fencing.py --labs "$LAB_DIR" --repeat 5 --tolerance 12 \
+        benchmark cluster/self_fencing.py --labs "$LAB_DIR" --repeat 5 \
             --device-timeout 7500 --device-sync-timeout 22500 && publish_versions corosync pacemaker ;;
     bench-address)
         need_debian keepalived && benchmark cluster/address_race.py --lab "$LAB_DIR" --repeat 5 &&

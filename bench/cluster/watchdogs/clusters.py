@@ -118,8 +118,8 @@ class Mainstay(Stack):
         lab.set_boot_script(host, packaged.START_ENABLED_UNITS)
         packaged.add_arbiter(lab, host, self.device_options)
 
-        # The set-up has left self-fencing off, because the arbiter came later.
-        lab.run("n1", "mainstay property set stonith-watchdog-timeout=-1")
+        # The set-up has left self-fencing off, because the arbiter came later. `cluster create --arbiter` sets these.
+        lab.run("n1", f"mainstay property set stonith-watchdog-timeout=-1 {TOLERANCE}=12s")
 
 
 def _lacks_leases(lab: Lab, shape: Shape) -> bool:
