@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using Mainstay.Qnetd.Arbitration;
 using Mainstay.Qnetd.Voting;
+using Mainstay.Qnetd.Wire;
 
 namespace Mainstay.Qdevice.Tests;
 
@@ -36,6 +37,24 @@ public sealed class ReconnectionTests
         }
 
         Assert.Equal(longestPauseMs, pauses.Max());
+    }
+
+    [Fact]
+    public void The_loss_of_the_peer_makes_a_running_attempt_urgent()
+    {
+        var device = _wired.Add(1);
+        _wired.Form([1, 2]);
+        _wired.Run(20_000);
+        device.HandleClosed(_wired.Now, "it has closed the connection");
+        device.HandleTime(_wired.Now + 500);
+        Assert.False(Assert.Single(device.Outbox.OfType<VoterOutput.Connect>()).IsUrgent);
+        device.Outbox.Clear();
+
+        device.HandleMembership(_wired.Now + 600, new QnetRing(1, 2), [1]);
+        device.HandleTime(_wired.Now + 600);
+        device.HandleTime(_wired.Now + 900);
+
+        Assert.True(Assert.Single(device.Outbox.OfType<VoterOutput.Connect>()).IsUrgent);
     }
 
     [Fact]

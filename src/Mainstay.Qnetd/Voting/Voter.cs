@@ -57,7 +57,12 @@ public sealed partial class Voter(VoterSettings settings)
         Advance(now);
         if (Members.Count > 0 && ring.Sequence <= Ring.Sequence) return;
         if (Members.Count == 0) _sessionAt = now;
+        var hasNeededRenewals = NeedsRenewals;
         (Ring, Members, _isQuorumOfRing, _owesMembership) = (ring, members, false, true);
+
+        // A pause or an attempt that has begun without urgency would last for seconds.
+        var isDialling = _phase is Phase.Idle or Phase.Connecting;
+        if (isDialling && NeedsRenewals && !hasNeededRenewals) _sessionAt = now;
         NoteOutvoted(false);
         Vote(IsConnected ? null : false);
         if (IsConnected) Examine(settings.HeuristicsSyncTimeoutMs);
