@@ -1,10 +1,11 @@
 """The steps of a run, in their order."""
 import os
 import shutil
+from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from selection.parts import Part, in_batches
+from selection.parts import Batch, Part
 from selection.plan import Plan
 
 from .steps import REPORTS, Steps
@@ -26,6 +27,7 @@ class Run:
         self._steps = steps
         self._plan = plan
         self._environment = {"MAINSTAY_QUICK": " ".join(plan.assemblies)}
+        self._titles: Counter[str] = Counter()
 
     def execute(self, seed: str | None) -> list[Part]:
         """Runs all steps. Returns the parts that the changes need, and that have not run."""
@@ -41,22 +43,21 @@ class Run:
 
         choice = self._plan.choose(self._steps.elapsed(), seed)
         print(choice.describe(), flush=True)
-        parts = choice.selected + choice.fill
-        impossible = self._lacking_recordings(parts)
-        done = self._run_parts([part for part in parts if part not in impossible])
-        too_late = [part for part in choice.selected if part not in done and part not in impossible]
+        impossible = self._lacking_recordings(choice.selected + choice.fill)
+        settled = list(impossible)
+        for stage in self._plan.stages(choice):
+            while batch := stage.next_batch(settled, self._steps.elapsed()):
+                self._run_batch(batch)
+                settled += batch.parts
+        too_late = [part for part in choice.selected if part not in settled]
         return impossible + too_late + choice.left_out
 
-    def _run_parts(self, waiting: list[Part]) -> list[Part]:
-        """Returns the parts that have run. Estimates can be too low, so the time that is left decides each batch."""
-        done: list[Part] = []
-        while waiting := self._plan.still_fitting(waiting, self._steps.elapsed()):
-            batch = in_batches(waiting)[0]
-            environment = self._environment | batch.environment() | {"MAINSTAY_REPORTS": REPORTS}
-            self._steps.run(batch.title, batch.command(builds=False), environment)
-            done += batch.parts
-            waiting = [part for part in waiting if part not in done]
-        return done
+    def _run_batch(self, batch: Batch) -> None:
+        self._titles[batch.title] += 1
+        count = self._titles[batch.title]
+        title = batch.title if count == 1 else f"{batch.title} ({count})"
+        environment = self._environment | batch.environment() | {"MAINSTAY_REPORTS": REPORTS}
+        self._steps.run(title, batch.command(builds=False), environment)
 
     def _prepare(self, background: ThreadPoolExecutor) -> bool:
         """Two lanes keep both processors busy. The tests run alone, because some of them have time limits."""

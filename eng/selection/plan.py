@@ -1,12 +1,13 @@
 """Decides which slow parts a run of CI has time for. It reads no clock and no file."""
 import hashlib
+import sys
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import zip_longest
 
 from . import SelectionError
 from .areas import TABLE, Area, innermost_with_tests
-from .parts import Part, expected_seconds, find_parts
+from .parts import Batch, Part, expected_seconds, find_parts, in_batches
 
 # Every run has the parts of this area.
 FIXED_AREA = "always"
@@ -22,6 +23,23 @@ OPTIONAL_PROGRAMS = {"Web": 130, "Simulator": 70}
 ONE_AREA_SECONDS = 33 * 60
 FURTHER_AREA_SECONDS = 5 * 60
 MOST_SECONDS = 55 * 60
+
+# A batch that takes three times this estimate still ends before the run takes it for hung.
+BATCH_SECONDS = 8 * 60
+
+
+@dataclass(frozen=True)
+class Stage:
+    parts: list[Part]       # The most important one comes first.
+    until: int              # No part begins that should end after this second of the run.
+
+    def next_batch(self, settled: Collection[Part], elapsed: int) -> Batch | None:
+        waiting = [part for part in self.parts if part not in settled]
+        batches = in_batches(_fitting([], waiting, self.until - elapsed))
+        if not batches:
+            return None
+        parts = _fitting([], list(batches[0].parts), BATCH_SECONDS)
+        return replace(batches[0], parts=tuple(parts) or batches[0].parts[:1])
 
 
 @dataclass(frozen=True)
@@ -84,12 +102,11 @@ class Plan:
         fill = _fitting(selected, others, ONE_AREA_SECONDS - elapsed)
         return Choice(selected, fill, left_out)
 
-    def still_fitting(self, waiting: list[Part], elapsed: int) -> list[Part]:
-        """What remains of the waiting parts if earlier ones took longer than planned. The first ones have priority."""
-        always = find_parts(self.parts, self.fixed.tests)
-        fixed = [part for part in waiting if part in always]
-        others = [part for part in waiting if part not in always]
-        return fixed + _fitting(fixed, others, MOST_SECONDS - elapsed)
+    def stages(self, choice: Choice) -> list[Stage]:
+        """The order of importance. If the estimates are too low, the last stages lose their parts first."""
+        fixed = find_parts(self.parts, self.fixed.tests)
+        wanted = [part for part in choice.selected if part not in fixed]
+        return [Stage(fixed, sys.maxsize), Stage(wanted, MOST_SECONDS), Stage(choice.fill, ONE_AREA_SECONDS)]
 
     def _wanted(self) -> list[Part]:
         """Each area names its most important parts first, so the areas take turns."""

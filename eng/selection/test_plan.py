@@ -4,7 +4,7 @@ import unittest
 from .areas import Area
 from .check_parts import SlowTest, find_problems
 from .parts import Part, expected_seconds, in_batches
-from .plan import MOST_SECONDS, ONE_AREA_SECONDS, PREPARATION_SECONDS, Plan, make_plan
+from .plan import BATCH_SECONDS, MOST_SECONDS, ONE_AREA_SECONDS, PREPARATION_SECONDS, Plan, Stage, make_plan
 
 LAB = "Mainstay.Lab.Tests"
 ROOM = ONE_AREA_SECONDS - PREPARATION_SECONDS
@@ -80,14 +80,28 @@ class PlanTests(unittest.TestCase):
         self.assertEqual(["Fixed"], names(choice.selected))
         self.assertEqual(["Db", "DbHuge", "DbSmall"], names(choice.left_out))
 
-    def test_a_run_that_falls_behind_drops_its_least_important_parts_but_no_fixed_one(self) -> None:
+    def test_a_run_that_falls_behind_drops_the_fill_and_then_parts_of_the_change_but_no_fixed_one(self) -> None:
         plan = plan_for("src/Db/Keeper.cs", "src/Takeover/Run.cs")
-        waiting = plan.choose(plan.preparation_seconds, None).selected
+        choice = plan.choose(plan.preparation_seconds, "commit")
 
-        self.assertEqual(waiting, plan.still_fitting(waiting, plan.preparation_seconds))
-        self.assertEqual(["Fixed", "Db", "DbSmall"], names(plan.still_fitting(waiting, MOST_SECONDS - 400)))
-        self.assertEqual(["Fixed"], names(plan.still_fitting(waiting, MOST_SECONDS + 1)))
-        self.assertEqual([], plan.still_fitting(waiting[1:], MOST_SECONDS + 1))
+        def first_batches(elapsed: int) -> list[list[str]]:
+            batches = [stage.next_batch([], elapsed) for stage in plan.stages(choice)]
+            return [names(list(batch.parts)) for batch in batches if batch]
+
+        self.assertEqual(3, len(first_batches(plan.preparation_seconds)))
+        self.assertEqual([["Fixed"], ["Db", "Takeover", "DbSmall"]], first_batches(ONE_AREA_SECONDS))
+        self.assertEqual([["Fixed"], ["Db", "DbSmall"]], first_batches(MOST_SECONDS - 300))
+        self.assertEqual([["Fixed"]], first_batches(MOST_SECONDS + 1))
+
+    def test_a_stage_runs_each_part_once_in_short_batches_and_a_long_part_alone(self) -> None:
+        stage = Stage(PARTS, until=10 * MOST_SECONDS)
+        settled: list[Part] = []
+
+        while batch := stage.next_batch(settled, elapsed=0):
+            self.assertTrue(expected_seconds(batch.parts) <= BATCH_SECONDS or names(list(batch.parts)) == ["DbHuge"])
+            settled += batch.parts
+
+        self.assertCountEqual(PARTS, settled)
 
     def test_the_hash_fills_the_remaining_time_and_reaches_every_part_that_can_fit(self) -> None:
         plan = plan_for("docs/index.md")
