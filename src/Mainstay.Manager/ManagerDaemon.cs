@@ -83,7 +83,7 @@ internal sealed class ManagerDaemon : IOutputSink, IAsyncDisposable
         _leases = new LeaseOrders(() => watchdog?.CanFeedByLease(identity.NodeId) != false);
         _sbd = arguments.IsHostsOwn ? new SbdGuard(SbdDaemon.Look, SbdDaemon.IsPostponed, logger) : null;
         _resetHost = resetHost;
-        _promises = new PromiseStore(arguments.StateDirectory, arguments.RunDirectory, logger);
+        _promises = PromiseStore.Of(arguments, logger);
         _store = store;
         Identity = identity;
         Arguments = arguments;

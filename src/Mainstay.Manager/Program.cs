@@ -103,8 +103,7 @@ try
     using var watchdogThreads = new WatchdogThreads(watchdog, feedingPriority);
 
     // The daemon reads the promises when it runs, and would end if it could not.
-    var promises = new PromiseStore(arguments.StateDirectory, arguments.RunDirectory, logger);
-    _ = await retry.InsistAsync(arguments.StateDirectory, promises.Load, starting.Token);
+    _ = await retry.InsistAsync(arguments.StateDirectory, PromiseStore.Of(arguments, logger).Load, starting.Token);
     var store = await retry.InsistAsync(
         arguments.StateDirectory, () => new ConfigurationStore(arguments.StateDirectory, logger), starting.Token);
     var stored = await retry.InsistAsync(arguments.StateDirectory, () => store.Load(), starting.Token);

@@ -24,6 +24,9 @@ internal sealed class PromiseStore(string stateDirectory, string runDirectory, I
 
     private bool IsUnstored => !File.Exists(_path) && File.Exists(_fallbackPath);
 
+    public static PromiseStore Of(ManagerArguments arguments, ILogger logger) =>
+        new(arguments.StateDirectory, arguments.RunDirectory, logger);
+
     /// <summary>The stored promises. The result is null if there is no file or if it is damaged.</summary>
     /// <exception cref="IOException">The file cannot be read now. Other nodes may rely on a promise in it.</exception>
     public StoredPromises? Load()
