@@ -12,7 +12,11 @@ public sealed record WatchdogWait(long WaitMs, long AfterVoteMs, long OutageMs)
     /// <c>watchdog-outage-tolerance</c> in a new cluster. Pacemaker with sbd outlasts no longer an outage with default
     /// timeouts (docs/internals/benchmarks.md). Those timeouts grow by 1.43 s with each node after the third.
     /// </summary>
-    public static int UsualOutageSeconds(int nodes) => 12 + (int)Math.Ceiling(1.43m * Math.Max(0, nodes - 3));
+    public static int UsualOutageSeconds(int nodes)
+    {
+        var furtherMs = 1430 * Math.Max(0, nodes - 3);
+        return 12 + ((furtherMs + 999) / 1000);
+    }
 
     /// <summary>The times of a node that heeds only pulses.</summary>
     /// <param name="watchdog">The node's watchdog.</param>
