@@ -69,6 +69,7 @@ class Impact:
     restarted_rings: tuple[str, ...] = ()   # Their ring daemons return as after a reboot.
     taken_along: tuple[str, ...] = ()       # The winner of the contest may not reach these hosts, and fence them.
     further_licences: tuple[Licence, ...] = ()      # They apply only if another event may interrupt a service.
+    late_licences: tuple[Licence, ...] = ()         # They apply from the repair on, unless a victim has been reset.
     unmanaged: tuple[str, ...] = ()         # Until the repair, the cluster need not recover or watch these services.
     holds_members: bool = False             # Until the repair, a member may neither fence nor connect a remote node.
     stalls_replication: bool = False        # Work on a service with a further licence may find its standby behind.

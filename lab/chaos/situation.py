@@ -151,6 +151,10 @@ class Situation:
                     and (impact.excuse is not Excuse.DEMOTED_AT_MANAGER_RESTART or self._loses_scores)]
         if self.allows(Excuse.REPLICATION_DISTURBED) and any(impact.interrupts for impact in self.impacts):
             licences += [licence for impact in self.impacts for licence in impact.further_licences]
+        if self.allows(Excuse.NAMED_LICENCE) and self.traces.repair_begin is not None:
+            reset = {host for _, host in self.traces.resets}
+            spared = [impact for impact in self.impacts if reset.isdisjoint(impact.victims)]
+            licences += [licence for impact in spared for licence in impact.late_licences]
         return licences
 
     def strands_remote(self, gone: set[str]) -> bool:

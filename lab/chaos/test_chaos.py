@@ -16,7 +16,7 @@ from .layout import Fencing, Layout
 from .reports import Health, Status, false_alarms, false_comfort, false_status
 from .resets import Reset, Verdict, judge_resets, parse_reset
 from .service_rules import PastRound, doubles, false_preview, missing_services, needless_interruptions
-from .situation import Situation
+from .situation import Situation, Traces
 from .timeline import Gap, Instance, Recording, Role, Service
 from .world import World
 from .writer import Writer
@@ -140,6 +140,15 @@ class InterruptionTests(unittest.TestCase):
 
     def test_an_event_licenses_nothing_before_it(self) -> None:
         self.assertEqual(["ip ended on n1"], needless(situation(fails("n1")), ended("ip", "n1", 5)))
+
+    def test_a_late_licence_begins_with_the_repair(self) -> None:
+        cut = situation(Impact(Harm.FAILS, ("n1",), late_licences=(Licence(host="n2"),)))
+        repaired = replace(cut, traces=Traces(repair_begin=30))
+        self.assertEqual(["ip ended on n2"], needless(repaired, ended("ip", "n2", 29)))
+        self.assertEqual([], needless(repaired, ended("ip", "n2", 31)))
+        self.assertEqual(["ip ended on n3"], needless(repaired, ended("ip", "n3", 31)))
+        fenced = replace(cut, traces=Traces(resets=((20, "n1"),), repair_begin=30))
+        self.assertEqual(["ip ended on n2"], needless(fenced, ended("ip", "n2", 31)))
 
     def test_a_licence_reaches_the_members_of_a_group_and_dependants_only(self) -> None:
         both = (ended("ip", "n1"), ended("web", "n1"))

@@ -10,7 +10,7 @@ from ..world import World
 
 
 def _licences_of_remote(world: World, without_quorum: tuple[str, ...]) -> tuple[Licence, ...]:
-    """An owner without quorum still reaches its remote node, and stops the services there by no-quorum-policy."""
+    """An owner without quorum that reaches its remote node stops the services there by no-quorum-policy."""
     remote = world.layout.remote
     if remote is None:
         return ()
@@ -33,8 +33,11 @@ class Cut(HostFault, Healed):
 
     def impact(self, world: World) -> Impact:
         layout = world.layout
-        if self.host not in layout.nodes or not has_two_votes(world):
+        if self.host not in layout.nodes:
             return super().impact(world)
+        if not has_two_votes(world):
+            # The connection can outlast a short cut. The stops that the owner has ordered then arrive with the repair.
+            return replace(super().impact(world), late_licences=_licences_of_remote(world, (self.host,)))
         if layout.fence_over_network:
             # The node cannot reach the device, so it can win only at the moment of the repair.
             return Impact(Harm.CONTEST, layout.nodes, unreachable=(self.host,), loser=self.host)
