@@ -105,6 +105,7 @@ public sealed partial class ManagerCore
         _rollCall.CatchUp(outbox);
         _grace.Watch(IsCoordinator ? SharedState : null, outbox);
         _selfFencer.Renew(SharedState, outbox);
+        if (SharedState is { } shared && !_exchange.IsUnderWay) _selfFencer.WithdrawRefusals(shared, outbox);
         ExtendRemotePromises(outbox);
         _remotes.ReviewStandIns(IsCoordinator ? SharedState : null, outbox);
         RunHeldBack(outbox);

@@ -84,6 +84,7 @@ public sealed partial class ManagerCore
         const int NotExecuted = 4;
         if (action is not { Task: "start" or "promote" or "migrate_from", Class: not "stonith", IsConnection: false }) return false;
         if (_selfFencer.FindStartRefusal() is not { } reason) return false;
+        _selfFencer.NoteRefusal(action);
         ObserveStart(action);
 
         // The executor records the failure as usual, but its order to run the agent is dropped.

@@ -142,6 +142,7 @@ public sealed class CampaignSeedTests
     [InlineData(3359616001977312UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A woken machine gets the vote.
     [InlineData(1830228882088335UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // Two short outages follow each other.
     [InlineData(1301474446907782UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A full disk meets a silent ring.
+    [InlineData(2862701201888110UL, "--profile=self-fencing --time=3m --ring=real --bursts=30")] // A refusal outlasts its cause.
     [Suite(Suite.Long)]
     public void The_run_has_no_violation(ulong seed, string arguments)
     {

@@ -36,7 +36,7 @@ public sealed class CheckpointTests
         _end _hasUnprobedServices _hasWithdrawn _knowsPromises
         _deliveredAtMs _graceDueMs _isTickUnderWay
         _declaredAt _witnessed _outlived _hasInheritedServices _quorumLostAtMs _mayHaveHadRival _mayHaveArrival
-        _newsAtMs _poll _choice _expectedSinceMs _leftRing
+        _newsAtMs _poll _choice _expectedSinceMs _leftRing _refused
         """;
 
     /// <summary>The parts of the core whose fields are stored without a prefix.</summary>

@@ -340,7 +340,7 @@ public sealed class PromiseEndTests
     [Theory]
     [InlineData("the watchdog is restored")]
     [InlineData("the absent node returns")]
-    public void The_refusal_ends(string wayOut)
+    public void The_refusal_ends_without_a_cleanup(string wayOut)
     {
         var isRestored = wayOut == "the watchdog is restored";
         var cluster = RebootWithWorseWatchdog(isRestored ? "busy" : "slower", isAlone: true);
@@ -348,10 +348,25 @@ public sealed class PromiseEndTests
         if (isRestored) cluster[1].Watchdog.Device.IsBusy = false;
         else cluster[2].PowerOn();
         cluster.RunFor(TakeoverMs);
-        cluster.CleanUp(cluster[1], resource: null);
-        cluster.RunFor(10_000);
 
         cluster.AssertRunsOn("db", "node1");
+        Assert.DoesNotContain("fail-count-db", cluster[1].Core.GetCib().ToXml(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_refusal_that_has_ended_does_not_come_back_with_a_rejoin()
+    {
+        var cluster = RebootWithWorseWatchdog("slower", isAlone: true);
+        cluster[2].PowerOn();
+        cluster.RunFor(TakeoverMs);
+
+        cluster[1].StopRing();
+        cluster.RunFor(200);
+        cluster[1].StartRing();
+        cluster.RunFor(TakeoverMs);
+
+        Assert.Equal(0, cluster[1].Watchdog.Device.Resets);
+        Assert.DoesNotContain("absent nodes expect", cluster[1].Core.GetCib().ToXml(), StringComparison.Ordinal);
     }
 
     [Fact]

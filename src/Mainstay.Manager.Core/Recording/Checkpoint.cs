@@ -104,6 +104,7 @@ internal sealed class Checkpoint(IDictionary<string, string[]> fields, bool isRe
 [JsonSerializable(typeof(ManagerCore.FencingPause))]
 [JsonSerializable(typeof(ResetWaits.Wait))]
 [JsonSerializable(typeof(ResetWaits.ManagerBoot))]
+[JsonSerializable(typeof(RefusedStarts.Refusal))]
 [JsonSerializable(typeof(RemoteLink))]
 [JsonSerializable(typeof(RemoteLinks.PromiseAnnouncement))]
 [JsonSerializable(typeof(RemoteResets.Wait), TypeInfoPropertyName = "RemoteResetWait")]

@@ -36,7 +36,7 @@ internal static class PromiseText
     public static Message StartRefused(IEnumerable<string> holders) => Message.Of(
         "watchdog-refuses-start",
         $"The watchdog is missing or slower than absent nodes expect: {Message.Join(ListStyle.Commas, holders):nodes}. "
-        + $"Restore it, or start or remove those nodes. Then run 'mainstay resource cleanup'");
+        + $"Restore it, or start or remove those nodes");
 
     private static Message WayOut(string node) => Message.Of(
         "watchdog-withdrawn-remedy",

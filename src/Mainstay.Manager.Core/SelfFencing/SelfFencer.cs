@@ -20,6 +20,7 @@ internal sealed class SelfFencer
     private readonly WatchdogFeeding _feeder;
     private readonly ResetWaits _waits;
     private readonly OrderlyEnd _end;
+    private readonly RefusedStarts _refused;
     private WatchdogFacts _watchdog = WatchdogFacts.None;
 
     public SelfFencer(IReplicaContext replica, RollCall rollCall, LocalExecutor executor)
@@ -34,6 +35,7 @@ internal sealed class SelfFencer
         _feeder = new WatchdogFeeding(replica, executor, _lease, _promises);
         _waits = new ResetWaits(replica, _pulses, _lease, _promises, _poll);
         _end = new OrderlyEnd(replica, _lease, _promises, _maker, _feeder);
+        _refused = new RefusedStarts(replica);
         Declarations = new FencingDeclarations(replica, _feeder, _lease, _promises);
     }
 
@@ -155,6 +157,7 @@ internal sealed class SelfFencer
     {
         _lease.ChangeMembers(joined, left);
         _waits.NoteDepartures(left);
+        _refused.ChangeMembers();
         if (_replica.Group.Count > 1) _promises.IsUntold = false;
     }
 
@@ -255,6 +258,15 @@ internal sealed class SelfFencer
     /// <inheritdoc cref="PromiseMaker.FindRefusal"/>
     public Message? FindStartRefusal() => _maker.FindRefusal();
 
+    /// <inheritdoc cref="RefusedStarts.Note"/>
+    public void NoteRefusal(InFlightAction action) => _refused.Note(action);
+
+    /// <inheritdoc cref="RefusedStarts.Withdraw"/>
+    public void WithdrawRefusals(ReplicatedState state, CoreOutbox outbox)
+    {
+        if (!_promises.IsBroken) _refused.Withdraw(state, outbox);
+    }
+
     /// <inheritdoc cref="OrderlyEnd.FindObstacle"/>
     public Message? FindStopObstacle(ReplicatedState state) => _end.FindObstacle(state, _watchdog);
 
@@ -293,6 +305,7 @@ internal sealed class SelfFencer
         _poll.Keep(checkpoint.Of(nameof(_poll)));
         _choice.Keep(checkpoint.Of(nameof(_choice)));
         _end.Keep(checkpoint.Of(nameof(_end)));
+        _refused.Keep(checkpoint.Of(nameof(_refused)));
         Declarations.Keep(checkpoint);
     }
 
