@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 using System.Xml.Linq;
 using Mainstay.Cib;
 using Mainstay.Operations.Local;
@@ -28,6 +29,9 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
     /// <summary>Whether an agent fences by SCSI reservations.</summary>
     public static bool IsSupported(string? agent) => agent is "fence_scsi" or "fence_mpath";
 
+    /// <summary>Whether an update has left its hold on the services. Its disks may then be configured, but not yet registered.</summary>
+    public static bool IsUnfinished(XDocument cib) => HoldingSets(cib).Any();
+
     /// <summary>Returns the disks that the device has in a configuration.</summary>
     /// <exception cref="CommandFailure">The device is of another kind, or does not list its disks.</exception>
     public string[] ReadDisks(XDocument cib) =>
@@ -52,6 +56,8 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
         var own = SharedSettings.Named(resource, "instance_attributes", DisksParameter).Take(1).Where(list => list.IsWrittenIn(resource));
         if (SharedSettings.WarnOfUsers(own.SelectMany(list => new[] { list.Entry, list.Set })) is { } warning) context.Emit(warning);
 
+        // The update goes on when the terminal is lost. Other signals roll it back.
+        using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, signal => signal.Cancel = true);
         var problem = SwitchTo(after, isRollback: false);
         var rollbackProblem = problem is null ? null : SwitchTo(before, isRollback: true);
         if (rollbackProblem is not null)
@@ -70,9 +76,10 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
         }
     }
 
-    private static void Release(XDocument cib) => CibTree.Section(cib, "resources").Descendants("meta_attributes")
-        .Where(set => set.Value("id")?.EndsWith(HoldSuffix, StringComparison.Ordinal) == true)
-        .Remove();
+    private static void Release(XDocument cib) => HoldingSets(cib).Remove();
+
+    private static IEnumerable<XElement> HoldingSets(XDocument cib) => CibTree.Section(cib, "resources").Descendants("meta_attributes")
+        .Where(set => set.Value("id")?.EndsWith(HoldSuffix, StringComparison.Ordinal) == true);
 
     private static XElement HoldingSet(string resource, string end)
     {

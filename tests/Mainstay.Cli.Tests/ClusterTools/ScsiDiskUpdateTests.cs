@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using Mainstay.Cli.Tests.Pcs;
@@ -77,6 +78,27 @@ public sealed class ScsiDiskUpdateTests : IDisposable
     }
 
     [Fact]
+    public void The_update_is_finished_after_the_loss_of_the_terminal()
+    {
+        RunWithSignal("scsi add c", "HUP");
+
+        Assert.Equal(["a,b,c holds web", "a,b,c"], _writes);
+    }
+
+    [Theory]
+    [InlineData("add c", "a,b,c", "already has the disk 'c'")]
+    [InlineData("add c delete a", "b,c", "has no disk 'a'")]
+    public void The_same_command_finishes_a_killed_update(string change, string disks, string warning)
+    {
+        RunWithSignal("scsi " + change, "KILL");
+        Assert.Equal([$"{disks} holds web"], _writes);
+
+        Assert.Contains(warning, Run("scsi " + change, exitCode: 0));
+
+        Assert.Equal(disks, _writes[^1]);
+    }
+
+    [Fact]
     public void If_the_old_disks_fail_too_the_services_stay_held_for_a_limited_time()
     {
         _failingWrites = 2;
@@ -147,6 +169,29 @@ public sealed class ScsiDiskUpdateTests : IDisposable
         var code = ToolRegistry.Run(context, ["stonith", "update-scsi-devices", .. arguments.Split(' ')]);
         Assert.True(code == exitCode, $"exit code {code}: {text}");
         return text.ToString();
+    }
+
+    /// <summary>Runs the real program, and sends it a signal when it has stored the disks.</summary>
+    private void RunWithSignal(string arguments, string signal)
+    {
+        using var tool = new Process();
+        string[] words = ["stonith", "update-scsi-devices", .. arguments.Split(' ')];
+        tool.StartInfo = new(Path.Combine(AppContext.BaseDirectory, "mainstay"), words)
+        {
+            UseShellExecute = false,
+            Environment = { ["MAINSTAY_MANAGER_SOCKET"] = _manager.SocketPath },
+        };
+        _manager.OnRequest += Signal;
+        tool.Start();
+        tool.WaitForExit();
+        _manager.OnRequest -= Signal;
+
+        void Signal(string request)
+        {
+            if (request != Write || _writes.Count > 1) return;
+            using var kill = Process.Start("sh", ["-c", $"kill -{signal} {tool.Id}"]);
+            kill.WaitForExit();
+        }
     }
 
     private string? Variable(string name) => name == "MAINSTAY_MANAGER_SOCKET" ? _manager.SocketPath : null;

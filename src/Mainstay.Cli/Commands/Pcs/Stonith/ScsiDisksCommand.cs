@@ -12,7 +12,7 @@ internal static class ScsiDisksCommand
         var words = Parse(args.Skip(1));
         var update = new ScsiDiskUpdate(session.Context, device);
         var before = update.ReadDisks(session.Cib);
-        var after = Apply(words, before);
+        var after = Apply(session, words, before);
         if (session.Options.Has("dry-run") || !session.IsLive)
         {
             update.SetDisks(session.Cib, after);
@@ -29,7 +29,7 @@ internal static class ScsiDisksCommand
     {
         if (args is not [var device, _, _, ..]) throw new UsageFailure();
         var before = new ScsiDiskUpdate(session.Context, device).ReadDisks(session.Cib);
-        var disks = Message.Join(ListStyle.And, Apply(Parse(args.Skip(1)), before));
+        var disks = Message.Join(ListStyle.And, Apply(session, Parse(args.Skip(1)), before));
         session.Emit(Report.Info("preview-scsi-disks", $"{device:device} would use {disks:disks}."));
         return new UnpredictedStep();
     }
@@ -51,21 +51,31 @@ internal static class ScsiDisksCommand
         return words;
     }
 
-    private static string[] Apply(ILookup<string, string> words, string[] before)
+    private static string[] Apply(PcsSession session, ILookup<string, string> words, string[] before)
     {
         if (words.Contains("set")) return [.. words["set"]];
-        if (words["add"].Intersect(before, StringComparer.Ordinal).FirstOrDefault() is { } present)
+        foreach (var present in words["add"].Intersect(before, StringComparer.Ordinal))
         {
-            throw CommandFailure.Of(
+            var failure = CommandFailure.Of(
                 "scsi-disk-present", $"the fence device already has the disk '{present:id}'", ReportCategory.AlreadyExists);
+            RefuseUnlessRepeated(session, failure);
         }
 
-        if (words["delete"].Except(before, StringComparer.Ordinal).FirstOrDefault() is { } absent)
+        foreach (var absent in words["delete"].Except(before, StringComparer.Ordinal))
         {
-            throw CommandFailure.Of("scsi-disk-absent", $"the fence device has no disk '{absent:id}'", ReportCategory.NotFound);
+            var failure = CommandFailure.Of("scsi-disk-absent", $"the fence device has no disk '{absent:id}'", ReportCategory.NotFound);
+            RefuseUnlessRepeated(session, failure);
         }
 
-        string[] after = [.. before.Except(words["delete"], StringComparer.Ordinal), .. words["add"]];
+        var added = words["add"].Except(before, StringComparer.Ordinal);
+        string[] after = [.. before.Except(words["delete"], StringComparer.Ordinal), .. added];
         return after.Length > 0 ? after : throw CommandFailure.Of("scsi-disk-last", "the fence device needs at least one disk");
+    }
+
+    /// <summary>A killed update has stored its disks already, and the same command has to be able to finish it.</summary>
+    private static void RefuseUnlessRepeated(PcsSession session, CommandFailure failure)
+    {
+        if (!ScsiDiskUpdate.IsUnfinished(session.Cib)) throw failure;
+        session.Emit(new Report(ReportSeverity.Warning, failure.Reason));
     }
 }
