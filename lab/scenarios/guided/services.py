@@ -114,8 +114,11 @@ def interruptions(lab: Lab) -> None:
                 interrupted(lab, PROTECT, line, signal)
             typed(lab, PROTECT, "nginx runs on n1")
             expect("adopted" not in lab.run("n1", "cibadmin -Q -o constraints"), "the service is still pinned")
-            interrupted(lab, UNPROTECT, "Giving the service back", signal)
-            typed(lab, UNPROTECT, "outside the cluster")
+            printed = interrupted(lab, UNPROTECT, "Giving the service back", signal)
+            if signal == "KILL":
+                printed = typed(lab, UNPROTECT, "Giving the service back")
+            expect_text("outside the cluster", printed)
+            unchanging(lab, UNPROTECT, UNCHANGED)
             lab.run("n1", f"ip address del {ADDRESS}/24 dev eth0")
 
 

@@ -33,12 +33,12 @@ def refused(lab: Lab, command: str, expected: str) -> None:
     unchanging(lab, command, expected, code=1)
 
 
-def interrupted(lab: Lab, command: str, line: str, signal: str) -> None:
-    """Sends a signal to a command as soon as it has printed a line."""
+def interrupted(lab: Lab, command: str, line: str, signal: str) -> str:
+    """Sends a signal to a command as soon as it has printed a line. Returns all that it has printed."""
     script = f""": >/var/tmp/printed; {command} >/var/tmp/printed 2>&1 &
         tail -n +1 -s 0.02 -f --pid $! /var/tmp/printed | {{ grep -q {shlex.quote(line)}; kill -{signal} $!; }}
         wait; cat /var/tmp/printed"""
-    typed(lab, script, line)
+    return typed(lab, script, line)
 
 
 def attach_disk(lab: Lab) -> str:

@@ -77,7 +77,7 @@ public sealed class HostSession(OperationContext context, HostOptions options) :
         context.Cancellation.ThrowIfCancellationRequested();
         _deferral = new HeldSignals(() => Emit(Report.Warning(
             "host-change-deferred",
-            "the command finishes this step first, because a service could stay stopped. If you kill it, run it again")));
+            "the command finishes this step first, because a service could stay stopped or unmanaged. If you kill it, run it again")));
         _signals = _deferral;
         return _deferral;
     }

@@ -17,9 +17,9 @@ namespace Mainstay.Operations.Protection;
 /// <summary><c>unprotect</c>: gives a service back to the systemd of the node on which it runs, and stops nothing.</summary>
 public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
 {
-    private readonly OperationContext _context = session.Context;
+    private OperationContext Context => session.Context;
 
-    private CibSource Store => CibSource.Of(_context);
+    private CibSource Store => CibSource.Of(Context);
 
     /// <summary>Shows the plan for a group or for one of its units, and carries it out.</summary>
     public void Run(string name)
@@ -57,7 +57,7 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
         var verdict = Message.Of("unprotect-verdict", "caution. Nothing would stop, but nobody would recover the service.");
         var home = FindHome(id, question);
         if (!dialogue.Approve([.. Describe(id, question, home, data), .. DescribeVolume(id, home, data)], verdict)) return;
-        var nodes = ClusterFacts.ReadLive(_context, isBrief: true).Members.ConvertAll(node => node.Name);
+        var nodes = ClusterFacts.ReadLive(Context, isBrief: true).Members.ConvertAll(node => node.Name);
         session.Peers.Claim(nodes);
         var steps = new RepeatableSteps(session, Message.Of(
             "unprotect-unfinished", $"nothing was stopped, but the cluster may no longer watch {id:group}: run the command again"));
@@ -73,13 +73,14 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
     /// </summary>
     internal void Forget(string id)
     {
+        using var deferral = session.DeferInterruption();
         LetGo(id);
-        ResourceCleanup.RunExactly(_context, new CleanupScope { Resource = id, IsRefresh = true });
-        ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout);
+        ResourceCleanup.RunExactly(Context, new CleanupScope { Resource = id, IsRefresh = true });
+        ClusterSettling.Wait(Context, ClusterSettling.DefaultTimeout);
         Store.Rewrite(cib =>
         {
-            var state = ClusterSnapshot.Read(cib, _context.Now.ToUnixTimeSeconds()).State;
-            if (!ResourceStatus.Find(state, id).Any(ResourceStatus.IsActive)) return new ServiceGroup(_context, cib, id).Remove().Cib;
+            var state = ClusterSnapshot.Read(cib, Context.Now.ToUnixTimeSeconds()).State;
+            if (!ResourceStatus.Find(state, id).Any(ResourceStatus.IsActive)) return new ServiceGroup(Context, cib, id).Remove().Cib;
             throw CommandFailure.Of("unprotect-still-known", $"the cluster has probed {id:group} again, and would stop it at its removal");
         });
     }
@@ -174,7 +175,7 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
     // The hosts know it even after the cluster has forgotten. The drop-in tells the cluster's copy from one on an excluded node.
     private ServiceHost? FindHome(string id, ServiceSurveyRequest question)
     {
-        var cluster = ClusterFacts.ReadLive(_context, isBrief: true);
+        var cluster = ClusterFacts.ReadLive(Context, isBrief: true);
         if (cluster.IsFencingNeeded || !cluster.State.HasQuorum)
         {
             throw CommandFailure.Of("unprotect-unsettled", "it is unknown where the service runs: wait for the quorum and for all fencing");
@@ -191,13 +192,13 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
 
     private void LetGo(string id)
     {
-        Store.Rewrite(cib => new ServiceGroup(_context, cib, id).LeaveVolume(PlaceOf(cib, id)).LetGo().Cib);
-        ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout);
+        Store.Rewrite(cib => new ServiceGroup(Context, cib, id).LeaveVolume(PlaceOf(cib, id)).LetGo().Cib);
+        ClusterSettling.Wait(Context, ClusterSettling.DefaultTimeout);
     }
 
     private string? PlaceOf(XDocument cib, string id)
     {
-        var state = ClusterSnapshot.Read(cib, _context.Now.ToUnixTimeSeconds()).State;
+        var state = ClusterSnapshot.Read(cib, Context.Now.ToUnixTimeSeconds()).State;
         return ResourceStatus.Locations(ResourceStatus.Find(state, id)).Select(place => place.Node).FirstOrDefault();
     }
 
@@ -206,13 +207,16 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
         // An interrupted protection can leave a group that has only its anchor.
         if (question is { Units.Count: 0, Address: null, Device: null })
         {
-            Store.Rewrite(cib => new ServiceGroup(_context, cib, id).Remove().Cib);
+            Store.Rewrite(cib => new ServiceGroup(Context, cib, id).Remove().Cib);
             session.Emit(Removed(id));
             return;
         }
 
         // The volume has to stay where the service ends up.
-        if (data.IsTied) ClusterSettling.Wait(_context, ClusterSettling.DefaultTimeout);
+        if (data.IsTied) ClusterSettling.Wait(Context, ClusterSettling.DefaultTimeout);
+
+        // Only the removal of the group ends its maintenance safely, so a signal has to wait for that.
+        using var deferral = session.DeferInterruption();
         LetGo(id);
 
         // The service may have moved since the plan, but it cannot move any more.
