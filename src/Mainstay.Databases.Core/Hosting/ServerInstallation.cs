@@ -49,6 +49,9 @@ public sealed record ServerInstallation(DatabaseEngine Engine, string Program, s
     /// <summary>The TCP port for copies, if it is not the usual one.</summary>
     public int? CopyPort { get; init; }
 
+    /// <summary>The TCP ports that must be open between the nodes.</summary>
+    public IReadOnlyList<int> ListPeerPorts() => Engine == DatabaseEngine.MariaDB ? [Port, CopyPort ?? UsualCopyPort] : [Port];
+
     /// <summary>The file with the authorities of the servers' certificates; null if the nodes do not verify each other.</summary>
     public string? TlsAuthority { get; init; }
 

@@ -5,7 +5,7 @@ namespace Mainstay.Databases.Adoption;
 
 /// <summary>
 /// Finds out whether a firewall is in the way between this host and the other nodes of a database. Nothing has to listen there yet,
-/// because a host that refuses a connection has been reached.
+/// so a refused connection proves nothing. The command tries the ports again later, with a listener on each node.
 /// </summary>
 internal static class PortInspection
 {
@@ -16,9 +16,7 @@ internal static class PortInspection
         if (nodes is not [_, ..]) return [];
         var peers = new PeerDirectory();
         peers.Update(own: "", [.. nodes.Select(node => new KeeperPeer(node, Report: null, IsDown: false))], now: 0);
-        int[] ports = server.Engine == DatabaseEngine.MariaDB
-            ? [server.Port, server.CopyPort ?? ServerInstallation.UsualCopyPort]
-            : [server.Port];
+        var ports = server.ListPeerPorts();
         var tries = from node in nodes from port in ports select TryAsync(node, peers.AddressOf(node), port);
         return [.. Task.WhenAll(tries).GetAwaiter().GetResult().OfType<Message>()];
     }

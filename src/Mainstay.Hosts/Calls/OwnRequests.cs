@@ -13,7 +13,11 @@ public sealed record ProbeRequest(string Own, IReadOnlyList<string> Peers);
 /// <param name="Host">The host to connect to, or null to listen.</param>
 /// <param name="Port">The port.</param>
 /// <param name="Callers">The number of connections after which a listener ends.</param>
-public sealed record PortProbeRequest(string? Host, int Port, int Callers);
+public sealed record PortProbeRequest(string? Host, int Port, int Callers)
+{
+    /// <summary>Whether a server may have the port already. The listener then takes the addresses that the server leaves free.</summary>
+    public bool SharesPort { get; init; }
+}
 
 /// <summary>What an inspection covers.</summary>
 /// <param name="Devices">Which fence devices are checked: <c>none</c>, <c>due</c> or <c>all</c>.</param>

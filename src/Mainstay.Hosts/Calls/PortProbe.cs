@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Sockets;
 
 namespace Mainstay.Hosts.Calls;
@@ -16,11 +17,53 @@ internal static class PortProbe
     /// <summary>Returns the system's reason why this host cannot listen or connect, or an empty text.</summary>
     public static string Run(PortProbeRequest request, TimeProvider clock)
     {
+        if (request is { Host: null, SharesPort: true }) return ListenBesideServer(request.Port, clock);
         using var limit = new CancellationTokenSource(request.Host is null ? s_listeningLimit : s_callingLimit, clock);
         var probe = request.Host is { } host
             ? CallAsync(host, request.Port, clock, limit.Token)
             : ListenAsync(request.Port, request.Callers, limit.Token);
         return probe.GetAwaiter().GetResult();
+    }
+
+    /// <summary>
+    /// The kernel completes the connections, so nothing is accepted. Counting them would not tell when to end, because the server
+    /// may get some of the callers, and the listener some of the server's clients.
+    /// </summary>
+    private static string ListenBesideServer(int port, TimeProvider clock)
+    {
+        var listeners = new List<TcpListener>();
+        try
+        {
+            if (!TryStart(TcpListener.Create(port)))
+            {
+                foreach (var address in HostAddresses.Own()) TryStart(new TcpListener(new IPEndPoint(address, port)));
+            }
+
+            new Waiter(clock, CancellationToken.None).Pause(s_listeningLimit);
+            return "";
+        }
+        catch (SocketException error)
+        {
+            return error.Message;
+        }
+        finally
+        {
+            foreach (var listener in listeners) listener.Dispose();
+        }
+
+        bool TryStart(TcpListener listener)
+        {
+            listeners.Add(listener);
+            try
+            {
+                listener.Start();
+                return true;
+            }
+            catch (SocketException error) when (error.SocketErrorCode is SocketError.AddressAlreadyInUse or SocketError.AddressNotAvailable)
+            {
+                return false;
+            }
+        }
     }
 
     private static async Task<string> ListenAsync(int port, int callers, CancellationToken limit)

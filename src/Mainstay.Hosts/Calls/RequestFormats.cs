@@ -15,8 +15,12 @@ internal static class RequestFormats
         call => new(call.Data.TextAt("own") ?? "", call.Data.TextsAt("peers")));
 
     public static RequestFormat<PortProbeRequest> PortProbe => new(
-        request => [.. IfGiven("host", request.Host), ("port", $"{request.Port}"), ("callers", $"{request.Callers}")],
-        call => new(call["host"], CountOf(call, "port"), CountOf(call, "callers")));
+        request =>
+        [
+            .. IfGiven("host", request.Host), ("port", $"{request.Port}"), ("callers", $"{request.Callers}"),
+            .. IfGiven("shares", request.SharesPort ? "1" : null),
+        ],
+        call => new(call["host"], CountOf(call, "port"), CountOf(call, "callers")) { SharesPort = call["shares"] is not null });
 
     public static RequestFormat<InspectionRequest> Inspection => new(
         request => [("devices", request.Devices), ("agents", string.Join('\n', request.Agents)), .. IfGiven("spared", request.Spared)],

@@ -49,6 +49,7 @@ public sealed class DatabaseCreation(HostSession session, DatabaseRequest reques
         var byNode = standbys.Zip(answers).ToDictionary(StringComparer.Ordinal);
         CheckOwnTables(byNode, source.Server);
         RefuseRunningRecord(DatabaseJson.ReadRecord(_record.ReadCurrent().Value));
+        new DatabasePortCheck(session, [request.Source, .. standbys]).Run(source.Server.ListPeerPorts());
         var plan = new DatabasePlan(request, source, byNode, [.. members.Except([request.Source, .. standbys], StringComparer.Ordinal)]);
         foreach (var warning in Draft(cib, plan).Warnings) session.Emit(warning);
         return plan;
