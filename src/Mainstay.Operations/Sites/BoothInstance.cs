@@ -12,6 +12,9 @@ public sealed class BoothInstance
         ("acquire-after attr-prereq before-acquire-handler expire renewal-freq retries timeout weights", ValueRule.Any),
         ("mode", ValueRule.OneOf("automatic", "manual")));
 
+    // Booth reads its configuration and binds its port within milliseconds.
+    private static readonly TimeSpan s_startWatch = TimeSpan.FromSeconds(3);
+
     private readonly HostSession _session;
     private readonly string? _keyFile;
 
@@ -57,6 +60,31 @@ public sealed class BoothInstance
     /// <summary>All values of a setting.</summary>
     public IEnumerable<string> Values(string name) =>
         AgentSettings.Assignments(Content).Where(pair => pair.Key == name).Select(pair => pair.Value);
+
+    /// <summary>Starts the daemon of an arbitrator. Its unit counts as started before booth has read the configuration.</summary>
+    /// <exception cref="CommandFailure">The daemon has ended at once.</exception>
+    public void StartArbitrator()
+    {
+        var daemon = Daemon;
+        daemon.Start();
+        WatchStart(_session.Context.Waiter, () => daemon.IsRunning, () => HostProgram.Run("booth", ["status", "-c", Conf]));
+    }
+
+    /// <summary>Fails if the daemon ends soon. Booth is asked only after that, so that it cannot disturb a daemon that starts.</summary>
+    internal void WatchStart(Waiter waiter, Func<bool> isRunning, Func<HostProgram> askStatus)
+    {
+        if (!waiter.Until(s_startWatch, () => !isRunning())) return;
+
+        // 'booth status' reads the configuration as the daemon does, and prints the same errors.
+        const int GeneralError = 1;
+        var status = askStatus();
+        var unit = Daemon.Name;
+        throw status.Code == GeneralError
+            ? CommandFailure.Of(
+                "booth-configuration-refused",
+                $"{unit:service} has not started: correct '{Conf:path}' on all hosts. Booth says: {status.Error.Trim():output}")
+            : CommandFailure.Of("booth-daemon-ended", $"{unit:service} has ended after its start: 'journalctl -u {unit:_}' says why");
+    }
 
     /// <summary>Writes a new configuration and a new key.</summary>
     public void SetUp(IReadOnlyList<string> sites, IReadOnlyList<string> arbitrators)

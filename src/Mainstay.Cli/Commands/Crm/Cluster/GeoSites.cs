@@ -41,9 +41,9 @@ internal static class GeoSites
     public static void Arbitrate(CrmShell shell, GivenOptions given)
     {
         using var hosts = shell.OpenHosts("cluster geo_init_arbitrator");
-        var daemon = Pull(shell, hosts, given).Daemon;
-        daemon.SetEnabled(isEnabled: true);
-        daemon.Start();
+        var booth = Pull(shell, hosts, given);
+        booth.Daemon.SetEnabled(isEnabled: true);
+        booth.StartArbitrator();
     }
 
     private static string[] Words(string? text) => (text ?? "").Split([' ', ',', ';'], StringSplitOptions.RemoveEmptyEntries);

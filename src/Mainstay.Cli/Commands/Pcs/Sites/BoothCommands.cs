@@ -112,7 +112,7 @@ internal static class BoothCommands
     {
         switch (session.Options.Words[1])
         {
-            case "start": Daemon(session).Start(); break;
+            case "start": BoothFiles.Chosen(session).StartArbitrator(); break;
             case "stop": Daemon(session).Stop(); break;
             case var verb: Daemon(session).SetEnabled(verb == "enable"); break;
         }
