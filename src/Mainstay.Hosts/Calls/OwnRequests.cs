@@ -15,7 +15,7 @@ public sealed record ProbeRequest(string Own, IReadOnlyList<string> Peers);
 /// <param name="Callers">The number of connections after which a listener ends.</param>
 public sealed record PortProbeRequest(string? Host, int Port, int Callers)
 {
-    /// <summary>Whether a server may have the port already. The listener then takes the addresses that the server leaves free.</summary>
+    /// <summary>Whether a server may have the port on the loopback already. The listener then takes the other addresses.</summary>
     public bool SharesPort { get; init; }
 }
 

@@ -25,18 +25,20 @@ internal static class PortProbe
         return probe.GetAwaiter().GetResult();
     }
 
-    /// <summary>
-    /// The kernel completes the connections, so nothing is accepted. Counting them would not tell when to end, because the server
-    /// may get some of the callers, and the listener some of the server's clients.
-    /// </summary>
+    /// <summary>Listens where a server on the loopback leaves room. The kernel completes the connections, so none is accepted.</summary>
     private static string ListenBesideServer(int port, TimeProvider clock)
     {
         var listeners = new List<TcpListener>();
         try
         {
-            if (!TryStart(TcpListener.Create(port)))
+            if (!TryStart(TcpListener.Create(port), SocketError.AddressAlreadyInUse))
             {
-                foreach (var address in HostAddresses.Own()) TryStart(new TcpListener(new IPEndPoint(address, port)));
+                // A client that tries several addresses of a server must not reach this listener. So it leaves the loopback
+                // alone, and gives up if the server has an outside address.
+                foreach (var address in HostAddresses.Own().Where(address => !IPAddress.IsLoopback(address)))
+                {
+                    TryStart(new TcpListener(new IPEndPoint(address, port)), SocketError.AddressNotAvailable);
+                }
             }
 
             new Waiter(clock, CancellationToken.None).Pause(s_listeningLimit);
@@ -51,7 +53,7 @@ internal static class PortProbe
             foreach (var listener in listeners) listener.Dispose();
         }
 
-        bool TryStart(TcpListener listener)
+        bool TryStart(TcpListener listener, SocketError tolerated)
         {
             listeners.Add(listener);
             try
@@ -59,7 +61,7 @@ internal static class PortProbe
                 listener.Start();
                 return true;
             }
-            catch (SocketException error) when (error.SocketErrorCode is SocketError.AddressAlreadyInUse or SocketError.AddressNotAvailable)
+            catch (SocketException error) when (error.SocketErrorCode == tolerated)
             {
                 return false;
             }

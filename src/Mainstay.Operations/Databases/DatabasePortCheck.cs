@@ -18,6 +18,8 @@ internal sealed class DatabasePortCheck(HostSession session, IReadOnlyList<strin
         var outcomes = Peers.All(trials.Keys, key => Ask(trials[key]));
         foreach (var (trial, answers) in trials.Values.Zip(outcomes))
         {
+            session.Context.Cancellation.ThrowIfCancellationRequested();
+
             // Among so many calls, a busy host may have listened too late. Only a trial that runs alone can refuse the command.
             if (Callers(trial, answers).Any(caller => caller.Value != "")) Judge(trial, Ask(trial), findings);
         }
@@ -35,7 +37,7 @@ internal sealed class DatabasePortCheck(HostSession session, IReadOnlyList<strin
         var hasListened = answers.Exists(answer => answer.Name == node && answer.Value == "");
         foreach (var caller in Callers(trial, answers).Where(caller => caller.Value != ""))
         {
-            // A host cannot listen if a security policy forbids it. An earlier release does not know the call.
+            // A host cannot listen beside a public server, or against a security policy. An earlier release does not know the call.
             if (!hasListened || caller.Value is null)
             {
                 var doubt = Message.Of(

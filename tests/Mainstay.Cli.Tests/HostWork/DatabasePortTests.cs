@@ -82,23 +82,35 @@ public sealed class DatabasePortTests : IDisposable
         Assert.Contains("could not test whether it reaches TCP port 5432 of n2", _text.ToString());
     }
 
-    [Theory]
-    [InlineData("127.0.0.1")]
-    [InlineData("127.0.0.2")]
-    [InlineData("0.0.0.0")]
-    public void A_host_answers_on_its_address_wherever_its_server_listens(string served)
+    [Fact]
+    public void A_host_without_a_server_listens_in_its_place()
     {
-        using var server = new TcpListener(IPAddress.Parse(served), 0);
+        using var server = new TcpListener(IPAddress.Loopback, 0);
         server.Start();
         var port = ((IPEndPoint)server.LocalEndpoint).Port;
+        server.Stop();
         using var caller = new TcpClient();
         _clock.DuringPause = () => caller.Connect(IPAddress.Loopback, port);
 
-        var reason = _session.Peers.Ask("desk", OwnCalls.ProbePort.With(new(null, port, 1) { SharesPort = true }));
-
-        Assert.Equal("", reason);
+        Assert.Equal("", Listen(port));
         Assert.True(caller.Connected);
     }
+
+    [Fact]
+    public void A_local_client_of_a_server_does_not_reach_the_listener()
+    {
+        using var server = new TcpListener(IPAddress.Parse("127.0.0.2"), 0);
+        server.Start();
+        var port = ((IPEndPoint)server.LocalEndpoint).Port;
+        using var client = new TcpClient();
+        Exception? failure = null;
+        _clock.DuringPause = () => failure = Record.Exception(() => client.Connect(IPAddress.Loopback, port));
+
+        Assert.Equal("", Listen(port));
+        Assert.Equal(SocketError.ConnectionRefused, Assert.IsType<SocketException>(failure, exactMatch: false).SocketErrorCode);
+    }
+
+    private string Listen(int port) => _session.Peers.Ask("desk", OwnCalls.ProbePort.With(new(null, port, 1) { SharesPort = true }));
 
     private void Check(params int[] ports) => new DatabasePortCheck(_session, ["n1", "n2"]).Run(ports);
 
