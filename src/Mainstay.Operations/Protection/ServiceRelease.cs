@@ -17,6 +17,9 @@ namespace Mainstay.Operations.Protection;
 /// <summary><c>unprotect</c>: gives a service back to the systemd of the node on which it runs, and stops nothing.</summary>
 public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
 {
+    // No signal ends these waits, and another service can keep the cluster busy.
+    private static readonly TimeSpan s_deferredWaitLimit = TimeSpan.FromMinutes(5);
+
     private OperationContext Context => session.Context;
 
     private CibSource Store => CibSource.Of(Context);
@@ -76,7 +79,7 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
         using var deferral = session.DeferInterruption();
         LetGo(id);
         ResourceCleanup.RunExactly(Context, new CleanupScope { Resource = id, IsRefresh = true });
-        ClusterSettling.Wait(Context, ClusterSettling.DefaultTimeout);
+        ClusterSettling.Wait(Context, s_deferredWaitLimit);
         Store.Rewrite(cib =>
         {
             var state = ClusterSnapshot.Read(cib, Context.Now.ToUnixTimeSeconds()).State;
@@ -193,7 +196,7 @@ public sealed class ServiceRelease(HostSession session, ISetupDialogue dialogue)
     private void LetGo(string id)
     {
         Store.Rewrite(cib => new ServiceGroup(Context, cib, id).LeaveVolume(PlaceOf(cib, id)).LetGo().Cib);
-        ClusterSettling.Wait(Context, ClusterSettling.DefaultTimeout);
+        ClusterSettling.Wait(Context, s_deferredWaitLimit);
     }
 
     private string? PlaceOf(XDocument cib, string id)
