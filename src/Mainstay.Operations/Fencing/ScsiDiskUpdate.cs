@@ -30,7 +30,8 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
     public static bool IsSupported(string? agent) => agent is "fence_scsi" or "fence_mpath";
 
     /// <summary>Whether an update has left its hold on the services. Its disks may then be configured, but not yet registered.</summary>
-    public static bool IsUnfinished(XDocument cib) => HoldingSets(cib).Any();
+    public static bool IsUnfinished(XDocument cib, DateTimeOffset now) =>
+        HoldingSets(cib).Descendants("date_expression").Any(date => string.CompareOrdinal(date.Value("end"), Format(now)) > 0);
 
     /// <summary>Returns the disks that the device has in a configuration.</summary>
     /// <exception cref="CommandFailure">The device is of another kind, or does not list its disks.</exception>
@@ -52,13 +53,23 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
             throw CommandFailure.Of("scsi-update-busy", $"the disks were not changed, because {obstacle:reason}");
         }
 
-        var resource = Find(CibSource.Of(_context).Read());
+        var cib = CibSource.Of(_context).Read();
+        var isRepeated = IsUnfinished(cib, _context.Now) && before.SequenceEqual(after, StringComparer.Ordinal);
+        var resource = Find(cib);
         var own = SharedSettings.Named(resource, "instance_attributes", DisksParameter).Take(1).Where(list => list.IsWrittenIn(resource));
         if (SharedSettings.WarnOfUsers(own.SelectMany(list => new[] { list.Entry, list.Set })) is { } warning) context.Emit(warning);
 
         // The update goes on when the terminal is lost. Other signals roll it back.
         using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, signal => signal.Cancel = true);
         var problem = SwitchTo(after, isRollback: false);
+        if (problem is not null && isRepeated)
+        {
+            throw CommandFailure.Of(
+                "scsi-update-unfinished",
+                $"the earlier update is still not complete ({problem:reason}). The services stay unmanaged for at most "
+                + $"{s_holdLimit.TotalMinutes:minutes} min: repeat this command, or name the old disks with 'set'");
+        }
+
         var rollbackProblem = problem is null ? null : SwitchTo(before, isRollback: true);
         if (rollbackProblem is not null)
         {
@@ -75,6 +86,8 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
             throw CommandFailure.Of("scsi-update-rolled-back", $"the change was rolled back, because {problem:reason}");
         }
     }
+
+    private static string Format(DateTimeOffset time) => time.UtcDateTime.ToString("u", CultureInfo.InvariantCulture);
 
     private static void Release(XDocument cib) => HoldingSets(cib).Remove();
 
@@ -188,7 +201,7 @@ public sealed class ScsiDiskUpdate(OperationContext context, string device)
     private void Hold(XDocument cib)
     {
         Release(cib);
-        var end = (_context.Now + s_holdLimit).UtcDateTime.ToString("u", CultureInfo.InvariantCulture);
+        var end = Format(_context.Now + s_holdLimit);
         var services = CibTree.Section(cib, "resources").Descendants()
             .Where(resource => resource.Name.LocalName is "primitive" or "bundle" && !CibTree.IsFenceDevice(resource));
         foreach (var service in services.ToList()) service.AddFirst(HoldingSet(service.Value("id")!, end));

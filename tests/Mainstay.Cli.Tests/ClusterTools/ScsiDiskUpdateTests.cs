@@ -109,6 +109,28 @@ public sealed class ScsiDiskUpdateTests : IDisposable
         Assert.Equal("lt", Assert.Single(_cib.Descendants("date_expression")).Attribute("operation")?.Value);
     }
 
+    [Fact]
+    public void A_repeated_update_that_fails_claims_no_rollback()
+    {
+        _failingWrites = 2;
+        Run("scsi add c", exitCode: 1);
+        _writes.Clear();
+
+        Assert.Contains("still not complete", Run("scsi set a b", exitCode: 1));
+
+        Assert.Equal(["a,b holds web"], _writes);
+    }
+
+    [Fact]
+    public void After_the_hold_has_expired_a_wrong_request_is_refused_again()
+    {
+        _failingWrites = 2;
+        Run("scsi add c", exitCode: 1);
+        _clock.Advance(TimeSpan.FromMinutes(15));
+
+        Assert.Contains("has no disk 'typo'", Run("scsi delete typo", exitCode: 1));
+    }
+
     [Theory]
     [InlineData("scsi add a", "already has the disk 'a'")]
     [InlineData("scsi delete c", "has no disk 'c'")]

@@ -75,7 +75,7 @@ internal static class ScsiDisksCommand
     /// <summary>A killed update has stored its disks already, and the same command has to be able to finish it.</summary>
     private static void RefuseUnlessRepeated(PcsSession session, CommandFailure failure)
     {
-        if (!ScsiDiskUpdate.IsUnfinished(session.Cib)) throw failure;
+        if (!ScsiDiskUpdate.IsUnfinished(session.Cib, session.Context.Now)) throw failure;
         session.Emit(new Report(ReportSeverity.Warning, failure.Reason));
     }
 }
