@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Globalization;
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
 using Mainstay.Cli.Tests.Pcs;
@@ -115,6 +116,7 @@ public sealed class ScsiDiskUpdateTests : IDisposable
         _failingWrites = 2;
         Run("scsi add c", exitCode: 1);
         _writes.Clear();
+        EndHoldIn(TimeSpan.FromMinutes(10));
 
         Assert.Contains("still not complete", Run("scsi set a b", exitCode: 1));
 
@@ -126,9 +128,12 @@ public sealed class ScsiDiskUpdateTests : IDisposable
     {
         _failingWrites = 2;
         Run("scsi add c", exitCode: 1);
-        _clock.Advance(TimeSpan.FromMinutes(15));
+        _writes.Clear();
+        _failingWrites = 0;
+        EndHoldIn(TimeSpan.FromMinutes(-1));
 
         Assert.Contains("has no disk 'typo'", Run("scsi delete typo", exitCode: 1));
+        Assert.Empty(_writes);
     }
 
     [Theory]
@@ -154,6 +159,9 @@ public sealed class ScsiDiskUpdateTests : IDisposable
     }
 
     private IEnumerable<XElement> Pairs(string name) => _cib.Descendants("nvpair").Where(pair => pair.Attribute("name")?.Value == name);
+
+    private void EndHoldIn(TimeSpan time) => _cib.Descendants("date_expression").Single()
+        .SetAttributeValue("end", (_clock.GetUtcNow() + time).ToString("u", CultureInfo.InvariantCulture));
 
     private void Serve(string request)
     {
