@@ -104,6 +104,16 @@ class RunsTests(unittest.TestCase):
         self.assertEqual([], lies(health(service("web")), restarted(ASKED - 1)))
         self.assertEqual(1, len(lies(health(service("web")), restarted(ASKED - 60))))
 
+    def test_a_yes_may_be_true_of_a_start_just_before_a_cut(self) -> None:
+        def count(started: float, cut: float, host: str = "n1") -> int:
+            world = world_with(Gap("server", 0), instances=runs("fs", "server", since=started))
+            return len(lies(health(service("web", age=2)), world, CALM.after(Impact(Harm.FAILS, (host,)), cut)))
+
+        self.assertEqual(0, count(started=ASKED - 1, cut=ASKED - 0.5))
+        self.assertEqual(1, count(started=ASKED - 60, cut=ASKED - 0.5))
+        self.assertEqual(1, count(started=ASKED - 11, cut=ASKED - 10))
+        self.assertEqual(1, count(started=ASKED - 1, cut=ASKED - 0.5, host="n3"))
+
     def test_unknown_and_no_are_true_of_an_outage(self) -> None:
         for answer in ("unknown", "no"):
             self.assertEqual([], lies(health(service("web", answer)), outage(500)))

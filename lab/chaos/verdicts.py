@@ -9,6 +9,7 @@ from typing import Any
 
 from labkit.excuses import Excuse
 
+from .event import Harm
 from .findings import Rule, Violation
 from .services.model import RealService
 from .shell import clock
@@ -201,9 +202,22 @@ def _false_comfort(report: Report, client: Client, evidence: Evidence, situation
     gap = evidence.gap_around(client, begin, report.end + client.patience + MARGIN_SECONDS)
     if gap is None or evidence.was_briefly_back(client, begin, report.end):
         return
+    if _was_hit_at_start(report, client, evidence, situation, begin):
+        return
     if not _is_out_of_reach(report, client, evidence, situation):
         yield Violation(Rule.FALSE_VERDICT, f"{report} {words}, by facts of at most {age:g} s, but the client of "
                                             f"{client.name} had got no answer since {clock(gap.begin)}")
+
+
+def _was_hit_at_start(report: Report, client: Client, evidence: Evidence, situation: Situation, since: float) -> bool:
+    """Whether the services were back, and a fault too recent for the report hit their host before a request came."""
+    if not all(evidence.hosts_throughout(service, report.begin, report.begin) for service in client.chain):
+        return False
+    blows = [(time, host) for time, impact in situation.history if impact.harm is Harm.FAILS
+             for host in impact.victims if since <= time <= report.end]
+    names = {service.name for service in client.chain}
+    return any(instance.host == host and abs(time - instance.first_seen) < client.patience + MARGIN_SECONDS
+               for instance in evidence.instances if instance.service in names for time, host in blows)
 
 
 def _is_out_of_reach(report: Report, client: Client, evidence: Evidence, situation: Situation) -> bool:
