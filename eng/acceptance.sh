@@ -29,6 +29,7 @@ run_part() {
     case $1 in
     ci) ci_of_clone ;;
     suite-*) run_suite "${1#suite-}" ;;
+    lease-mutants) bash "$root/eng/mutants.sh" ;;
     *-forms) run_clusters "$1" ;;
     bench-* | failover-soak) run_benchmarks "$1" ;;
     upgrade-* | install-* | arm64-*) run_installation "$1" ;;
