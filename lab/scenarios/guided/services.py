@@ -110,8 +110,9 @@ def interruptions(lab: Lab) -> None:
     _install_nginx(lab)
     with _without_restart(lab, "n1"):
         for signal in ("TERM", "KILL"):
-            for line in ("Starting the address", "Giving the service", "Adding the check"):
-                interrupted(lab, PROTECT, line, signal)
+            # If the second signal comes after the hand-over, the third run adds the check as a change of the group.
+            for pattern in ("Starting the address", "Giving the service", "Adding the check|Changing nginx"):
+                interrupted(lab, PROTECT, pattern, signal)
             typed(lab, PROTECT, "nginx runs on n1")
             expect("adopted" not in lab.run("n1", "cibadmin -Q -o constraints"), "the service is still pinned")
             printed = interrupted(lab, UNPROTECT, "Giving the service back", signal)

@@ -1,5 +1,6 @@
 """Types commands on n1, shows what they print, and checks what they change."""
 import os
+import re
 import shlex
 
 from chaos.services.supplies import make_shared_disk
@@ -33,12 +34,14 @@ def refused(lab: Lab, command: str, expected: str) -> None:
     unchanging(lab, command, expected, code=1)
 
 
-def interrupted(lab: Lab, command: str, line: str, signal: str) -> str:
-    """Sends a signal to a command as soon as it has printed a line. Returns all that it has printed."""
+def interrupted(lab: Lab, command: str, pattern: str, signal: str) -> str:
+    """Sends a signal to a command as soon as a line matches a pattern. Returns all that it has printed."""
     script = f""": >/var/tmp/printed; {command} >/var/tmp/printed 2>&1 &
-        tail -n +1 -s 0.02 -f --pid $! /var/tmp/printed | {{ grep -q {shlex.quote(line)}; kill -{signal} $!; }}
+        tail -n +1 -s 0.02 -f --pid $! /var/tmp/printed | {{ grep -qE {shlex.quote(pattern)}; kill -{signal} $!; }}
         wait; cat /var/tmp/printed"""
-    return typed(lab, script, line)
+    printed = typed(lab, script, "")
+    expect(re.search(pattern, printed) is not None, f"'{pattern}' is missing in:\n{printed}")
+    return printed
 
 
 def attach_disk(lab: Lab) -> str:
